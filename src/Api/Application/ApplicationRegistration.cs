@@ -12,6 +12,7 @@ using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Ratings;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Search;
 using Procedures.Api.Application.Setup;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Application.TwoPeople;
@@ -44,5 +45,8 @@ public static class ApplicationRegistration
             .AddDesigning()
             .AddImports(configuration)
             .AddLists()
-            .AddSetup();
+            .AddSetup()
+            .AddSingleton<SearchQueries>()
+            .AddSingleton<CaseHits>()
+            .AddSingleton<PaperHits>();
 }

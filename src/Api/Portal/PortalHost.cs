@@ -3,6 +3,7 @@ using System.Text.Unicode;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Search;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Rules;
@@ -66,7 +67,8 @@ public static class PortalHost
         forms
             .MapGet("/rules/file/export", (OverrideExchange rules) => OverrideFiles.Download(rules))
             .RequireAuthorization(Policies.Rules);
-        forms.MapPost("/search", Search).RequireAuthorization(Policies.SignedIn);
+        // before the page of the same address, which would ask for the name of a form
+        forms.MapPost("/search", Search).WithOrder(-1).RequireAuthorization(Policies.SignedIn);
         forms.MapGet("/sign-in/provider", ProviderSignIn.BeginAsync).AllowAnonymous();
     }
 
@@ -87,7 +89,12 @@ public static class PortalHost
         return Results.LocalRedirect(Addresses.Local(back));
     }
 
-    /// <summary>The search of the header leads to the list of cases with the words sealed in its address.</summary>
-    private static IResult Search([FromForm] string? q, SealedWords words) =>
-        Results.LocalRedirect(Addresses.With("/cases", ("s", words.Seal(q))));
+    /// <summary>Every search box leads to the page of the search, with the words sealed in its address.</summary>
+    private static IResult Search(IFormCollection form, SealedWords words)
+    {
+        var typed = string.Concat(
+            form["q"].ToString().Take(SearchText.MostLetters).Where(sign => !char.IsSurrogate(sign))
+        );
+        return Results.LocalRedirect(UnitAndDays.AddressAfter(form, "/search", ("s", words.Seal(typed))));
+    }
 }

@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Components.Endpoints;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.Portal.Shared.Lists;
 using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Secrecy;
@@ -114,6 +115,24 @@ internal sealed partial class Walk
             "?inTrouble=true",
             "?state=running",
         ],
+        ["/search"] =
+        [
+            .. new[]
+            {
+                "kin",
+                AnOffice.Kept,
+                "HC",
+                "HC 2026/1",
+                "2026/2",
+                "số 1",
+                "2-BC/CB",
+                "thôn 1",
+                "tháng 1",
+                "Mẫu",
+            }.Select(words => SealedQuery + words),
+        ],
+        ["/members/choose"] = ["?situation=death"],
+        ["/campaigns"] = ["?all=true"],
         ["/api/deadlines"] = ["?state=open", "?state=late"],
         ["/api/work-items"] =
         [
@@ -138,6 +157,9 @@ internal sealed partial class Walk
         ["/elsa/api/activity-executions/list"] = ["?workflowInstanceId={case}"],
         ["/elsa/api/activity-execution-summaries/list"] = ["?workflowInstanceId={case}"],
     };
+
+    /// <summary>The words after it are sealed by each office.</summary>
+    private const string SealedQuery = "?s=";
 
     private const string List = "{list}";
 
@@ -302,6 +324,10 @@ internal sealed partial class Walk
                     return null;
                 parts[at] = told;
             }
+        if (step.Query.StartsWith(SealedQuery, StringComparison.Ordinal))
+            return step.Route
+                + SealedQuery
+                + office.Host.Factory.Services.GetRequiredService<SealedWords>().Seal(step.Query[SealedQuery.Length..]);
         return string.Join('/', parts)
             + step.Query.Replace("{case}", scene.CaseOf(names).ToString(), StringComparison.Ordinal)
                 .Replace("{campaign}", office.Campaign, StringComparison.Ordinal);

@@ -1077,7 +1077,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var known = 0L;
         var sizes =
             store.Store is SqliteStore
-                ? "select cast(substr(stat, 1, instr(stat, ' ')) as integer) from sqlite_stat1 where tbl = 'persons' limit 1"
+                ? "select max(cast(stat as integer)) from sqlite_stat1 where tbl = 'persons'"
                 : "select reltuples::bigint from pg_class where oid = 'persons'::regclass";
         await store.Store.ReadAsync(default, new Query(new Statement(sizes).With(), row => known = row.Long(0)));
         known.ShouldBeGreaterThan(100);

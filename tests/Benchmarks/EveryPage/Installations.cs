@@ -50,14 +50,23 @@ internal sealed record Installations(Database Small, Database Province)
         Console.Error.WriteLine("The small demo lives through its months.");
         var small = await databases.NewAsync();
         var livedIn = new Dictionary<string, string?> { ["Demo:LivedIn"] = "true" };
-        await (await PublishedProgram.StartAsync(small, livedIn)).DisposeAsync();
+        await using (var demo = await PublishedProgram.StartAsync(small, livedIn))
+            await RareStates.AddAsync(demo);
         await using (var host = await Host.StartAsync(small))
             await RatingBenchmark.LaunchAsync(host);
 
         var province = await databases.CopyAsync(small);
         await using (var host = await Host.StartAsync(small))
             await FinishAsync(host);
-        await using (var host = await Host.StartAsync(province))
+        // one statement copies a year
+        var patient =
+            databases is PostgresDatabases
+                ? province with
+                {
+                    Connection = $"{province.Connection};Command Timeout=600",
+                }
+                : province;
+        await using (var host = await Host.StartAsync(patient))
         {
             Console.Error.WriteLine("The province gets its register and opens the cases of the day.");
             await GrowRegisterAsync(host);

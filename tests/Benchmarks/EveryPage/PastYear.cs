@@ -6,7 +6,7 @@ namespace Procedures.Benchmarks.EveryPage;
 
 /// <summary>
 /// Gives every cell twelve monthly meetings, four thematic ones and an admission, all finished.
-/// The engine would need an hour for them, so each is a copy of the rows of one case of the demo.
+/// The engine would take too long for them, so each is a copy of the rows of one case of the demo.
 /// A copy has its own cell, people, number and days. Its entries are the original's, so it does not pass "verify".
 /// </summary>
 internal static class PastYear
@@ -100,6 +100,7 @@ internal static class PastYear
         );
         await ExecuteAsync(host, Preparing);
         await host.Store.ImportAsync([copies, holders]);
+        await host.Store.MeasureAsync(default);
         await ExecuteAsync(host, Copying);
     }
 

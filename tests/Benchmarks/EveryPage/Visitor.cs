@@ -9,7 +9,7 @@ namespace Procedures.Benchmarks.EveryPage;
 internal sealed partial class Visitor(string userName, HttpClient small, HttpClient province, Regex only) : IDisposable
 {
     /// <summary>How many addresses of one page are tried, when they do not open on both sides.</summary>
-    private const int MostTries = 8;
+    private const int MostTries = 30;
 
     private readonly Queue<string> links = new();
     private readonly HashSet<string> seen = [];
@@ -29,7 +29,7 @@ internal sealed partial class Visitor(string userName, HttpClient small, HttpCli
         // some pages are reached only by a form
         string[] known = [.. seen];
         foreach (var route in PageRoutes.All.Except(visits.Values.Select(visit => visit.Route)).ToArray())
-            Note(known.Select(address => PageRoutes.FilledFrom(route, address)).OfType<string>());
+            Note(known.Select(address => PageRoutes.FilledFrom(route, address)).OfType<string>().Select(WithField));
         await FollowLinksAsync();
         return visits.Values;
     }
@@ -60,6 +60,10 @@ internal sealed partial class Visitor(string userName, HttpClient small, HttpCli
             ? address.PathAndQuery
             : throw new InvalidOperationException("The province cannot read the sealed words.");
     }
+
+    /// <summary>The chooser of a form opens for one field. Every meeting has a chair.</summary>
+    private static string WithField(string address) =>
+        address.EndsWith("/pick", StringComparison.Ordinal) ? $"{address}?field=chair" : address;
 
     private async Task FollowLinksAsync()
     {

@@ -58,7 +58,7 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
         // the address changes before the script that listens for the key has run
         await page.LoadedAsync();
         await page.Keyboard.PressAsync("/");
-        await Assertions.Expect(page.GetByLabel("Tìm hồ sơ theo số hoặc tên")).ToBeFocusedAsync();
+        await Assertions.Expect(page.GetByLabel("Tìm theo tên, số hoặc việc")).ToBeFocusedAsync();
     }
 
     [Fact]

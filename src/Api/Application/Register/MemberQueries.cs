@@ -25,8 +25,6 @@ public sealed class MemberQueries(
     Views views
 )
 {
-    
-
     public async Task<Page<MemberView>> SearchAsync(Viewer viewer, MemberQuery query, Language language)
     {
         var page = await members.ListAsync(

@@ -177,26 +177,7 @@ public sealed class UserStore
         var most = Cursor.Size(size);
         var page = await rows.OrderByDescending(row => row.Number).Take(most + 1).ToListAsync(cancel);
         return (
-            [
-                .. page.Take(most)
-                    .Select(row => new AuditLogRow(
-                        row.Number,
-                        row.At,
-                        row.ActedBy,
-                        row.ActedByName,
-                        row.Act,
-                        row.Person,
-                        row.PersonName,
-                        row.UserName,
-                        row.Role,
-                        row.Organisation,
-                        row.FirstDay,
-                        row.LastDay,
-                        row.OtherName,
-                        row.Reason,
-                        row.Detail
-                    )),
-            ],
+            [.. page.Take(most).Select(EntryOf)],
             page.Count > most ? Cursor.Write(page[most - 1].Number.ToString(CultureInfo.InvariantCulture)) : null
         );
     }
@@ -272,26 +253,26 @@ public sealed class UserStore
     private static async Task<ImmutableArray<AuditLogRow>> LatestAsync(
         IQueryable<AdministrationActRow> rows,
         CancellationToken cancel
-    ) =>
-        [
-            .. (await rows.OrderByDescending(row => row.Number).ToListAsync(cancel)).Select(row => new AuditLogRow(
-                row.Number,
-                row.At,
-                row.ActedBy,
-                row.ActedByName,
-                row.Act,
-                row.Person,
-                row.PersonName,
-                row.UserName,
-                row.Role,
-                row.Organisation,
-                row.FirstDay,
-                row.LastDay,
-                row.OtherName,
-                row.Reason,
-                row.Detail
-            )),
-        ];
+    ) => [.. (await rows.OrderByDescending(row => row.Number).ToListAsync(cancel)).Select(EntryOf)];
+
+    private static AuditLogRow EntryOf(AdministrationActRow row) =>
+        new(
+            row.Number,
+            row.At,
+            row.ActedBy,
+            row.ActedByName,
+            row.Act,
+            row.Person,
+            row.PersonName,
+            row.UserName,
+            row.Role,
+            row.Organisation,
+            row.FirstDay,
+            row.LastDay,
+            row.OtherName,
+            row.Reason,
+            row.Detail
+        );
 
     /// <summary>The organisations whose names fit, and who holds posts there.</summary>
     private async Task<(OrganisationId[], PersonId[])> AtAsync(string words, CancellationToken cancel)

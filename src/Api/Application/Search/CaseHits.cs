@@ -1,0 +1,80 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
+
+namespace Procedures.Api.Application.Search;
+
+/// <summary>The cases of a search. They are read as the list of cases reads them, through the gate.</summary>
+public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore inbox, ReferenceDataCache register)
+{
+    /// <summary>Without a prefix, the number is tried with all prefixes.</summary>
+    internal string[] NumbersOf(TypedCaseNumber typed)
+    {
+        string[] prefixes = [.. register.Current.Definitions.Drawn.Select(procedure => procedure.Prefix)];
+        var meant =
+            typed.Prefix.Length == 0
+                ? prefixes
+                : prefixes.Where(prefix => Folded.Of(prefix) == Folded.Of(typed.Prefix));
+        return [.. meant.Append(typed.Prefix).Select(prefix => $"{prefix} {typed.Rest}")];
+    }
+
+    /// <summary>First the cases that belong to the period, then those that were opened in it.</summary>
+    internal IEnumerable<CaseFilter> During(Period? when, CaseFilter[] filters)
+    {
+        if (when is null)
+            return filters;
+        string[] procedures = [.. register.Current.Definitions.Drawn.Select(procedure => procedure.Id)];
+        var ofPeriod = filters.Select(filter =>
+            filter with
+            {
+                Search = filter.Search with { Period = (when.Id, procedures) },
+            }
+        );
+        var opened = filters.Select(filter =>
+            filter with
+            {
+                From = filter.From > when.Start ? filter.From : when.Start,
+                To = filter.To < when.End ? filter.To : when.End,
+            }
+        );
+        return ofPeriod.Concat(opened);
+    }
+
+    /// <summary>What any of the filters finds, in their order.</summary>
+    internal async Task<HitGroup> FindAsync(IEnumerable<CaseFilter> filters, int shown, ViewContext context)
+    {
+        CaseListRow[] found = [];
+        foreach (var filter in filters.TakeWhile(_ => found.Length <= HitGroup.Most))
+        {
+            var page = await cases.ListAsync(context.Viewer.ForReads(), filter with { Size = HitGroup.Most + 1 });
+            found = [.. found.UnionBy(page.Items, row => row.Id)];
+        }
+        // who has a secret step is as secret as the step
+        var waiting = found.Take(shown).Where(row => row.Waits is { IsSecret: false } && !row.Class.IsNeedToKnow());
+        var holders = await inbox.AssigneesAsync(waiting.Select(row => (row.Id, row.Waits!.Item)), default);
+        var hits = found
+            .Take(shown)
+            .Select(row => HitOf(row, holders[(row.Id, row.Waits?.Item ?? 0)].FirstOrDefault(), context));
+        return new(HitKind.Case, found.Length, [.. hits]);
+    }
+
+    private SearchHit HitOf(CaseListRow row, InboxAssignee? holder, ViewContext context)
+    {
+        var view = queries.Row(row, context);
+        var state = view.Outcome ?? (view.State == "running" ? view.Waits : null) ?? view.StateWords;
+        if (row.ClosedAt is { } closed)
+            state += $", {context.Day(closed.Day)}";
+        else if (holder is not null)
+            state += $", {context.Say("chờ", "with")} {context.RoleWithin(holder.Role)} {holder.Name}";
+        var place = row.SubjectName.StartsWith(view.Organisation.Label, StringComparison.Ordinal)
+            ? null
+            : view.Organisation.Label;
+        return new($"{view.Procedure.Name}: {row.SubjectName}", $"/cases/{row.Id}", place, $"{row.Number} · {state}")
+        {
+            Deadline = view.Deadline,
+        };
+    }
+}

@@ -1,0 +1,34 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Choosing;
+
+namespace Procedures.Api.Application.Search;
+
+/// <summary>Tells the words that name a place from the others: "mất thẻ thôn 3" is "mất thẻ" at "thôn 3".</summary>
+internal static class Readings
+{
+    /// <summary>Each reading that is tried costs some queries.</summary>
+    private const int Most = 3;
+
+    /// <summary>The place stands at the end or at the beginning. The reading with the longest place comes first.</summary>
+    public static IEnumerable<Reading> WithPlace(string typed, OrganisationId[] among, ViewContext context)
+    {
+        var words = typed.Split(' ');
+        var lengths = Enumerable.Range(1, words.Length - 1).ToArray();
+        var atEnd = Growing(lengths.Select(length => (words[..^length], words[^length..])));
+        var atBeginning = Growing(lengths.Select(length => (words[length..], words[..length])));
+        return atEnd.Concat(atBeginning).OrderBy(reading => reading.What.Count(' ')).Take(Most);
+
+        IEnumerable<Reading> Growing(IEnumerable<(string[] What, string[] Where)> splits)
+        {
+            var places = among;
+            foreach (var (what, where) in splits.Where(split => char.IsLetter(split.Where[0][0])))
+            {
+                var name = string.Join(' ', where);
+                places = [.. OrganisationSearch.Find(places, name, context)];
+                if (places.Length == 0)
+                    yield break;
+                yield return new(string.Join(' ', what), name, places);
+            }
+        }
+    }
+}

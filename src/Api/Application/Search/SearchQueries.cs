@@ -1,0 +1,235 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Choosing;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Search;
+
+namespace Procedures.Api.Application.Search;
+
+/// <summary>One search over members, organisations, cases, papers, procedures and the guide, within what the viewer may know.</summary>
+public sealed class SearchQueries(
+    NameSearchStore names,
+    MemberReads reads,
+    ChoiceQueries choices,
+    CaseHits cases,
+    PaperHits papers,
+    DefinitionStore definitions,
+    Views views
+)
+{
+    private const int Shown = 3;
+
+    /// <summary>Namesakes are common, and each should be one tap away.</summary>
+    private const int ShownMembers = 10;
+
+    public async Task<SearchView> FindAsync(Viewer viewer, SearchRequest request, Language language)
+    {
+        var context = views.Context(viewer, language);
+        var search = new Asked(request, SearchText.Parse(request.Typed, context.Today), context);
+        var plain = new Reading(search.Text.Words, null, search.FilteredUnits);
+        if (search.Text.Case is { } number)
+        {
+            var filter = new CaseFilter { Search = new() { Numbers = cases.NumbersOf(number) } };
+            var numbered = await cases.FindAsync([filter], HitGroup.Most, context);
+            return new($"{number.Prefix} {number.Rest}".Trim(), null, null, numbered.Count > 0 ? [numbered] : []);
+        }
+
+        OrganisationId[] among = search.FilteredUnits ?? [.. OrganisationSearch.InReach(context)];
+        OrganisationId[] named = plain.What.Length == 0 ? [] : [.. OrganisationSearch.Find(among, plain.What, context)];
+        var onlyPlace = named.Length > 0 ? new Reading("", plain.What, named) : null;
+        if (search.Text.Paper is { } paper)
+            return await PapersAsync(paper, onlyPlace ?? plain, search);
+        if (plain.What.Length == 0 && search.Text.When is null)
+            return new(request.Typed, null, null, []);
+
+        var found = await ReadAsync(plain, search, onlyPlace);
+        if (found.Groups.Count > 0)
+            return found;
+        foreach (var reading in Readings.WithPlace(plain.What, among, context))
+            if (await ReadAsync(reading, search) is { Groups.Count: > 0 } there)
+                return there;
+        return found;
+    }
+
+    /// <param name="onlyPlace">the same words as the name of organisations, where they are one</param>
+    private async Task<SearchView> ReadAsync(Reading reading, Asked search, Reading? onlyPlace = null)
+    {
+        var members = await MembersAsync(reading, search.Context);
+        var procedures = ProcedureHits.Find(definitions.Published, reading, search.Context).ToArray();
+        if (members.Length == 0 && procedures.Length == 0)
+            reading = onlyPlace ?? reading;
+        // beside a person or a procedure, an organisation is meant only by the whole words of its own name
+        else if (onlyPlace is { Places: { } named })
+            onlyPlace = onlyPlace with
+            {
+                Places =
+                [
+                    .. named.Where(id => reading.IsIn(search.Context.Organisations.NameOf(id))).Take(HitGroup.Most + 1),
+                ],
+            };
+        var filters = CaseFiltersOf(reading, members, procedures.Select(found => found.Procedure), search);
+        List<HitGroup> groups =
+        [
+            await MemberHitsAsync(members, search),
+            search.Group(
+                HitKind.Procedure,
+                [
+                    .. PagesOf(HitKind.Procedure, reading, search)
+                        .Concat(procedures.Select(found => found.Hit))
+                        .OrderByDescending(hit => reading.IsIn(hit.Title)),
+                ]
+            ),
+            await cases.FindAsync(
+                cases.During(search.Text.When, filters),
+                search.ShownOf(HitKind.Case),
+                search.Context
+            ),
+            search.Group(HitKind.Guide, [.. PagesOf(HitKind.Guide, reading, search)]),
+        ];
+        groups.RemoveAll(group => group.Count == 0);
+        var place = onlyPlace ?? (groups.Count > 0 ? reading : null);
+        if (place is { Where: not null, Places: { } units })
+            groups.Insert(reading == onlyPlace ? 0 : groups.Count, await OrganisationHitsAsync(units, search));
+        // whoever names a time, or a procedure that others start, looks for a case
+        var wantsCases =
+            search.Text.When is not null || groups is [{ Kind: HitKind.Procedure, Hits: [{ IsAct: false }, ..] }, ..];
+        return search.View(reading, groups.OrderByDescending(group => wantsCases && group.Kind == HitKind.Case));
+    }
+
+    private async Task<SearchView> PapersAsync(TypedPaperNumber number, Reading reading, Asked search)
+    {
+        var hits = await papers.FindAsync(number, reading.Places, search.IsInTime, search.Context);
+        var what = $"số {number.Serial}-{number.Series}".TrimEnd('-');
+        return search.View(reading with { What = what }, [search.Group(HitKind.Paper, hits)]);
+    }
+
+    /// <summary>Those whose name ends with the words come first, because people are called by their last name.</summary>
+    private async Task<NamedMember[]> MembersAsync(Reading reading, ViewContext context)
+    {
+        if (reading.What.Length == 0)
+            return [];
+        var found = await names.FindAsync(
+            context.Viewer.ForReads(),
+            reading.What,
+            reading.PathsIn(context),
+            HitGroup.Most + 1
+        );
+        var ending = $" {Folded.Of(reading.What)}";
+        return
+        [
+            .. found
+                .OrderByDescending(member => $" {Folded.Of(member.Name)}".EndsWith(ending, StringComparison.Ordinal))
+                .ThenByDescending(member => member.Name.Contains(reading.What, StringComparison.OrdinalIgnoreCase)),
+        ];
+    }
+
+    private async Task<HitGroup> MemberHitsAsync(NamedMember[] members, Asked search)
+    {
+        var context = search.Context;
+        await reads.NoteAsync(
+            context.Viewer,
+            members.Take(search.ShownOf(HitKind.Member)).Select(member => member.Id.Value)
+        );
+        return search.Group(HitKind.Member, [.. members.Select(HitOf)]);
+
+        SearchHit HitOf(NamedMember member)
+        {
+            var notes = context.Organisations.PostsOf(member.Id, context.Today).Select(post => context.Role(post.Role));
+            if (member.BirthDate is { Year: var year })
+                notes = notes.Prepend(context.Say($"Sinh năm {year}", $"Born {year}"));
+            return new(
+                member.Name,
+                $"/members/{member.Id}",
+                context.OrganisationWords(member.Cell),
+                string.Join(" · ", notes)
+            );
+        }
+    }
+
+    private async Task<HitGroup> OrganisationHitsAsync(OrganisationId[] units, Asked search)
+    {
+        var shown = await choices.DescribeAsync([.. units.Take(search.ShownOf(HitKind.Organisation))], search.Context);
+        var hits = shown.Select(unit => new SearchHit(unit.Name, $"/organisations/{unit.Id}", unit.Parent, unit.Note));
+        return new(HitKind.Organisation, units.Length, [.. hits]);
+    }
+
+    /// <summary>The cases about the members and of the procedures that were found, and those that have the words.</summary>
+    private static CaseFilter[] CaseFiltersOf(
+        Reading reading,
+        NamedMember[] members,
+        IEnumerable<string> procedures,
+        Asked search
+    )
+    {
+        var there = new CaseSearch { Places = reading.PathsIn(search.Context) };
+        var all = new CaseFilter
+        {
+            From = search.Request.From,
+            To = search.Request.To,
+            Search = there,
+        };
+        if (reading.What.Length == 0)
+            return [all];
+        var filters = new List<CaseFilter>();
+        if (members.Length > 0)
+            filters.Add(all with { Search = there with { Subjects = [.. members.Select(member => member.Id)] } });
+        filters.AddRange(procedures.Distinct().Select(procedure => all with { Procedure = procedure }));
+        return [.. filters, all with { Search = there with { Words = reading.What } }];
+    }
+
+    private static IEnumerable<SearchHit> PagesOf(HitKind kind, Reading reading, Asked search)
+    {
+        var phrase = Folded.Of(reading.What);
+        var isPhrase = phrase.Contains(' ', StringComparison.Ordinal);
+        return from page in search.Request.Pages
+            where page.Kind == kind
+            let isNamed = reading.IsIn(page.Keywords)
+            where isNamed || (isPhrase && page.FoldedText.Contains(phrase, StringComparison.Ordinal))
+            orderby isNamed descending
+            select page.Hit;
+    }
+
+    /// <summary>One request with its words taken apart.</summary>
+    private sealed record Asked(SearchRequest Request, SearchText Text, ViewContext Context)
+    {
+        /// <summary>The organisations to which the filter narrows; null where it does not.</summary>
+        public OrganisationId[]? FilteredUnits { get; } =
+            Request.Unit is { } unit && unit != Context.Organisations.Root
+                ?
+                [
+                    .. OrganisationSearch
+                        .InReach(Context)
+                        .Where(id => Context.Organisations.IsWithin(id, unit, Context.Today)),
+                ]
+                : null;
+
+        public int ShownOf(HitKind kind)
+        {
+            if (kind == Request.Only)
+                return HitGroup.Most;
+            return kind == HitKind.Member ? ShownMembers : Shown;
+        }
+
+        public bool IsInTime(DateOnly day) =>
+            !(day < Request.From || day > Request.To || day < Text.When?.Start || day > Text.When?.End);
+
+        public HitGroup Group(HitKind kind, SearchHit[] hits) => new(kind, hits.Length, [.. hits.Take(ShownOf(kind))]);
+
+        public SearchView View(Reading reading, IEnumerable<HitGroup> groups)
+        {
+            var where = reading is { Where: not null, Places: [var only] }
+                ? Context.Organisation(only).Label
+                : reading.Where;
+            var when = Text.When switch
+            {
+                null => null,
+                var day when day.Start == day.End => Written.Date(day.Start),
+                var period => Context.Say(period.Name),
+            };
+            return new(reading.What, where, when, [.. groups.Where(group => group.Count > 0)]);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Storage.Figures;
+using Procedures.Api.Tests.Campaigns;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Portal;
+
+namespace Procedures.Api.Tests.Search;
+
+/// <summary>What only shows with 135 communes and 5,346 cells.</summary>
+[Trait("run", "all")]
+public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWholeProvince>
+{
+    [Fact]
+    public async Task A_cell_is_found_by_its_commune()
+    {
+        var officer = await Visitor.SignInAsync(host, "chuyenvien.tinh");
+        await officer.OpenAsync("/search");
+        await officer.PostAsync("", ("q", "thôn 3 xã Mẫu 77"));
+
+        officer.Texts(".best .whole").ShouldBe(["Chi bộ thôn 3", "Chi bộ thôn 3", "Chi bộ thôn 3"]);
+        officer.Texts(".best li").ShouldAllBe(hit => hit.Contains("Đảng bộ xã Mẫu 77"));
+    }
+
+    [Fact]
+    public async Task Meetings_are_summed_by_commune_and_lead_down_to_the_cells()
+    {
+        var officer = await Visitor.SignInAsync(host, "chuyenvien.tinh");
+        await officer.OpenAsync("/meetings");
+
+        var owed = officer
+            .Texts("tbody td:last-child")
+            .Select(share => share.Split('/')[1])
+            .Select(int.Parse)
+            .ToArray();
+        (owed.Length, owed.Sum()).ShouldBe((139, 5_346));
+        await officer.FollowAsync("Đảng bộ xã Mẫu 02");
+        officer.Texts("tbody th").Length.ShouldBe(3);
+    }
+
+    [Fact]
+    public async Task The_campaigns_of_other_communes_do_not_push_ones_own_off_the_first_page()
+    {
+        await host.Factory.Services.GetRequiredService<Launching>().RunAsync();
+        var province = await (await host.AsAsync("chuyenvien.tinh")).GetAsync("/api/campaigns").JsonAsync();
+        var commune = await (await host.AsAsync("tochuc.xa01")).GetAsync("/api/campaigns").JsonAsync();
+
+        province.Items().Length.ShouldBe(50);
+        province.Text("next").ShouldNotBeEmpty();
+        commune.Items().Length.ShouldBeInRange(1, 10);
+    }
+
+    [Fact]
+    public async Task A_sum_is_kept_until_the_register_changes()
+    {
+        var sums = host.Factory.Services.GetRequiredService<ProvinceSums>();
+        var counted = 0;
+        Task<int> SumAsync() => sums.GetAsync("sum", () => Task.FromResult(++counted));
+        await SumAsync();
+        (await SumAsync()).ShouldBe(1);
+
+        var administrator = await host.AsAsync("quantri");
+        await administrator
+            .PostAsJsonAsync("/api/users/2/absences", new { from = "2027-04-01", to = "2027-04-02" })
+            .JsonAsync();
+
+        (await SumAsync()).ShouldBe(2);
+    }
+}

@@ -1,0 +1,153 @@
+using System.Net;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Portal;
+using Procedures.Api.Tests.Seeds;
+
+namespace Procedures.Api.Tests.Search;
+
+public sealed class SqliteSearchTests(LivedInHost host) : SearchTests(host), IClassFixture<LivedInHost>;
+
+[Trait("needs", "postgres"), Trait("run", "all")]
+public sealed class PostgresSearchTests(LivedInPostgresHost host)
+    : SearchTests(host),
+        IClassFixture<LivedInPostgresHost>;
+
+/// <summary>The search and the filters of lists, in the demo that has lived through some months.</summary>
+public abstract class SearchTests(AHost host)
+{
+    [Theory]
+    [InlineData("huynh thi mau 0016", "member", "Huỳnh Thị Mẫu 0016")]
+    [InlineData("0016 Huỳ", "member", "Huỳnh Thị Mẫu 0016")]
+    [InlineData("Ngô Văn thôn 3", "member", "Ngô Văn Mẫu 0026")]
+    [InlineData("mất thẻ", "procedure", "Mất thẻ")]
+    [InlineData("qua đời", "procedure", "Từ trần")]
+    [InlineData("KN 2025/7", "case", "KN 2025/0007")]
+    [InlineData("người xin vào đảng 025", "case", "Người xin vào Đảng 025")]
+    [InlineData("thôn 6 tháng 12", "case", "Chi bộ thôn 6, tháng 12/2025")]
+    [InlineData("chuyên đề thôn 1 quý 4", "case", "CD 2025/0001")]
+    [InlineData("thôn 3 xã Mẫu 1", "organisation", "Chi bộ thôn 3")]
+    [InlineData("1-qd/du", "paper", "Số 01-QĐ/ĐU")]
+    [InlineData("không có mạng", "guide", "Sắp đến kỳ họp tháng")]
+    public async Task The_best_answer_stands_first_and_opens(string typed, string kind, string words)
+    {
+        foreach (var user in new[] { "tochuc.xa01", "chuyenvien.tinh" })
+        {
+            var officer = await SearchAsync(user, typed);
+
+            officer.Texts($".best#{kind} li").FirstOrDefault().ShouldNotBeNull(officer.Text).ShouldContain(words);
+            await officer.OpenAsync(officer.Values(".best a", "href")[0]);
+            officer.Status.ShouldBe(HttpStatusCode.OK);
+        }
+    }
+
+    [Fact]
+    public async Task It_says_how_it_understood_the_words_and_offers_to_widen()
+    {
+        var secretary = await SearchAsync("bithu.thon1", "mat the thon 1");
+
+        secretary.Texts(".understood strong").ShouldBe(["mat the", "Chi bộ thôn 1"]);
+        secretary.Link("Bắt đầu").ShouldBe("/cases/start/card-report?situation=lost&organisation=4");
+        await secretary.FollowAsync("Tìm rộng hơn");
+        secretary.Texts(".understood strong").ShouldBe(["mat the"]);
+    }
+
+    [Theory]
+    [InlineData("Ngô Văn Mẫu 0026")]
+    [InlineData("Phân xưởng 2")]
+    [InlineData("Người xin vào Đảng 044")]
+    [InlineData("SH 2025/2")]
+    [InlineData("4-QĐ/ĐU")]
+    public async Task What_lies_in_another_commune_is_not_found(string typed)
+    {
+        (await SearchAsync("tochuc.xa01", typed)).Texts(".found .list").ShouldNotBeEmpty();
+        (await SearchAsync("tochuc.o32", typed)).Texts(".found .list").ShouldBeEmpty();
+    }
+
+    [Theory]
+    [InlineData("%")]
+    [InlineData("_ \\ \u0001 \ufffe")]
+    [InlineData("<script>zq</script>")]
+    public async Task Signs_find_nothing(string typed) =>
+        (await SearchAsync("chuyenvien.tinh", typed))
+            .Texts(".understood")
+            .ShouldHaveSingleItem()
+            .ShouldStartWith("Không tìm thấy");
+
+    [Fact]
+    public async Task A_long_list_says_that_it_is_cut_and_no_address_holds_the_name()
+    {
+        var officer = await SearchAsync("tochuc.xa01", "Thi Mau");
+        await officer.FollowAsync("Xem thêm");
+
+        officer.Texts("#member li").Length.ShouldBe(50);
+        officer.Text.ShouldContain("Còn kết quả khác");
+        officer.Address.ShouldMatch(@"^/search\?s=CfDJ8[\w-]+&kind=member$");
+    }
+
+    [Fact]
+    public async Task Cases_are_filtered_by_days_and_by_a_chosen_unit()
+    {
+        var officer = await AtAsync("tochuc.xa01", "/cases");
+        await officer.PostAsync(
+            "filter",
+            ("procedure", "cell-meeting"),
+            ("since", "17/10/2025"),
+            ("until", "17102025"),
+            ("choose-unit", "true")
+        );
+        await officer.PostAsync("find", ("q", "thôn 1"));
+        await officer.PostAsync("choose", ("organisation", officer.Values(".chooser input").ShouldHaveSingleItem()));
+
+        officer.Texts("tbody th").ShouldBe(["SH 2025/0001"]);
+
+        await officer.PostAsync(
+            "filter",
+            ("procedure", "cell-meeting"),
+            ("organisation", "4"),
+            ("since", "18/10/2025"),
+            ("until", "Mai")
+        );
+        officer.Texts("tbody th").Length.ShouldBe(3);
+        officer.Text.ShouldContain("Đề nghị ghi như 05/02/2026");
+        officer.Address.ShouldNotContain("Mai");
+    }
+
+    [Theory]
+    [InlineData("/cases")]
+    [InlineData("/members")]
+    [InlineData("/deadlines")]
+    public async Task Cells_are_named_with_their_commune_for_whoever_sees_several(string list)
+    {
+        var address = $"{list}?organisation={DemoProvince.MainCell}";
+
+        (await AtAsync("chuyenvien.tinh", address)).Texts("tbody")[0].ShouldContain("Chi bộ thôn 1, Đảng bộ xã Mẫu 01");
+        (await AtAsync("tochuc.xa01", address)).Texts("tbody")[0].ShouldNotContain("Chi bộ thôn 1, Đảng bộ xã Mẫu 01");
+    }
+
+    [Theory]
+    [InlineData("chuyenvien.tinh")]
+    [InlineData("tochuc.trungtam")]
+    public async Task Confirmations_for_badges_stand_only_in_the_list_of_all_campaigns(string user)
+    {
+        var officer = await AtAsync(user, "/campaigns");
+        officer.Text.ShouldNotContain("Chi bộ xác nhận");
+
+        await officer.FollowAsync("Tất cả");
+        officer.Text.ShouldContain("Chi bộ xác nhận HH 2025/0001");
+    }
+
+    private async Task<Visitor> SearchAsync(string user, string typed)
+    {
+        var visitor = await AtAsync(user, "/search");
+        await visitor.PostAsync("", ("q", typed));
+        return visitor;
+    }
+
+    private async Task<Visitor> AtAsync(string user, string address)
+    {
+        var visitor = await Visitor.SignInAsync(host, user);
+        await visitor.OpenAsync(address);
+        return visitor;
+    }
+}
