@@ -48,7 +48,8 @@ public sealed class CampaignQueries(
     ) => PageAsync(viewer, head => !IsOfLowerUnit(head, viewer) && !IsRoutineQuestion(head), cursor, language, cancel);
 
     private bool IsOfLowerUnit(CampaignHead head, Viewer viewer) =>
-        viewer.Posts.All(post => post.Organisation != head.Organisation)
+        !head.IsReadersWork
+        && viewer.Posts.All(post => post.Organisation != head.Organisation)
         && viewer.Posts.Any(post =>
             register.Current.Directory.IsWithin(head.Organisation, post.Organisation, viewer.Today)
         );

@@ -32,12 +32,14 @@ public sealed record StoredCampaign(
 );
 
 /// <summary>Enough of a campaign to choose it for a list.</summary>
+/// <param name="IsReadersWork">the reader has or had work in the launching case</param>
 public sealed record CampaignHead(
     CaseId Id,
     string Step,
     string Version,
     OrganisationId Organisation,
-    Instant LaunchedAt
+    Instant LaunchedAt,
+    bool IsReadersWork
 );
 
 /// <summary>Somebody in a scope for whom a case is still to be opened.</summary>
@@ -290,6 +292,7 @@ public sealed class CampaignStore(IDatabase database)
                 visible.Any(@case => @case.Id == row.CaseId) || own.Any(subCase => subCase.Parent == row.CaseId)
             );
         }
+        var worked = Gate.Circle(db, scope);
         return await rows.OrderByDescending(row => row.LaunchedAt)
             .ThenByDescending(row => row.CaseId)
             .Select(row => new CampaignHead(
@@ -297,7 +300,8 @@ public sealed class CampaignStore(IDatabase database)
                 row.Step,
                 row.DefinitionVersion,
                 row.Organisation,
-                row.LaunchedAt
+                row.LaunchedAt,
+                worked.Contains(row.CaseId)
             ))
             .ToListAsync(cancel);
     }
