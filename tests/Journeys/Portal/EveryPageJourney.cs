@@ -25,10 +25,10 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
         await VisitAsync(
             page,
             width,
-            ("/my-cell", "my-cell"),
+            ("/my-cell", null),
             ("/members/choose?situation=death", null),
             ("/guide/transfers", null),
-            ("/cases/start", "start"),
+            ("/cases/start", null),
             ("/cases/start/admission", null),
             ("/cases/start/recognition", null)
         );

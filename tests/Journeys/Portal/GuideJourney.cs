@@ -30,7 +30,10 @@ public sealed partial class GuideJourney(Browser browser)
         await SeeAsync(page, "/work", "cell-work", to: ".tasks");
         await page.PictureAsync("inbox");
         await page.PictureAsync("inbox-360", 360);
+        await SeeAsync(page, "/my-cell");
+        await page.PictureAsync("my-cell");
         await SeeAsync(page, "/cases/start");
+        await page.PictureAsync("start");
         await SeeAsync(page, "/work?box=returned");
         await PressAsync(page, "Bổ sung hồ sơ theo yêu cầu");
         await SeeAsync(page, "/work?box=queue");

@@ -21,6 +21,11 @@ public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.D
         "/members",
         "/digest",
         "/account",
+        "/my-cell",
+        "/members/1",
+        "/members/17",
+        "/cases/start",
+        "/cases/start/transfer",
         "/cases/start/admission"
     )]
     [InlineData(

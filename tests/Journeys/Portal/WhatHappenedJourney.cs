@@ -1,6 +1,7 @@
 using Microsoft.Playwright;
 using Procedures.Api.Host.Demo;
 using Procedures.Journeys.Designer;
+using Procedures.Tests;
 
 namespace Procedures.Journeys.Portal;
 
@@ -67,6 +68,8 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
         var id = await hand.Page.StartedCaseAsync();
         await PlanAsync(hand);
         await AgreeAsync(official, "bithu.thon6");
+        // the answers are counted beside the request
+        await Eventually.TrueAsync(async () => await onlooker.NextAsync(id) is not null);
         await official.CarryAsync(id);
         await onlooker.MoveToAsync("2026-01-06");
 
@@ -93,8 +96,12 @@ public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutpu
     private static async Task AgreeAsync(Official official, string secretary)
     {
         await official.SignInAsync(secretary);
-        await official.Page.GotoAsync("/work");
         var asked = official.Page.Locator(".task", new() { HasText = "GT 2026/" }).GetByRole(AriaRole.Link);
+        await Eventually.TrueAsync(async () =>
+        {
+            await official.Page.GotoAsync("/work");
+            return await asked.IsVisibleAsync();
+        });
         await official.DoAsync((await asked.GetAttributeAsync("href"))!.Split('/')[^1]);
     }
 
