@@ -12,7 +12,7 @@ internal static class EveryPageBenchmark
     /// <summary>A page that takes more than half of its limit is measured this often again.</summary>
     private const int FurtherRounds = 4;
 
-    /// <summary>A page that is this slow is measured once only.</summary>
+    /// <summary>A page that is this slow gets no further rounds.</summary>
     private const int HopelessMs = 1_000;
 
     private const int Slowest = 10;
@@ -99,7 +99,7 @@ internal static class EveryPageBenchmark
     private static async Task MeasureAsync(List<Visit> visits, int rounds)
     {
         for (var round = 0; round < rounds; round++)
-            foreach (var visit in visits.Where(visit => visit.Province.Count == 0 || visit.ProvinceMs < HopelessMs))
+            foreach (var visit in visits.Where(visit => visit.Province.Count < Rounds || visit.ProvinceMs < HopelessMs))
                 await visit.Visitor.MeasureAsync(visit);
     }
 

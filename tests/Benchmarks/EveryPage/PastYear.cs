@@ -73,8 +73,9 @@ internal static class PastYear
             from copies k cross join meetings m where m.case_id = k.original on conflict do nothing
             """,
         """
-            insert into papers (issuer, series, book, number, serial, case_id, code, step, paper_date, lapsed)
-            select k.commune, p.series, p.book, k.serial || '-' || p.series, k.serial, k.id, p.code, p.step, k.day, p.lapsed
+            insert into papers (issuer, series, book, number, serial, case_id, code, step, paper_date, lapsed, paper)
+            select k.commune, p.series, p.book, k.serial || '-' || p.series, k.serial, k.id, p.code, p.step, k.day,
+              p.lapsed, p.code
             from copies k cross join papers p where p.case_id = k.original on conflict do nothing
             """,
         "drop table copies",

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Deadlines;
@@ -24,7 +25,7 @@ public sealed record ReachedCase(
 );
 
 /// <summary>The open cases and deadlines that a change of what the office keeps would touch.</summary>
-public sealed class OverrideImpactStore(IDatabase database, CaseStore cases)
+public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, ProvinceSums sums)
 {
     private static readonly CaseStatus[] Open = [CaseStatus.Running, CaseStatus.Suspended];
 
@@ -35,11 +36,24 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases)
     )
     {
         await using var db = database.Open();
-        return await db.CasesVisibleTo(scope)
-            .Where(row => Open.Contains(row.Status))
-            .GroupBy(row => row.Procedure)
-            .Select(group => new { group.Key, Count = group.Count() })
-            .ToDictionaryAsync(group => group.Key, group => group.Count, cancel);
+        if (!scope.SeesEverywhere || scope.IsHost)
+            return await CountAsync(db.CasesVisibleTo(scope));
+        var ordinary = db.CasesVisibleTo(scope).Where(row => row.Class < NeedToKnow.From);
+        var forAll = await sums.GetAsync("running cases", () => CountAsync(ordinary));
+        var circle = Secrecy.Gate.Circle(db, scope);
+        var restricted = await CountAsync(
+            db.CasesVisibleTo(scope).Where(row => circle.Contains(row.Id) && row.Class >= NeedToKnow.From)
+        );
+        return forAll
+            .Concat(restricted)
+            .AggregateBy(count => count.Key, 0, (sum, count) => sum + count.Value)
+            .ToDictionary();
+
+        Task<Dictionary<string, int>> CountAsync(IQueryable<CaseRow> rows) =>
+            rows.Where(row => Open.Contains(row.Status))
+                .GroupBy(row => row.Procedure)
+                .Select(group => new { group.Key, Count = group.Count() })
+                .ToDictionaryAsync(group => group.Key, group => group.Count, cancel);
     }
 
     /// <summary>The open cases of some procedures, those first that stand at one of the steps.</summary>
