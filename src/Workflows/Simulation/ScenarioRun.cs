@@ -59,7 +59,9 @@ public sealed partial class ScenarioRun
         {
             ChecksReplay = checksReplay,
         };
-        about = subject.Organisation is { } place
+        var isOnlyForProvince = procedure?.Start.For is [OrganisationTypes.Province];
+        var named = subject.Organisation ?? (isOnlyForProvince ? Places.Province : null);
+        about = named is { } place
             ? Place(place) ?? throw new FormatException($"“{place}” is no place of the scene")
             : ground.Cell;
         Province.Recurring = (scenario.Procedure, about);
