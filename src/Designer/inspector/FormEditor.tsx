@@ -23,6 +23,7 @@ const optionSources = [
     id: 'cell-candidates',
     label: { vi: 'Đảng viên được ứng cử vào cấp ủy chi bộ', en: 'Members of the cell who may stand' },
   },
+  { id: 'neighbour-cells', label: { vi: 'Các chi bộ khác cùng đảng bộ', en: 'Other cells of the same committee' } },
   { id: 'cell-members', label: { vi: 'Đảng viên của chi bộ', en: 'Members of the cell' } },
   { id: 'committee-members', label: { vi: 'Cấp ủy viên', en: 'Members of the committee' } },
   { id: 'organisations', label: { vi: 'Các tổ chức đảng', en: 'Organisations' } },

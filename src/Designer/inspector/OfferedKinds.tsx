@@ -6,6 +6,7 @@ import { useFrame } from './frame';
 const memberStates = [
   { id: 'official', label: { vi: 'Đảng viên chính thức', en: 'Full members' } },
   { id: 'probationary', label: { vi: 'Đảng viên dự bị', en: 'Probationary members' } },
+  { id: 'expelled', label: { vi: 'Cả người đã bị khai trừ', en: 'Also those who were expelled' } },
 ];
 
 /** Narrows what a chooser offers: organisations by their type, members by their state or post. */

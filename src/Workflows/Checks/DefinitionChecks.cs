@@ -47,6 +47,7 @@ public static class DefinitionChecks
         new UsedBeforeFilled(),
         new EmptyOnSomeWay(),
         new ComparedWithWords(),
+        new DecidesBlind(),
         new EmptyMail(),
         new SecretInMail(),
         new SameName(),

@@ -72,10 +72,12 @@ public sealed record PostGiven(
                 : new($"Không có chức danh “{role}”.", $"There is no post “{role}”.");
         if (Body is not { } body || !look.Directory.Bodies.IsKnown(body))
             return new($"Không có tập thể “{Body}”.", $"There is no body “{Body}”.");
+        var sitting = look.Directory.Body(Place, body, From);
         return
             !Beyond
             && look.SeatsOf(Place) is { } seats
-            && look.Directory.Body(Place, body, From).Count(one => one.Person != Of) >= seats
+            && sitting.Length >= seats
+            && sitting.All(member => member.Person != Of)
             ? new(
                 $"Cấp ủy đã đủ {seats} người như đại hội quyết định.",
                 $"The committee is complete: {seats}, as its congress decided."

@@ -28,7 +28,11 @@ public sealed record AskedAnswer(
     string? Ladder,
     Text? Instructions,
     JsonArray? Receipts
-);
+)
+{
+    /// <summary>The title of the answer's page; null: the name of the step.</summary>
+    public Text? Question { get; init; }
+}
 
 /// <summary>
 /// The small procedure of an answer, in the format of every other: somebody answers, may correct it until the last day, and it ends as he answered. With receipts who was
@@ -242,6 +246,8 @@ internal static class AnswerDrawing
         );
         if (asked.Receipts is not null)
             step["eventDate"] = "toldOn";
+        if (asked.Question is { } question)
+            step["question"] = new JsonObject { ["vi"] = question.Vi, ["en"] = question.En };
         if (asked.Together is not null)
             step["together"] = asked.Together.DeepClone();
         if (asked.Instructions is { } words)

@@ -118,6 +118,9 @@ public abstract partial record HumanStep
     /// <summary>Somebody decides on what others have prepared: the facts stand beside his form, and what is printed with his outcome is thereby signed.</summary>
     public virtual bool Decides => false;
 
+    /// <summary>A person or a body judges here. The page shows who asks, the facts and what others said.</summary>
+    public virtual bool NeedsFacts => Decides || Question is not null;
+
     /// <summary>What the button says that sends it; null: "Send", and the outcome.</summary>
     public virtual Text? Act => null;
 

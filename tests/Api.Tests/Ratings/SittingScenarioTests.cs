@@ -29,6 +29,12 @@ public sealed class SittingScenarioTests
                 "Tập thể Chi bộ thôn 1 chưa được xếp loại; đồng chí đưa tập thể vào cùng phiên họp này hoặc làm trước.",
             ]);
 
+        // the form says so before anything is typed, and names the case
+        var waiting = await host.StateAsync(rating.Of(member));
+        var ballot = waiting.WorkItems.Values.Single();
+        var offer = await host.Get<CaseDryRun>().OfferAsync(waiting, ballot.Id, ByExample.ActorOf(ballot));
+        offer.Obstacles.ShouldHaveSingleItem().First.ShouldBe([cell]);
+
         // who confirms the counts does so when all rows are there
         var teller = TimersHost.As(Roles.Teller, DemoProvince.MainCell).Person!.Value.Value;
         (

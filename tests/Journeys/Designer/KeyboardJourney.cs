@@ -102,7 +102,7 @@ public sealed class KeyboardJourney(Browser browser, DemoApp shared)
         await FollowAsync(hand, "Điền mẫu");
         await hand.TabToAsync(blueprint.Step(first).WordsOf("accept"));
         await hand.PressAsync("Space");
-        await FollowAsync(hand, "Tiếp tục");
+        await FollowAsync(hand, "Gửi");
         await Assertions
             .Expect(hand.Page.GetByRole(AriaRole.Heading, new() { Name = blueprint.Step(next).Name }))
             .ToBeVisibleAsync();

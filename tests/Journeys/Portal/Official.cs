@@ -113,12 +113,29 @@ internal sealed class Official(IPage page, string url)
         await page.LoadedAsync();
     }
 
-    public Task ChooseFirstOutcomeAsync() => page.Locator("input[name=outcome]").First.CheckAsync();
+    public async Task ChooseFirstOutcomeAsync()
+    {
+        await ToLastPartAsync();
+        await page.Locator("input[name=outcome]").First.CheckAsync();
+    }
+
+    /// <summary>A meeting comes in parts, and on a phone so does a long form. The last part sends.</summary>
+    public async Task ToLastPartAsync()
+    {
+        while (await page.Locator("[data-next]").IsVisibleAsync())
+            await page.Locator("[data-next]").ClickAsync();
+        if (await page.Locator("a[href='#agenda']").IsVisibleAsync())
+        {
+            await page.Locator("a[href='#agenda']").ClickAsync();
+            await page.Locator("#agenda").WaitForAsync();
+        }
+    }
 
     /// <summary>Fills an open step with the demo's example, takes its straight way and signs what has to be signed.</summary>
     public async Task DoAsync(string item)
     {
         await OpenAsync(item);
+        await ToLastPartAsync();
         if (await page.GetByRole(AriaRole.Button, new() { Name = "Điền mẫu" }).CountAsync() > 0)
             await PressAsync("Điền mẫu");
         if (await page.Locator("input[name=outcome]").CountAsync() > 0)
@@ -130,7 +147,8 @@ internal sealed class Official(IPage page, string url)
     /// <summary>Presses the step's main button, and the one that names the act on the check-answers page.</summary>
     public async Task SendAsync()
     {
-        await page.LeaveAsync(() => page.Locator("main button[value=send]").ClickAsync());
+        await ToLastPartAsync();
+        await page.LeaveAsync(() => page.Locator("main button[value=send]:visible").ClickAsync());
         if (!page.Url.Contains("/check", StringComparison.Ordinal))
             return;
         await page.LeaveAsync(() => page.Locator("main form button.main").ClickAsync());

@@ -10,6 +10,7 @@ using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -66,9 +67,17 @@ public sealed class CaseQueries(
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
-        var view = CaseViews.Of(found, await views.ContextAsync(viewer, language, found.State));
+        var context = await views.ContextAsync(viewer, language, found.State);
+        var view = CaseViews.Of(found, context with { Members = ActorsOf(found) });
         return view.Votes.Count == 0 ? view : view with { Votes = await ComparedAsync(view.Votes, found.State) };
     }
+
+    /// <summary>Whoever has acted in the case, by name. A helper holds no post, so the directory does not know him.</summary>
+    private static Dictionary<PersonId, string> ActorsOf(FoundCase found) =>
+        found
+            .Entries.Where(entry => entry.Person is not null)
+            .DistinctBy(entry => entry.Person)
+            .ToDictionary(entry => entry.Person!.Value, entry => entry.PersonName);
 
     /// <summary>Marks each vote of a cell whose base the register has changed since.</summary>
     private async Task<IReadOnlyList<VoteResultView>> ComparedAsync(
@@ -110,7 +119,7 @@ public sealed class CaseQueries(
         var changed = events
             .OfType<RegisterChanged>()
             .SelectMany(change => change.Effects)
-            .Select(effect => effect.Of)
+            .SelectMany(effect => new[] { effect.Of, (effect as HelperAssigned)?.Helper })
             .OfType<PersonId>();
         var corrected = events
             .OfType<StepCorrected>()

@@ -12,6 +12,7 @@ internal static class CasesRegistration
             .AddSingleton<Views>()
             .AddSingleton<CaseQueries>()
             .AddSingleton<ContentQueries>()
+            .AddSingleton<ReceiptQueries>()
             .AddSingleton<CaseCommands>()
             .AddSingleton<UndoCommands>()
             .AddSingleton<CorrectionQueries>()

@@ -17,7 +17,10 @@ internal static class RegisterSentences
 
     private static Text Of(TreeEffect effect, ViewContext context)
     {
-        var (at, from) = (context.Organisations.NameOf(effect.Organisation ?? default), context.Day(effect.From));
+        // a preview speaks of an organisation before it is founded
+        var at = context.Organisations.Find(effect.Organisation ?? default)?.Name
+            ?? context.Say("tổ chức mới", "the new organisation");
+        var from = context.Day(effect.From);
         string Post(string? role, string? body) =>
             role is not null ? context.Organisations.Roles.NameOf(role, context.English).ToLowerInvariant()
             : body is not null ? context.Organisations.Bodies.NameOf(body, context.English).ToLowerInvariant()

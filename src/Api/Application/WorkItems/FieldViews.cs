@@ -25,6 +25,9 @@ internal sealed record FormSources(
     /// <summary>Whether the form as it is filled demands a field that may stay empty in others.</summary>
     public Func<Field, bool> Demanded { get; init; } = _ => false;
 
+    /// <summary>Whether a check can demand the field at a path.</summary>
+    public Func<string, bool> MayBeDemanded { get; init; } = _ => false;
+
     /// <summary>What fields show that nobody types into, whatever was typed beside them; null: they are among the values.</summary>
     public JsonElement? Given { get; init; }
 
@@ -98,6 +101,7 @@ internal static class FieldViews
             Type = TypeName(field.Type),
             Label = context.Say(field.Label),
             Required = field.Required || field.RequiredWhen is not null && sources.Demanded(field),
+            MayBeDemanded = field.RequiredWhen is not null || sources.MayBeDemanded(sources.Path + field.Id),
             Conditional = field.ShownWhen is not null,
             Shown = field.ShownWhen is null || sources.Shown(field),
             Help = field.Help is { } help ? context.Say(help) : null,

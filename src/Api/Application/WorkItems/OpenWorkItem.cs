@@ -65,6 +65,8 @@ internal sealed class OpenWorkItem(
             Basis = Words.Basis(step.Basis, offer.BasisOn ?? context.Today, context),
             Trouble = Say(offer.Trouble),
             Warnings = [.. offer.Warnings.Select(warning => context.Say(warning))],
+            Obstacles = MayDoWork ? offer.Obstacles : [],
+            NeedsFacts = step.NeedsFacts,
             Form = Form(sources),
             Dossier = [.. Dossier()],
             Outcomes = [.. Outcomes(hidden)],
@@ -99,6 +101,7 @@ internal sealed class OpenWorkItem(
         )
         {
             Demanded = field => offer.Demanded.Contains(field.Id),
+            MayBeDemanded = offer.MayBeDemanded.Contains,
             Given = offer.Prefill,
             OriginOf = OriginOf,
         };
@@ -187,8 +190,10 @@ internal sealed class OpenWorkItem(
     private OutcomeView OutcomeOf(OfferedOutcome offered, IReadOnlySet<string> hidden)
     {
         var outcome = offered.Outcome;
+        // whoever does a secret step is in the circle of the others
+        var isInCircle = step.Class.IsNeedToKnow() && MayDoWork;
         var returnsTo = offered
-            .ReturnsTo.Where(to => !hidden.Contains(to))
+            .ReturnsTo.Where(to => isInCircle || !hidden.Contains(to))
             .Select(to => new ReturnStepView(to, Words.Step(to, definition, context).Name));
         var papers = step.Dossier.Where(line => line.Outcomes.Contains(outcome.Id)).Select(line => line.Code);
         return new OutcomeView(

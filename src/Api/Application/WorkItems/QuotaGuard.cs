@@ -35,18 +35,22 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun looks, Turns turns, 
     ) => await RefusalsAsync(commands, await CountedAsync(commands), context);
 
     /// <summary>An example is one that is accepted.</summary>
-    public async Task<Offer> WithinAsync(Offer offer, CaseState @case, WorkItem item, Actor by, ViewContext context)
+    public async Task<JsonElement> WithinAsync(
+        JsonElement form,
+        CaseState @case,
+        WorkItem item,
+        Actor by,
+        ViewContext context
+    )
     {
         if (
             !IsCounted(@case, item)
-            || (
-                await OverAsync(await CountedAsync([(0, new SheetDryRun(@case, item, by, offer.Examples))]), context)
-            ).Count == 0
+            || (await OverAsync(await CountedAsync([(0, new SheetDryRun(@case, item, by, form))]), context)).Count == 0
         )
-            return offer;
-        var examples = JsonNode.Parse(offer.Examples.GetRawText())!;
+            return form;
+        var examples = JsonNode.Parse(form.GetRawText())!;
         examples[GradedFields.Down] = true;
-        return offer with { Examples = JsonSerializer.SerializeToElement(examples) };
+        return JsonSerializer.SerializeToElement(examples);
     }
 
     private bool IsCounted(CaseState @case, WorkItem item) =>

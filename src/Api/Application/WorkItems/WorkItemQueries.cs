@@ -50,7 +50,10 @@ public sealed class WorkItemQueries(
         var by = WorkItemCommands.Actor(viewer, found.State, found.Item, context);
         var offer = await looks.OfferAsync(found.State, key.Item, by, draft?.Data);
         if (demo.On)
-            offer = await quota.WithinAsync(offer, found.State, found.Item, by, context);
+            offer = offer with
+            {
+                Examples = await quota.WithinAsync(offer.Examples, found.State, found.Item, by, context),
+            };
         context = await NamingAsync(
             viewer,
             (offer.Step ?? definition.Step(found.Item.Step)).Fields,
@@ -68,6 +71,7 @@ public sealed class WorkItemQueries(
             definition.SecretSteps().Except([found.Item.Step]),
             context
         );
+        item = item with { AskedBy = AskedBy(found.State, context) };
         if (!offer.Foreseen.IsEmpty)
             item = item with { Foreseen = await foreseen.OfAsync(offer.Foreseen, context) };
         if (definition.Step(found.Item.Step).Agenda is not { } sheet)
@@ -90,6 +94,43 @@ public sealed class WorkItemQueries(
                     .Select(AgendaLines.Of),
             ],
         };
+    }
+
+    /// <summary>In a demo: the begun form, completed with examples. Null: there are none for the viewer.</summary>
+    public async Task<JsonElement?> FillByExampleAsync(Viewer viewer, WorkItemKey key, CompleteRequest begun)
+    {
+        if (!demo.On || await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found)
+            return null;
+        var context = views.Context(viewer, Language.Vietnamese);
+        var by = WorkItemCommands.Actor(viewer, found.State, found.Item, context);
+        var form = await looks.FillByExampleAsync(found.State, WorkItemCommands.Command(key, begun, by));
+        return await quota.WithinAsync(form, found.State, found.Item, by, context);
+    }
+
+    /// <summary>Those of the cases that the viewer may see.</summary>
+    public async Task<IReadOnlyList<CaseReference>> VisibleAsync(
+        Viewer viewer,
+        IReadOnlyCollection<CaseId> ids,
+        Language language
+    )
+    {
+        var context = views.Context(viewer, language);
+        var states = await cases.StatesAsync(viewer.ForReads(), ids);
+        return
+        [
+            .. ids.Where(states.ContainsKey)
+                .Select(id => CaseViews.Reference(states[id], views.Definition(states[id]), context)),
+        ];
+    }
+
+    /// <summary>Says for whom a sub-case is done. It uses only what the sub-case was given.</summary>
+    private static string? AskedBy(CaseState @case, ViewContext context)
+    {
+        if (@case.Parent is not { } parent)
+            return null;
+        if (parent.Given is { } given && given.TryGetValue(Consultation.AskedBy, out var asker))
+            return context.Say($"Nơi gửi: {asker}.", $"Sent by {asker}.");
+        return context.Say($"Thuộc đợt: {parent.Name}.", $"Part of: {parent.Name}.");
     }
 
     /// <summary>With the names of members who stand in the form. What somebody has typed there himself tells him nobody whom he could not look up.</summary>

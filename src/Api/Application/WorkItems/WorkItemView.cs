@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Procedures.Api.Application.Cases;
+using Procedures.Running;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
@@ -44,6 +45,19 @@ public sealed record WorkItemView
 
     /// <summary>Whom a later step of the case will touch, in sentences; empty where the procedure shows nothing beforehand.</summary>
     public IReadOnlyList<string> Foreseen { get; init; } = [];
+
+    /// <summary>What has to happen first. Only who may do the work is told.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<Obstacle> Obstacles { get; init; } = [];
+
+    /// <summary>Of a sub-case: who has asked for it, as a sentence.</summary>
+    [JsonIgnore]
+    public string? AskedBy { get; init; }
+
+    /// <summary>A person or a body judges here.</summary>
+    [JsonIgnore]
+    public bool NeedsFacts { get; init; }
+
     public required FormView Form { get; init; }
     public required IReadOnlyList<DossierLineView> Dossier { get; init; }
     public required IReadOnlyList<OutcomeView> Outcomes { get; init; }
@@ -143,6 +157,10 @@ public sealed record FieldView
     /// <summary>With that outcome it has to be filled in.</summary>
     [JsonIgnore]
     public bool RequiredWithIt { get; init; }
+
+    /// <summary>It is not required now, but other answers or a check can demand it.</summary>
+    [JsonIgnore]
+    public bool MayBeDemanded { get; init; }
     public string? Help { get; init; }
     public IReadOnlyList<OptionView>? Options { get; init; }
     public string? OptionsFrom { get; init; }

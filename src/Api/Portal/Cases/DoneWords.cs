@@ -10,10 +10,7 @@ internal static class DoneWords
                 "Đã lập hồ sơ. Việc đầu tiên đang chờ ở dưới đây.",
                 "The case is open. Its first step waits below."
             ),
-            "completed" => new(
-                "Đã ghi nhận. Bước tiếp theo đã được giao.",
-                "Recorded. The next step has been assigned."
-            ),
+            "completed" => new("Đã ghi nhận.", "Recorded."),
             "confirm" => new(
                 "Đã ghi kết quả kiểm phiếu. Người kiểm phiếu thứ hai xác nhận thì kết quả có hiệu lực.",
                 "The count is recorded. It takes effect when the second teller confirms it."

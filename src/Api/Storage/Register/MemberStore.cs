@@ -29,6 +29,9 @@ public sealed record MemberFilter(
 
     /// <summary>Only these people; null: all.</summary>
     public IReadOnlyList<PersonId>? People { get; init; }
+
+    /// <summary>Beside the members, those who were expelled, as far as the reader may know of it.</summary>
+    public bool WithExpelled { get; init; }
 }
 
 public sealed record MemberListRow(
@@ -208,6 +211,8 @@ public sealed class MemberStore
             rows = rows.Where(row => people.Contains(row.Id));
         rows = filter.State switch
         {
+            null when filter.WithExpelled && ToldOf(scope) is var told => rows.Where(PersonRow.IsMember)
+                .Concat(rows.Where(row => row.State == MemberStates.Expelled && told.Contains(row.Cell))),
             null => rows.Where(PersonRow.IsMember),
             // an expulsion shows in no list of those who are told of no sanction: for them he is one of those on no list
             MemberStates.Expelled when !scope.IsHost && ToldOf(scope) is var told => rows.Where(row =>

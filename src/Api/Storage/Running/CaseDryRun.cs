@@ -79,6 +79,24 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
         ).Offer;
     }
 
+    /// <summary>A begun form, completed with examples.</summary>
+    public async Task<JsonElement> FillByExampleAsync(
+        CaseState @case,
+        CompleteWorkItem begun,
+        CancellationToken cancel = default
+    )
+    {
+        var current = await register.RefreshAsync(cancel);
+        var filled = await LookAsync(
+            current,
+            @case.Id,
+            begun.By,
+            facts => OfferWork.FillByExample(@case, VersionOf(@case, current), facts, begun, clock.Now),
+            cancel
+        );
+        return ((OfferedExample)filled).Form;
+    }
+
     /// <summary>The same of many rows of a sheet: what they ask is read for all at once.</summary>
     public async Task<IReadOnlyList<Offer>> OfferManyAsync(
         IReadOnlyList<SheetDryRun> rows,

@@ -54,6 +54,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                 run.Facts.Organisations.WithinAt(run.State.Organisation, Day)
                     .Where(id => OrganisationTypes.IsCell(run.Facts.Organisations.TypeAt(id, Day)))
             ),
+            "neighbour-cells" => Organisations(NeighbourCells()),
             FormReader.Alike =>
             [
                 .. run.Alike(null)
@@ -128,6 +129,16 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                 .DistinctBy(one => one.Person)
                 .Select(one => new FieldOption(one.Person.ToString(), new Text(one.Name))),
         ];
+
+    /// <summary>The other cells below the committee above the case's organisation.</summary>
+    private IEnumerable<OrganisationId> NeighbourCells() =>
+        run
+            .Facts.Organisations.AncestorsAt(run.State.Organisation, Day)
+            .Take(1)
+            .SelectMany(above => run.Facts.Organisations.WithinAt(above, Day))
+            .Where(id =>
+                id != run.State.Organisation && OrganisationTypes.IsCell(run.Facts.Organisations.TypeAt(id, Day))
+            );
 
     /// <summary>The case's own cell, and what stands around it.</summary>
     private IEnumerable<OrganisationId> Near() =>

@@ -47,6 +47,12 @@ public sealed record Offer(
     /// <summary>Fields that may stay empty in other forms and not in this one (their <c>requiredWhen</c> holds).</summary>
     public ImmutableSortedSet<string> Demanded { get; init; } = [];
 
+    /// <summary>Optional fields that a check or a passed deadline can demand; a column as "repeat.column".</summary>
+    public ImmutableSortedSet<string> MayBeDemanded { get; init; } = [];
+
+    /// <summary>What has to happen before the straight way can be taken.</summary>
+    public ImmutableArray<Obstacle> Obstacles { get; init; } = [];
+
     /// <summary>What the rules cannot answer for the form as it is filled (a meeting before the oldest value that we know); null when they can.</summary>
     public Text? Trouble { get; init; }
 
@@ -93,6 +99,9 @@ public abstract record OfferResult
 
 public sealed record Offered(Offer Offer) : OfferResult;
 
+/// <summary>A form that was completed with examples.</summary>
+public sealed record OfferedExample(JsonElement Form) : OfferResult;
+
 public sealed record OfferNeeds(ImmutableArray<FactKey> Keys) : OfferResult;
 
 /// <summary>What a withdrawal, a move or an event would be: the drawn interrupt that fits now (null: none) with the fields that it demands now, and what may be chosen in them.</summary>
@@ -133,6 +142,30 @@ public static class OfferWork
         catch (RuleFaultException fault)
         {
             return new Offered(Nothing with { Trouble = fault.Sentence });
+        }
+    }
+
+    /// <summary>Completes a begun form with examples that fit its answers and its outcome. Rows are replaced.</summary>
+    public static OfferResult FillByExample(
+        CaseState @case,
+        Definition definition,
+        Facts facts,
+        CompleteWorkItem begun,
+        Instant now
+    )
+    {
+        try
+        {
+            var run = new Run(@case, definition, facts, begun.By, now);
+            return new OfferedExample(run.FillByExample(@case.WorkItems[begun.WorkItem], begun.Data, begun.Outcome));
+        }
+        catch (FactMissing missing)
+        {
+            return new OfferNeeds(missing.Keys);
+        }
+        catch (RuleFaultException)
+        {
+            return new OfferedExample(begun.Data);
         }
     }
 

@@ -17,9 +17,12 @@ internal sealed partial class Run
         look = look with { Typed = JsonSerializer.SerializeToElement(Drawn(look.Step)) };
         var meeting = confirms ? null : MeetingOf(look);
         var prefill = Prefill(look, meeting);
-        look = look with { Typed = typed ?? prefill };
+        look = look with { Typed = typed is { } draft && !confirms ? WithReadOnly(look.Step, draft) : prefill };
         var directory = new RunDirectory(this, step.DayOfEvent(look));
         var asked = look.Step with { Fields = step.Sheet(look) };
+        var late = LateDeadline(item, step);
+        if (late is not null)
+            asked = WithLateReason(asked);
         var values = Values(asked, look.Typed);
         var sheet = step.Offer(look);
         var scores = Look.Try(() => OfferScores(asked, look.Typed), out var unscored);
@@ -36,9 +39,11 @@ internal sealed partial class Run
             prefill,
             isLike ? CaseJson.Empty : Example(look, asked, outcomes.FirstOrDefault()?.Outcome.Id, directory),
             Options(asked, values, directory, isLike ? step.Together?.Header ?? [] : []),
-            LateDeadline(item, step)
+            late
         )
         {
+            Obstacles = confirms || isLike ? [] : Obstacles(asked, look.Typed),
+            MayBeDemanded = [.. CheckedFields(asked), .. late is null ? [] : new[] { LateReason.Id }],
             BasisOn = step.Basis is { } basis ? DayOf(basis) : null,
             Scores = scores ?? ImmutableSortedDictionary<string, OfferedScores>.Empty,
             Step = asked,
@@ -93,21 +98,13 @@ internal sealed partial class Run
                 ),
         ];
 
-    /// <summary>An example of each field, with what the kind knows of the whole.</summary>
-    private JsonElement Example(Look look, HumanStep asked, string? outcome, RunDirectory directory)
+    /// <summary>A browser does not post what nobody can type, but conditions read it.</summary>
+    private JsonElement WithReadOnly(HumanStep step, JsonElement typed)
     {
-        var usual = FormReader.Example(asked, outcome, Values(asked, CaseJson.Empty), Today, directory);
-        var own = definition.Step(asked.Id).Example(look);
-        if (own.Count == 0 && asked.Fields.All(field => field.Scores is null))
-            return usual;
-        var data = JsonNode.Parse(usual.GetRawText())!.AsObject();
-        Look.Try(() => ScoreExample(asked, data), out _);
-        foreach (var (field, value) in own)
-            if (value is null)
-                data.Remove(field);
-            else
-                data[field] = value.DeepClone();
-        return JsonSerializer.SerializeToElement(data);
+        var form = typed.ValueKind == JsonValueKind.Object ? JsonNode.Parse(typed.GetRawText())!.AsObject() : [];
+        foreach (var field in step.Fields.Where(field => field is { ReadOnly: true, Prefill: not null }))
+            form[field.Id] = field.Prefill!.Of(Values(step, typed)).ToJson();
+        return JsonSerializer.SerializeToElement(form);
     }
 
     internal OfferedInterrupt OfferInterrupt(InterruptCommand command)

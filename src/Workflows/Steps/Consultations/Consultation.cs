@@ -15,6 +15,9 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         Changes = "changes",
         Disagree = "disagree";
 
+    /// <summary>Among what an answer is given: the name of the organisation that asks.</summary>
+    public const string AskedBy = "asked.by";
+
     public override string Kind => "consultation";
 
     /// <summary>How long there is to answer, by how much that is extended once when too few have, and how many are enough; the last two may be missing.</summary>
@@ -51,9 +54,27 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
             Period = null,
             Given = launched
                 .Given.SetItem(AnswerDrawing.Until, JsonSerializer.SerializeToElement(After(today, values)))
-                .SetItem(AnswerDrawing.Number, JsonSerializer.SerializeToElement(@case.Number)),
+                .SetItem(AnswerDrawing.Number, JsonSerializer.SerializeToElement(NumberOfRound(@case)))
+                .SetItem(AskedBy, JsonSerializer.SerializeToElement(Asker(@case, facts))),
         };
     }
+
+    /// <summary>Answers are numbered behind this. A second consultation of a case gets "-L2", or its numbers would be taken.</summary>
+    private string NumberOfRound(CaseState @case)
+    {
+        var ended = @case
+            .Visits.Where(visit => visit.Value.Record?.TryGetProperty(AnswerDrawing.Silent, out _) == true)
+            .Select(visit => visit.Key);
+        var running = @case
+            .WorkItems.Values.Where(item => item.Assignees.IsEmpty || item.Part == Adjusting)
+            .Select(item => item.Step);
+        var others = ended.Union(running).Count(step => step != Id);
+        return others == 0 ? @case.Number : $"{@case.Number}-L{others + 1}";
+    }
+
+    /// <summary>The organisation that did the last step: a commune asks, also in a case about one of its cells.</summary>
+    private static string Asker(CaseState @case, Facts facts) =>
+        facts.Organisations.NameOf(@case.Visits.Values.MaxBy(visit => visit.Number)?.Handler ?? @case.Organisation);
 
     internal override Settled? End(Look look, CampaignCounts counts)
     {
@@ -227,6 +248,7 @@ internal static class ConsultationKind
         "deadline",
         "together",
         "instructions",
+        "question",
         "checks",
         "eventDate",
         "dossier",
@@ -384,7 +406,15 @@ internal static class ConsultationKind
                 StepInput.Text("En", InputEditor.Text, "Bằng tiếng Anh", "In English", "", "")
             ),
             .. StepKind.Human.Where(input =>
-                input.Name is "Who" or "Instructions" or "Fields" or "Together" or "Class" or "Neutral" or "Effects"
+                input.Name
+                    is "Who"
+                        or "Instructions"
+                        or "Question"
+                        or "Fields"
+                        or "Together"
+                        or "Class"
+                        or "Neutral"
+                        or "Effects"
             ),
             StepKind.DrawnOutcomes,
         ],
@@ -404,7 +434,10 @@ internal static class ConsultationKind
             activity["ladder"].Input.Text,
             activity["instructions"].Input.Words(activity["en"]["instructions"].Text),
             Items(activity["receipts"].Input) is { Count: > 0 } ways ? ways : null
-        );
+        )
+        {
+            Question = activity["question"].Input.Words(),
+        };
         var step = new Consultation(id, label)
         {
             AnswerWithin = activity["deadline"].Input.RequiredText("deadline"),

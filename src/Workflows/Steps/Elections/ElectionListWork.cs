@@ -78,8 +78,19 @@ internal sealed class ElectionListWork : IElectionWork
 
     private bool IsAnew => !before.Course.Rounds.IsEmpty;
 
+    /// <summary>Everybody among whom the meeting elects has a post already. The seat stays vacant.</summary>
+    private bool IsNobodyLeft => electorate.Among is { } among && among.All(electorate.Posts.Contains);
+
+    private Text NobodyLeft =>
+        new(
+            $"Không còn ai để bầu làm {Office}: những người bầu được đều đã nhận chức danh khác. Chức danh này để khuyết.",
+            "Everybody who could be elected has another post. This one stays vacant."
+        );
+
     public ImmutableArray<Field> Sheet(ImmutableArray<Field> drawn)
     {
+        if (IsNobodyLeft)
+            return [.. drawn.Where(field => field.Id == ElectionFields.MeetingDate)];
         var list = List(look.Typed);
         return
         [
@@ -178,6 +189,7 @@ internal sealed class ElectionListWork : IElectionWork
         var added = free.Where(person =>
                 electorate.ReasonsAgainst(person).IsEmpty && !electorate.Committee.Contains(person)
             )
+            .OrderBy(HasWonAPost)
             .Take(Math.Max(0, seats + (rules.SurplusRequired ? 1 : 0) - names.Length))
             .ToArray();
         data[ElectionFields.Floor] = new JsonArray([
@@ -199,10 +211,17 @@ internal sealed class ElectionListWork : IElectionWork
         return data;
     }
 
+    private bool HasWonAPost(PersonId person) =>
+        day.Before.Any(other =>
+            other.Step.Role is not null && other.Record.Elected.Any(winner => winner.Member == person)
+        );
+
     public OfferedSheet Offer()
     {
         if (@base.Size == 0)
             return new() { Trouble = day.TooFew() };
+        if (IsNobodyLeft)
+            return new() { Result = NobodyLeft };
         var list = List(look.Typed);
         return new()
         {
@@ -247,6 +266,12 @@ internal sealed class ElectionListWork : IElectionWork
     {
         if (day.TooFew() is { } few)
             return new(Election.NoMeeting, few) { TookPlace = false, Record = Settled.Recorded(before) };
+        if (IsNobodyLeft)
+            return new(Election.Incomplete, NobodyLeft)
+            {
+                TookPlace = false,
+                Record = Settled.Recorded(before with { Office = Office, Words = NobodyLeft.Vi }),
+            };
         var list = List(look.Typed);
         foreach (var problem in list.Problems)
             errors.Add(problem.Path, new(problem.Vi, problem.En));

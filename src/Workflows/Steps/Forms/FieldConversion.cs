@@ -13,7 +13,7 @@ internal static partial class FieldConversion
 {
     public const int TextLength = 500,
         LongTextLength = 10_000,
-        MaxRows = 200;
+        MaxRows = FormReader.MostRows;
 
     /// <summary>More than anything that an office counts, and far from where sums end.</summary>
     internal const decimal MostNumber = 1_000_000_000_000_000;

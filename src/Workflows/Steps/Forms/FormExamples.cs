@@ -128,6 +128,8 @@ internal static class FormExamples
     /// <summary>In the n-th row the n-th member, cell or item of a list: two sponsors are two people.</summary>
     private static JsonValue? Nth(Field field, int n, IValues values, IFormDirectory directory)
     {
+        if (n > 0 && field is { Type: FieldType.Text, Example: null, Prefill: null })
+            return JsonValue.Create($"Mẫu {n + 1}");
         if (
             field.Example is not null
             || field.Type is not (FieldType.Member or FieldType.Choice) && field.OptionsFrom != FormReader.Cells

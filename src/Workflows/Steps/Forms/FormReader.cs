@@ -11,6 +11,9 @@ namespace Procedures.Steps;
 /// </summary>
 public static class FormReader
 {
+    /// <summary>The most rows of a repeat: the delegates of the largest congress fit.</summary>
+    public const int MostRows = 1_000;
+
     /// <summary>
     /// The normalised data, and what is wrong with it. <paramref name="values"/> is the case as the step sees it; the form's own fields are put in front of it here,
     /// and <c>outcome</c> names the outcome being chosen. An outcome that returns, asks for a supplement or leaves the step unfinished demands no field but those with <c>requiredWhen</c>; what is filled in must be right.

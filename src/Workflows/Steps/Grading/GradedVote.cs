@@ -51,6 +51,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     internal override ImmutableArray<Field> OwnFields => GradedFields.Of(this);
     public override bool IsConfirmed => true;
     public override bool StandsAlone => true;
+    public override bool NeedsFacts => true;
     public override Text? Act => new("Ký và chuyển kết quả bỏ phiếu", "Sign and send the result of the ballot");
     public override string? CompetentAs => Body.CompetentAs;
 

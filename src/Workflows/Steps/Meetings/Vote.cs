@@ -29,6 +29,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
     internal override ImmutableArray<Field> OwnFields => VoteSheetFields.Of(Body);
     public override bool IsConfirmed => true;
     public override bool StandsAlone => true;
+    public override bool NeedsFacts => true;
     public override Text? Act => new("Ký và chuyển kết quả biểu quyết", "Sign and send the result of the vote");
     public override string? CompetentAs => Body.CompetentAs;
 

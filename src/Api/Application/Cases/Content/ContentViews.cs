@@ -58,7 +58,7 @@ internal sealed class ContentViews(
             .In(recorded, words, context)
             .Select(saying => new SaidView(saying.Words, saying.By, saying.Verdict, saying.Agrees))
             .Distinct()
-            .Take(Opinions);
+            .ToArray();
         var last = recorded
             .Steps.TakeLast(Steps)
             .Select(step =>
@@ -70,7 +70,7 @@ internal sealed class ContentViews(
         );
         return new DecisionView(
             KeyFacts.Of(recorded, @case, deciding, words, context),
-            [.. said],
+            [.. said.Take(Opinions)],
             [
                 .. papers
                     .SelectMany(made => made)
@@ -84,7 +84,16 @@ internal sealed class ContentViews(
             Person(brief: true),
             Told(deciding),
             string.Join(" → ", last)
-        );
+        )
+        {
+            MoreSaid = Math.Max(0, said.Length - Opinions),
+            SentBy = recorded
+                .Steps.Select(step => step.Last)
+                .LastOrDefault(round => round.Step != deciding && round.Entry.Person is not null)
+                is { } sent
+                ? Tell(sent)
+                : null,
+        };
     }
 
     /// <summary>What was filled in before the case came to a step where nobody decides but somebody goes on with it; null: nothing was.</summary>
@@ -102,10 +111,13 @@ internal sealed class ContentViews(
 
     /// <summary>The steps that the drawing marks as key, or in which it marks a field: what was typed there is what the decision rests on. A drawing that marks none means all of them.</summary>
     private IEnumerable<RecordedStep> Telling(string at) =>
-        Marks(at) is var marked && marked.Any() ? marked : StepsBefore(at);
+        Marks(at) is var marked && marked.Any(step => step.Last.Node is not Consultation) ? marked : StepsBefore(at);
 
     private IEnumerable<RecordedStep> Marks(string at) =>
-        StepsBefore(at).Where(step => step.Last.Node!.Key || step.Last.Fields.Any(asked => asked.Key));
+        StepsBefore(at)
+            .Where(step =>
+                step.Last.Node is Consultation || step.Last.Node!.Key || step.Last.Fields.Any(asked => asked.Key)
+            );
 
     private IEnumerable<RecordedStep> StepsBefore(string at) =>
         recorded
@@ -131,11 +143,36 @@ internal sealed class ContentViews(
                     .Fields.Where(field => !brief || field is { Identity: false, Private: false })
                     .Select(field => Tell(field, step))
                     .OfType<ContentFieldView>(),
+                .. AnswersOf(step),
             ],
             last.Explanation is { } words ? context.Say(words) : null,
             [.. step.Rounds.SelectMany(round => papers[round.Entry.Number]).Where(paper => paper.Step == last.Step)],
             replaced
         );
+    }
+
+    /// <summary>The answers of a consultation as a table; nothing for other steps.</summary>
+    private IEnumerable<ContentFieldView> AnswersOf(RecordedStep step)
+    {
+        ContentRowView[] rows =
+        [
+            .. Saying
+                .Answers(step, words, context)
+                .Select(answer => new ContentRowView(
+                    [Cell(answer.By), Cell(answer.Verdict), Cell(answer.Words)],
+                    false
+                )),
+        ];
+        string[] columns =
+        [
+            context.Say("Ai trả lời", "Who"),
+            context.Say("Trả lời", "Answer"),
+            context.Say("Ý kiến", "Opinion"),
+        ];
+        if (rows.Length > 0)
+            yield return new("answers", "repeat", context.Say("Từng ý kiến", "Each answer"), null, columns, rows);
+
+        static ContentValueView Cell(string? text) => new(text ?? "", null, []);
     }
 
     private ContentRoundView Tell(Round round) =>

@@ -16,7 +16,14 @@ public sealed record DecisionView(
     ContentSubjectView Subject,
     IReadOnlyList<ContentStepView> Told,
     string Way
-);
+)
+{
+    /// <summary>Who did the step before, and so asks for the decision.</summary>
+    public ContentRoundView? SentBy { get; init; }
+
+    /// <summary>How many more opinions stand in the case.</summary>
+    public int MoreSaid { get; init; }
+}
 
 /// <summary>What was filled in before somebody goes on with a case.</summary>
 /// <param name="Told">the newest first</param>

@@ -23,6 +23,9 @@ internal sealed record Round(CaseEntry Entry, int? WorkItem, string Step, JsonEl
     public bool IsCorrection { get; init; }
     public VoteRecord? Vote { get; init; }
 
+    /// <summary>What the step's kind found beside the form.</summary>
+    public JsonElement? Record { get; init; }
+
     /// <summary>The result with its arithmetic.</summary>
     public Text? Explanation { get; init; }
 
@@ -84,6 +87,7 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
                             From = done.From,
                             OnBehalf = done.How == Holder.OnBehalf,
                             Vote = done.Vote,
+                            Record = done.Record,
                             Explanation = done.Explanation,
                         }
                     );

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Procedures.Campaigns;
+using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -53,6 +55,8 @@ internal sealed record Saying(
                 );
             if (round != step.Last)
                 continue;
+            foreach (var answer in Answers(step, words, context))
+                yield return answer;
             foreach (var field in round.Fields.Where(field => field is { Private: false, Identity: false }))
                 if (field.Type == FieldType.LongText && words.Of(field, round.Data, round) is { Length: > 0 } said)
                     yield return new(
@@ -74,6 +78,38 @@ internal sealed record Saying(
                             yield return saying;
         }
     }
+
+    /// <summary>What those asked in a consultation have answered. Whoever did not agree comes first.</summary>
+    public static IEnumerable<Saying> Answers(RecordedStep step, FieldWords words, ViewContext context)
+    {
+        if (step.Last is not { Node: Consultation asking, Record: { } record } round)
+            return [];
+        return from row in Value.At(record, "answers").Items.OfType<ObjectValue>()
+            from answer in asking.Answers
+            where answer.Id == Value.At(row.Json, GivenAnswer.Answer).Print()
+            let agrees = answer.Id == asking.Answers[0].Id
+            let said = string.Join(
+                "; ",
+                asking
+                    .Form.Where(IsInWords)
+                    .Select(field => words.Of(field, row.Json, round))
+                    .Where(text => text.Length > 0)
+            )
+            orderby agrees, said.Length == 0
+            select new Saying(
+                step,
+                round.Entry,
+                Value.At(row.Json, GivenAnswer.By).Print(),
+                context.Say(answer.Label),
+                agrees,
+                said.Length > 0 ? said : null,
+                Own: false
+            );
+    }
+
+    private static bool IsInWords(Field field) =>
+        field.Type is FieldType.Text or FieldType.LongText
+        || field.Type == FieldType.Repeat && field.Fields.All(IsInWords);
 
     /// <summary>Rows that hold an opinion: a choice, and after it room for words.</summary>
     private static (int Asked, int Free)? Opinion(ImmutableArray<Field> columns)

@@ -150,7 +150,7 @@ public sealed class StartQueries(
         ViewContext context
     )
     {
-        if (definition.Start.For.IsEmpty)
+        if (definition.Start.For is [] or [MemberStates.Expelled])
             return true;
         var filter = MembersFor(definition, given, context) with { Organisation = at };
         var found = await members.ListAsync(context.Viewer.ForReads(), filter);
@@ -182,7 +182,11 @@ public sealed class StartQueries(
                 .Select(post => post.Person);
         }
         string[] states = [.. kinds.Where(MemberStates.IsMember)];
-        return new MemberFilter(State: states is [var state] ? state : null) { People = people?.ToArray() };
+        return new MemberFilter(State: states is [var state] ? state : null)
+        {
+            People = people?.ToArray(),
+            WithExpelled = kinds.Contains(MemberStates.Expelled),
+        };
     }
 
     /// <summary>Null where the places are all cells in his reach, so that the database gets no list of thousands.</summary>

@@ -28,6 +28,6 @@ public static partial class FieldPath
     [GeneratedRegex("[^A-Za-z0-9_]+")]
     private static partial Regex NotInIds();
 
-    [GeneratedRegex(@"([A-Za-z0-9_-]+)|\[([0-9]{1,3})\]")]
+    [GeneratedRegex(@"([A-Za-z0-9_-]+)|\[([0-9]{1,4})\]")]
     private static partial Regex Part();
 }

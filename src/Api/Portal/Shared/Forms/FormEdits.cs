@@ -1,12 +1,13 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
 /// <summary>Edits of a form that are submit buttons: add a row, leave one out, put the picked member in its place.</summary>
 public static class FormEdits
 {
-    /// <summary>The form after a button that adds a row or leaves one out; any other button changes nothing.</summary>
+    /// <summary>The form after a button that adds, removes or fills rows; any other button changes nothing.</summary>
     public static JsonElement Pressed(JsonElement data, string? act) =>
         act?.Split(':') switch
         {
@@ -16,6 +17,7 @@ public static class FormEdits
                 path,
                 index
             ),
+            ["fill-down", var path, var column] => FillDown(data, path, column),
             _ => data,
         };
 
@@ -34,6 +36,16 @@ public static class FormEdits
             rows = (JsonArray)rows.DeepClone();
             rows.RemoveAt(row);
             return rows;
+        });
+
+    /// <summary>Copies a column of the first row into the rows where it is empty.</summary>
+    private static JsonElement FillDown(JsonElement data, string path, string column) => Change(data, path, node =>
+        {
+            var copy = node?.DeepClone();
+            JsonObject[] rows = [.. (copy as JsonArray ?? []).OfType<JsonObject>()];
+            foreach (var row in rows.Skip(1))
+                row[column] ??= rows[0][column]?.DeepClone();
+            return copy;
         });
 
     public static JsonElement Put(JsonElement data, string path, JsonNode? value) => Change(data, path, _ => value);
@@ -66,9 +78,9 @@ public static class FormEdits
                     row[name] = known = rows ? new JsonArray() : new JsonObject();
                 return known;
             case (JsonArray list, int index):
-                while (list.Count <= Math.Min(index, 200))
+                while (list.Count <= Math.Min(index, FormReader.MostRows))
                     list.Add(new JsonObject());
-                return list[Math.Min(index, 200)]!;
+                return list[Math.Min(index, FormReader.MostRows)]!;
             default:
                 return new JsonObject();
         }

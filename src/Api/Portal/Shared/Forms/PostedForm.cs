@@ -85,8 +85,11 @@ public static class PostedForm
         if (!int.TryParse(form[RowCount(path)], CultureInfo.InvariantCulture, out var count))
             return null;
         var rows = new JsonArray();
-        for (var i = 0; i < Math.Min(count, 200); i++)
-            rows.Add(ReadRow(field.Fields ?? [], form, FieldPath.Row(path, i)));
+        // A row carries its read-only columns through the form: nothing else says whom it is about.
+        FieldView[] columns = [.. (field.Fields ?? []).Select(column => column with { ReadOnly = false })];
+        // one row more than the limit is refused with a sentence
+        for (var i = 0; i < Math.Min(count, FormReader.MostRows + 1); i++)
+            rows.Add(ReadRow(columns, form, FieldPath.Row(path, i)));
         return rows;
     }
 

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
@@ -51,6 +50,11 @@ public abstract class StepPageBase : PortalPage
 
     private string Here => $"/work-items/{Key}";
 
+    /// <summary>Nobody goes through the roll of a meeting that did not take place: its outcomes come first.</summary>
+    private protected bool HasRoll => View is { ToConfirm: null, Sheet: { } sheet } && SheetRoll.Of(sheet) is not null;
+
+    private string EndOfForm => HasRoll ? $"{Here}#agenda" : $"{Here}#f-outcome";
+
     protected override async Task LoadAsync()
     {
         if (!WorkItemKey.TryParse(Id, out var key))
@@ -94,7 +98,7 @@ public abstract class StepPageBase : PortalPage
             item.StandsAlone
             || (
                 outcome is null
-                    ? item.Outcomes.Any(o => o.Final)
+                    ? item.Outcomes.Count > 0 && item.Outcomes.All(o => o.Final)
                     : item.Outcomes.FirstOrDefault(o => o.Id == outcome) is { Final: true }
             )
         );
@@ -132,7 +136,7 @@ public abstract class StepPageBase : PortalPage
                 else
                     await KeepAsync(typed, Here + "/preview");
                 return;
-            case ["add-row" or "leave-out", var path, ..]:
+            case ["add-row" or "leave-out" or "fill-down", var path, ..]:
                 await KeepAsync(
                     typed with
                     {
@@ -159,7 +163,8 @@ public abstract class StepPageBase : PortalPage
                             line.KeptAt
                         )
                     );
-                await KeepAsync(typed with { Data = WithExamples(data), Dossier = papers }, $"{Here}#f-outcome");
+                var filled = await Work.FillByExampleAsync(Viewer, Key, typed.Completion) ?? data;
+                await KeepAsync(typed with { Data = filled, Dossier = papers }, EndOfForm);
                 return;
             case ["claim"]:
                 await AnswerAsync(await Acts.ClaimAsync(Viewer, Key), typed, $"{Here}?done=claim");
@@ -175,7 +180,7 @@ public abstract class StepPageBase : PortalPage
                 await KeepAsync(typed, $"{Here}?done=draft");
                 return;
             default:
-                await KeepAsync(typed, $"{Here}#f-outcome");
+                await KeepAsync(typed, EndOfForm);
                 return;
         }
     }
@@ -198,18 +203,6 @@ public abstract class StepPageBase : PortalPage
             foreach (var (path, sentence) in await Agenda.WrongAsync(Viewer, meeting, said, Language))
                 errors = errors.With(path, T(sentence));
         return errors.Any ? errors.InOrderOf(View!.Form.Fields) : null;
-    }
-
-    /// <summary>In a demo: what is still empty is filled with values that pass every check.</summary>
-    private JsonElement WithExamples(JsonElement typed)
-    {
-        foreach (var field in View!.Form.Fields)
-            if (
-                field is { Example: not null, ReadOnly: false }
-                && (JsonWords.Property(typed, field.Id) is not { } value || value.ValueKind == JsonValueKind.Array)
-            )
-                typed = FormEdits.Put(typed, field.Id, JsonNode.Parse(field.Example!.Value.GetRawText()));
-        return typed;
     }
 
     /// <summary>Saves the draft after ticking its dossier lines: these belong to the case, and count as soon as somebody says so. A line that cannot be ticked stays in the draft.</summary>

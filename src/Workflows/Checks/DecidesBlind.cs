@@ -1,0 +1,56 @@
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Checks;
+
+/// <summary>Somebody has to decide or to answer, and his page would show no facts.</summary>
+internal sealed class DecidesBlind : DefinitionCheck
+{
+    public override string Id => "decides-blind";
+    internal override bool OnlyWarns => true;
+
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    {
+        foreach (var step in drawing.Steps.Where(step => drawing.Reachable.Contains(step.Id)))
+        {
+            if (
+                step is Consultation asking
+                && asking.Asked is { Question: null, Instructions: null }
+                && !ShowsFacts(asking.Form)
+            )
+                yield return Warning(
+                    step.Id,
+                    "fields",
+                    $"{At(step).Vi}: người được hỏi không thấy hỏi về việc gì. Ghi câu hỏi, hoặc thêm mục chỉ đọc lấy từ hồ sơ.",
+                    $"{At(step).En}: those asked do not see what it is about. Write the question, or add a read-only field from the case."
+                );
+            if (
+                step.NeedsFacts
+                && !ShowsFacts(step.Fields)
+                && !FollowsAForm(step, drawing)
+                && !FollowsAnInterrupt(step, drawing)
+            )
+                yield return Warning(
+                    step.Id,
+                    "fields",
+                    $"{At(step).Vi}: người quyết định không có gì để xem. Thêm mục nhập vào một bước trước đó.",
+                    $"{At(step).En}: whoever decides has nothing to read. Add a field to an earlier step."
+                );
+        }
+    }
+
+    private static bool ShowsFacts(IEnumerable<Field> fields) =>
+        fields.Any(field => field is { ReadOnly: true, Prefill: not null });
+
+    /// <summary>An interrupt comes with its reason, in a case that has a past.</summary>
+    private static bool FollowsAnInterrupt(HumanStep step, Drawing drawing) =>
+        drawing.Definition.Interrupts.Any(interrupt => interrupt.GoTo == step.Id);
+
+    private static bool FollowsAForm(HumanStep step, Drawing drawing) =>
+        drawing.Steps.Any(earlier =>
+            earlier.Id != step.Id
+            && (!earlier.Class.IsNeedToKnow() || earlier.SecretUntil is not null || step.Class.IsNeedToKnow())
+            && drawing.CanReach(earlier.Id, step.Id)
+            && (earlier is SubCases || earlier.Fields.Any(field => !field.Private))
+        );
+}
