@@ -1,0 +1,63 @@
+using AngleSharp.Dom;
+
+namespace Procedures.Api.Tests.Ways;
+
+/// <summary>What people do to a form before they send it: send it too early, add and remove rows, leave it, skip what is optional.</summary>
+internal sealed class FormProbes(Screen page, Work work, Log log)
+{
+    private const string Optional = "(không bắt buộc)";
+
+    /// <summary>Saving the untouched form takes no field away.</summary>
+    public async Task TryUnfilledAsync()
+    {
+        var before = FieldIds();
+        await ErrorsAsync();
+        foreach (var id in before.Except(FieldIds()))
+            log.Fault("a field vanishes from the draft", id);
+    }
+
+    private string[] FieldIds() => [.. page.All("fieldset[id^='f-'], [name^='f.'][id]").Select(field => field.Id!)];
+
+    /// <summary>Shows the errors that sending would bring. Every page checks that they point at fields.</summary>
+    private async Task<string?> ErrorsAsync()
+    {
+        await page.ActAsync("draft");
+        await page.OpenAsync($"{work.Address}?checked=send");
+        return page.Errors;
+    }
+
+    public async Task TryRowsAndDraftAsync()
+    {
+        var before = page.Filled().ToArray();
+        foreach (
+            var add in page.All("button[value^='add-row:']").Select(button => button.GetAttribute("value")!).ToArray()
+        )
+        {
+            var path = add["add-row:".Length..];
+            var rows = page.ValueOf($"rows.{path}");
+            await page.ActAsync(add);
+            if (!await page.ActAsync($"leave-out:{path}:{rows}"))
+                log.Fault("an added row cannot be removed", path);
+        }
+        await page.ActAsync("draft");
+        await page.OpenAsync(work.Address);
+        foreach (var lost in before.Except(page.Filled()))
+            log.Fault("the draft loses what was typed", lost.Key);
+    }
+
+    public async Task TryWithoutOptionalAsync()
+    {
+        var optional = page.All("label, legend")
+            .Where(label => label.TextContent.Contains(Optional, StringComparison.Ordinal))
+            .SelectMany(label => label.ParentElement!.QuerySelectorAll("[name^='f.']"))
+            .Select(input => input.GetAttribute("name")!)
+            .Intersect(page.Filled().Select(entry => entry.Key))
+            .ToArray();
+        if (optional.Length == 0 || await ErrorsAsync() is not null)
+            return;
+        foreach (var name in optional)
+            page.Type(name);
+        if (await ErrorsAsync() is { } errors)
+            log.Fault("an optional field is demanded", errors);
+    }
+}

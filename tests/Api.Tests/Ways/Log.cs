@@ -1,0 +1,30 @@
+namespace Procedures.Api.Tests.Ways;
+
+/// <summary>What the walks of one procedure have seen.</summary>
+internal sealed class Log
+{
+    private readonly Dictionary<string, string> faults = [];
+
+    /// <summary>The step at which the walker is.</summary>
+    public string Step { get; set; } = "start";
+
+    /// <summary>The ground, and the turns that led away from the main way.</summary>
+    public string Way { get; set; } = "";
+
+    public int Pages { get; set; }
+    public int Sent { get; set; }
+
+    /// <summary>The forms whose rows, drafts and optional fields were tried.</summary>
+    public HashSet<string> Probed { get; } = [];
+
+    /// <summary>The outcomes that were taken, as "step:outcome".</summary>
+    public HashSet<string> Taken { get; } = [];
+
+    /// <summary>Why a turn was refused, by "step:outcome".</summary>
+    public Dictionary<string, string> Refusals { get; } = [];
+
+    public IEnumerable<string> Faults => faults.Values;
+
+    /// <summary>Notes a fault, once for each step and rule.</summary>
+    public void Fault(string rule, string? seen) => faults.TryAdd($"{Step} {rule}", $"{Step}: {rule}: {seen} [{Way}]");
+}

@@ -1,0 +1,86 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using AngleSharp.Dom;
+using Procedures.Api.Storage.Cases;
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Tests.Ways;
+
+/// <summary>What must hold on the pages of every procedure.</summary>
+internal static partial class PageRules
+{
+    public static void OfEveryPage(Screen page, Log log)
+    {
+        log.Pages++;
+        if (page.Status != HttpStatusCode.OK)
+            log.Fault("a page does not open", $"{page.Status} at {page.Address}");
+        foreach (var text in page.Main.Descendants<IText>())
+        {
+            if (RawCode().IsMatch(text.Data))
+                log.Fault("a raw id or code", Screen.Words(text));
+        }
+        foreach (var name in page.All(".picked strong, option[selected]"))
+        {
+            if (int.TryParse(name.TextContent, out _))
+                log.Fault("a number in place of a name", name.Closest(".field")?.FirstElementChild?.TextContent);
+        }
+        foreach (var link in page.All(".errors a[href^='#']"))
+        {
+            var field = page.Find($"[id='{link.GetAttribute("href")![1..]}']");
+            if (field is null || field.Closest("[hidden], details:not([open])") is not null)
+                log.Fault("an error points at no visible field", $"{link.GetAttribute("href")} {link.TextContent}");
+        }
+    }
+
+    public static void BeforeDeciding(Screen page, Work work, Log log)
+    {
+        if (work.Item.Pending is { Outcome: null } && page.Find(".to-confirm .need") is null)
+            log.Fault("the second person does not see the result", page.TextOf("h1"));
+        if (work.Case.Parent is not null && page.Find(".asked-by") is null)
+            log.Fault("a sub-case does not say who asks", page.TextOf("h1"));
+        if (
+            work.Step.NeedsFacts
+            && !work.Case.Visits.IsEmpty
+            && page.Find(".grounds :is(.key, .opinions, .facts, table), [readonly]") is null
+        )
+            log.Fault("somebody decides without facts", page.TextOf("h1"));
+    }
+
+    /// <summary>The page names the result, and either the end of the case or who has it now.</summary>
+    public static void AfterSending(Screen page, Work work, FoundCase after, Log log)
+    {
+        if (page.Find(".said.left") is not null)
+            return;
+        var said = page.TextOf(".said") ?? "";
+        foreach (var words in Expected(work, after).Where(words => !said.Contains(words, StringComparison.Ordinal)))
+            log.Fault("the page afterwards leaves something out", $"“{words}” in “{said}”");
+        if (after.State.IsClosed && said.Contains("Tiếp theo", StringComparison.Ordinal))
+            log.Fault("a finished case promises a next step", said);
+    }
+
+    private static IEnumerable<string> Expected(Work work, FoundCase after)
+    {
+        var events = after.Entries.SelectMany(entry => entry.Events);
+        if (
+            events.OfType<WorkItemCompleted>().LastOrDefault(done => done.WorkItem == work.Item.Id) is { } sent
+            && !work.Step.Outcome(sent.Outcome)!.Class.IsNeedToKnow()
+        )
+            yield return sent.Explanation?.Vi ?? work.Step.Outcome(sent.Outcome)!.Label.Vi;
+        if (after.State.IsClosed)
+            yield return "Hồ sơ đã kết thúc";
+        // in a restricted case a clerk knows only his own step
+        if (after.State.Class.IsNeedToKnow())
+            yield break;
+        var secret = after.Drawing.SecretSteps();
+        foreach (var next in after.State.WorkItems.Values.Where(item => !secret.Contains(item.Step)))
+            yield return after.Drawing.Step(next.Step).Label.Vi;
+    }
+
+    /// <summary>"#36", "register-imported", "seatsLeft", "{terms.due}", or a date as programs write it.</summary>
+    [GeneratedRegex(
+        @"#\d|(?<![\w/@.-])[a-z]{2,}(-[a-z]{2,}|[A-Z][a-z]+)+\b|\{[\w""]|\b\d{4}-\d\d-\d\d\b|\b(true|false|null)\b"
+    )]
+    private static partial Regex RawCode();
+}

@@ -1,0 +1,128 @@
+using System.Text.RegularExpressions;
+using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Simulation;
+using Procedures.Steps;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Ways;
+
+/// <summary>A folder of <c>workflows</c>. Its scenarios tell the walker whom a case can be about, and on which day.</summary>
+internal sealed class ShippedProcedure(string id, ReferenceData reference)
+{
+    private static readonly string Root = Path.Combine(Repository.Root, "workflows");
+
+    /// <summary>A day on which a grassroots committee still stands between cell and commune, and one on which it does not.</summary>
+    private static readonly DateOnly[] Days = [new(2026, 1, 5), new(2027, 1, 5)];
+
+    private readonly string json = File.ReadAllText(Path.Combine(Root, id, "workflow.json"));
+    private readonly Scenario[] scenarios =
+    [
+        .. Directory
+            .GetFiles(Path.Combine(Root, id, "scenarios"))
+            .Order()
+            .Select(File.ReadAllText)
+            .Select(Scenario.Read),
+    ];
+    private readonly SimulationTables tables = new(
+        reference.Competence,
+        reference.Rules,
+        reference.Calendars.Province,
+        reference.Directory.Known
+    );
+
+    public static IEnumerable<string> Ids =>
+        new DirectoryInfo(Root)
+            .GetFiles("workflow.json", SearchOption.AllDirectories)
+            .Select(file => file.Directory!.Name)
+            .Order();
+
+    public Definition Drawing { get; } = reference.Definitions.LatestDrawn(id)!;
+
+    /// <summary>Every outcome of every step, as "step:outcome".</summary>
+    public IEnumerable<string> Outcomes =>
+        Drawing
+            .Nodes.Values.OfType<HumanStep>()
+            .SelectMany(step => step.Outcomes.Select(outcome => $"{step.Id}:{outcome.Id}"));
+
+    /// <summary>The outcomes to which the walker knows no way. The file says why.</summary>
+    public string[] Unreached { get; } =
+    [
+        .. from line in File.ReadLines(Path.Combine(Repository.Root, "tests", "Api.Tests", "Ways", "unreached.txt"))
+        where line.StartsWith($"{id}/", StringComparison.Ordinal)
+        select line[(id.Length + 1)..],
+    ];
+
+    public Ground Demo => Ground.OfDemo(Usual);
+    public Ground MainScene => Ground.OfScene("main scene", Usual, tables);
+
+    /// <summary>What is given in the scenario that comes farthest.</summary>
+    private ScenarioGiven Usual => field ??= Runs.MaxBy(run => run.Case.State.Visits.Count).Variant.Given;
+
+    private (ScenarioCase Variant, SimulatedCase Case)[] Runs =>
+        field ??= [
+            .. from scenario in scenarios
+            from variant in scenario.Cases
+            let ground = ScenarioGround.Of(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), tables)
+            let run = ScenarioRun.Of(scenario, variant, ground, reference.Definitions.Drawn, checksReplay: false)
+            from @case in run.Province.Cases.Where(@case => @case.State.Procedure == id).Take(1)
+            select (variant with { Given = AsOpened(variant.Given, @case.State) }, @case),
+        ];
+
+    private static ScenarioGiven AsOpened(ScenarioGiven given, CaseState @case)
+    {
+        var opened = given with { Clock = @case.OpenedAt.Day };
+        if (@case.Organisation != SceneTree.Province)
+            return opened;
+        // a scenario only pretends that a campaign has sub-cases; here a cell's term must really end
+        return opened with
+        {
+            Subject = new(Organisation: "province"),
+            Scene = new(TermUntil: opened.Clock.AddMonths(3)),
+        };
+    }
+
+    public IEnumerable<(Ground Ground, IReadOnlyList<CaseEntry> Story)> Stories() =>
+        Runs.Select(run =>
+            (Ground.OfScene(run.Variant.En ?? run.Variant.Name, run.Variant.Given, tables), run.Case.Entries)
+        );
+
+    public IEnumerable<Ground> OtherScenes()
+    {
+        var scene = Usual.Scene ?? new();
+        foreach (var day in Days)
+        {
+            var given = Usual with { Clock = day };
+            yield return Ground.OfScene(
+                $"sectional committee {day.Year}",
+                given with
+                {
+                    Scene = scene with { Kind = "cell", Sectional = true, CellCommittee = 3 },
+                },
+                tables
+            );
+            yield return Ground.OfScene(
+                $"grassroots cell {day.Year}",
+                given with
+                {
+                    Scene = scene with { Kind = "grassroots-cell" },
+                },
+                tables
+            );
+            if (Drawing.SubjectKind == Subject.OrganisationKind)
+                yield return Ground.OfScene(
+                    $"committee {day.Year}",
+                    given with
+                    {
+                        Subject = new(Organisation: "grassroots"),
+                    },
+                    tables
+                );
+        }
+    }
+
+    /// <summary>Whether a condition of the drawing reads a value of a step.</summary>
+    public bool Reads(string step, string value) =>
+        Regex.IsMatch(json, $"\"{step}\\.{value}\"|\"field\": \"(?!outcome){value}\"");
+}

@@ -1,0 +1,179 @@
+using System.Collections.Immutable;
+using System.Net.Http.Json;
+using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Imports;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Tests.Designer;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Ways;
+
+/// <summary>
+/// The real program for walks. It can return to an earlier moment, so that every outcome of a step is tried from the same state.
+/// Nothing runs in its background: the walker lets time pass.
+/// </summary>
+public sealed class WalkedOffice : AHost
+{
+    private readonly TemporaryFolder folder = new();
+    private ImmutableDictionary<PersonId, HttpClient> browsers = ImmutableDictionary<PersonId, HttpClient>.Empty;
+
+    /// <summary>The database, the clock and who is signed in.</summary>
+    internal sealed record Moment(
+        SqliteConnection Database,
+        Instant Now,
+        ImmutableDictionary<PersonId, HttpClient> Browsers
+    ) : IDisposable
+    {
+        public void Dispose() => Database.Dispose();
+    }
+
+    internal ReferenceData Reference => Get<ReferenceDataCache>().Current;
+    internal DateOnly Today => Get<CaseClock>().Today;
+
+    private string DatabaseFile => folder.File("walked.db");
+
+    protected override IReadOnlyDictionary<string, string?> Settings =>
+        new Dictionary<string, string?> { ["Database:Sqlite"] = DatabaseFile };
+
+    protected override void AddServices(IServiceCollection services)
+    {
+        var background = services.Where(service =>
+            service.ServiceType == typeof(IHostedService)
+            && service.ImplementationType?.Namespace?.StartsWith("Microsoft", StringComparison.Ordinal) != true
+        );
+        foreach (var service in background.ToArray())
+            services.Remove(service);
+    }
+
+    public override async ValueTask DisposeAsync()
+    {
+        await base.DisposeAsync();
+        folder.Dispose();
+    }
+
+    /// <summary>Begins anew with the register of a ground, and with the procedure switched on.</summary>
+    internal async Task BeginAsync(Ground ground, Definition procedure)
+    {
+        var blank = folder.File("blank.db");
+        await PreparedDatabases.FillAsync(new Dictionary<string, string?> { ["Database:Sqlite"] = blank });
+        using var beginning = new Moment(Open(blank), MorningOf(ground.Seed.Today), browsers.Clear());
+        await ReturnToAsync(beginning);
+        await Get<BulkRegister>().WriteAsync(ground.Seed);
+        await Get<PersonNumbers>().LoadAsync();
+        if (procedure.Start.ByOrder)
+            await SwitchOnAsync(ground.Seed.Positions.First(post => post.Role == Roles.Administrator).Person);
+    }
+
+    private async Task SwitchOnAsync(PersonId administrator)
+    {
+        var signedIn = await Anonymous
+            .PostAsJsonAsync("/api/sign-in", new { userName = Ground.UserName(administrator), password = "demo" })
+            .JsonAsync();
+        using var client = Factory.CreateClient();
+        client.DefaultRequestHeaders.Authorization = new("Bearer", signedIn.Text("accessToken"));
+        var procedures = Reference.Definitions.Drawn.Where(drawn => drawn.Start.ByOrder).Select(drawn => drawn.Id);
+        (
+            await client.PostAsJsonAsync(
+                "/api/begin/switches",
+                new
+                {
+                    procedures,
+                    number = "12-QĐ/TU",
+                    date = Today,
+                }
+            )
+        ).EnsureSuccessStatusCode();
+    }
+
+    internal Moment Remember()
+    {
+        using var live = Open(DatabaseFile);
+        var copy = Open(":memory:");
+        live.BackupDatabase(copy);
+        return new Moment(copy, Get<CaseClock>().Now, browsers);
+    }
+
+    internal async Task ReturnToAsync(Moment moment)
+    {
+        await using var live = Open(DatabaseFile);
+        moment.Database.BackupDatabase(live);
+        // the program reads its reference data again only when the version grows
+        await using var command = new SqliteCommand(
+            $"update register_version set version = {Reference.Version + 1}",
+            live
+        );
+        await command.ExecuteNonQueryAsync();
+        Get<CaseClock>().LiveAt(moment.Now);
+        browsers = moment.Browsers;
+        await Get<ReferenceDataCache>().RefreshAsync();
+    }
+
+    internal async Task<HttpClient> BrowserOfAsync(PersonId person)
+    {
+        if (!browsers.ContainsKey(person))
+            browsers = browsers.Add(person, (await PortalSession.SignInAsync(this, Ground.UserName(person))).Client);
+        return browsers[person];
+    }
+
+    internal async Task<bool> HasAccountAsync(PersonId person) =>
+        await Get<AccountStore>().FindAsync(Ground.UserName(person)) is { Enabled: true };
+
+    internal async Task WaitUntilAsync(DateOnly day)
+    {
+        if (day > Today)
+            Get<CaseClock>().LiveAt(MorningOf(day));
+        await Get<DueWork>().RunUrgentAsync(Get<CaseClock>().Now);
+        await Get<Launching>().RunAsync();
+        // a keeper remembers what it has counted, and that may lie in an abandoned future
+        await ActivatorUtilities.CreateInstance<CampaignKeeper>(Factory.Services).RunAsync();
+    }
+
+    internal async Task<FoundCase> ReadAsync(CaseId id) => (await Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!;
+
+    /// <summary>The sub-cases of a case in which somebody has work.</summary>
+    internal async Task<CaseId[]> BusySubCasesAsync(CaseId parent)
+    {
+        var ids = new List<CaseId>();
+        string? cursor = null;
+        do
+        {
+            var page = await Get<CaseStore>()
+                .ListAsync(ReadScope.ForSystem, new CaseFilter(Status: CaseStatus.Running, Cursor: cursor));
+            ids.AddRange(page.Items.Select(row => row.Id));
+            cursor = page.Next;
+        } while (cursor is not null);
+        var cases = (await Get<CaseStore>().StatesAsync(ReadScope.ForSystem, [.. ids])).Values;
+        return
+        [
+            .. cases
+                .Where(other => other.Parent?.Case == parent && !other.WorkItems.IsEmpty)
+                .OrderBy(other => other.Parent!.Row)
+                .Select(other => other.Id),
+        ];
+    }
+
+    private T Get<T>()
+        where T : notnull => Factory.Services.GetRequiredService<T>();
+
+    private static Instant MorningOf(DateOnly day) => Instant.StartOf(day) + TimeSpan.FromHours(8);
+
+    private static SqliteConnection Open(string source)
+    {
+        var connection = new SqliteConnection($"Data Source={source};Pooling=false");
+        connection.Open();
+        return connection;
+    }
+}

@@ -1,0 +1,320 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Tests.Ways;
+
+/// <summary>
+/// Carries cases through the HTML pages, as the people who get the work. It reads the stored case only to know whose turn it is,
+/// and to judge what the pages say.
+/// </summary>
+internal sealed partial class Walker(WalkedOffice office, Log log)
+{
+    private const int MostMoves = 150;
+
+    /// <summary>Of a campaign with more steps in all the walker works in one sub-case, and lets the time run out for the others.</summary>
+    private const int MostStepsOfSubCases = 150;
+
+    /// <summary>A step that comes again and again is left by another outcome after so many visits.</summary>
+    private const int MostRounds = 4;
+
+    private const string Reason = "Vì việc chung";
+
+    /// <summary>Is shown every form before the walker fills it in.</summary>
+    public Action<Work, Screen?> OnArrival { get; set; } = (_, _) => { };
+
+    /// <summary>Starts a case from the start list, as the first person who is offered it. Null: nobody can.</summary>
+    public async Task<CaseId?> StartAsync(Definition procedure, Ground ground)
+    {
+        log.Step = "start";
+
+        var address = $"/cases/start/{procedure.Id}";
+        foreach (var starter in HoldersOf(procedure.Start.Who, ground.Organisation))
+        {
+            var page = await OpenAsync(starter, "/cases/start");
+            if (page.Find($"a[href='{address}']") is null)
+                continue;
+            await page.OpenAsync(
+                address
+                    + (
+                        procedure.SubjectKind == Subject.Member
+                            ? $"?member={ground.Member}"
+                            : $"?organisation={ground.Organisation}"
+                    )
+            );
+            if (
+                page.Find("[name=_handler][value=start]")?.Closest("form")?.QuerySelector("button.main")
+                is not { } start
+            )
+                continue;
+            if (procedure.SubjectKind != Subject.Member && !page.Type("organisation", $"{ground.Organisation}"))
+                continue;
+            page.Type("name", "Người Mẫu Một");
+            page.Type("birthDate", "17/05/1990");
+            await page.PressAsync(start);
+            if (page.Errors is null)
+                return CaseAt(page.Address);
+            log.Fault("what is offered is refused", page.Errors);
+        }
+        return null;
+    }
+
+    /// <summary>Takes the straight way. False: the case got stuck.</summary>
+    /// <param name="isEnough">stops the walk before the case has ended</param>
+    public async Task<bool> CarryAsync(CaseId id, Func<CaseState, bool>? isEnough = null)
+    {
+        for (var move = 0; move < MostMoves; move++)
+        {
+            var @case = (await office.ReadAsync(id)).State;
+            if (@case.IsClosed || isEnough?.Invoke(@case) == true)
+                return true;
+            if (!await MoveAsync(id))
+                return false;
+        }
+        log.Fault("the case does not end", null);
+        return false;
+    }
+
+    public async Task<Work[]> WorkInAsync(CaseId id)
+    {
+        var found = await office.ReadAsync(id);
+        return [.. found.State.WorkItems.Values.Select(item => new Work(found.State, found.Drawing, item))];
+    }
+
+    /// <summary>Does the next thing that a case waits for.</summary>
+    public async Task<bool> MoveAsync(CaseId id)
+    {
+        var @case = (await office.ReadAsync(id)).State;
+        if (@case.Faults.FirstOrDefault() is { } parked)
+        {
+            log.Fault("the case has a fault", parked.Fault);
+            return false;
+        }
+        var open = await WorkInAsync(id);
+        if (@case.Status == CaseStatus.Suspended)
+            return await ActOnCaseAsync(@case, "resume");
+        // a side road comes first: the main work may depend on it
+        var work = open.Where(work => !work.WaitsForSubCases)
+            .OrderBy(work => @case.Tokens[work.Item.Token].Host is null)
+            .FirstOrDefault();
+        // answers that are asked for beside it would come too late
+        var campaign = open.FirstOrDefault(work => work.WaitsForSubCases);
+        if (work is not null && campaign?.Step is not Consultation)
+            return await DoAsync(work, Turn.Straight);
+        await office.WaitUntilAsync(office.Today);
+        if (campaign is not null && !await DoSubCasesAsync(campaign))
+            return false;
+        if ((await office.ReadAsync(id)).State.Version == @case.Version)
+            await office.WaitUntilAsync(
+                @case
+                    .Deadlines.Values.Select(deadline => deadline.Due)
+                    .Where(day => day > office.Today)
+                    .DefaultIfEmpty(office.Today.AddMonths(3))
+                    .Min()
+            );
+        return true;
+    }
+
+    private async Task<bool> DoSubCasesAsync(Work campaign)
+    {
+        OnArrival(campaign, null);
+        var busy = await office.BusySubCasesAsync(campaign.Case.Id);
+        var endsInTime = campaign.Step.Campaign!.Until is not null;
+        var stepsOfEach = busy is [var first, ..]
+            ? (await office.ReadAsync(first)).Drawing.Nodes.Values.Count(node => node is HumanStep)
+            : 0;
+        var mayBeLeft = endsInTime && busy.Length * stepsOfEach > MostStepsOfSubCases;
+        foreach (var subCase in mayBeLeft ? busy[..1] : busy)
+        {
+            var goesOn = mayBeLeft
+                ? await MoveAsync(subCase)
+                : await CarryAsync(subCase, state =>
+                    state.WorkItems.IsEmpty || state.Parent!.Progress?.Done is not null
+                );
+            if (!goesOn)
+                return false;
+        }
+        await office.WaitUntilAsync(office.Today);
+        return true;
+    }
+
+    /// <summary>Fills in a step and sends it. False: it was refused.</summary>
+    public async Task<bool> DoAsync(Work work, Turn turn)
+    {
+        log.Step = work.Form;
+        if (await HolderOfAsync(work) is not { } holder)
+        {
+            log.Fault("nobody with an account has the work", null);
+            return false;
+        }
+        var page = await OpenAsync(holder, work.Address);
+        PageRules.BeforeDeciding(page, work, log);
+        OnArrival(work, page);
+        if (turn == Turn.Straight && await ClearObstacleAsync(page) is { } cleared)
+            return cleared;
+        var wasWarned = page.Find(".obstacle") is not null;
+        if (log.Probed.Add(work.Form))
+            await ProbeAsync(page, work);
+        await FillAsync(page, work, turn);
+        if (await SendAsync(page) is { } errors)
+        {
+            log.Refusals[$"{work.Item.Step}:{turn.Name}"] = errors;
+            if (turn == Turn.Straight && !wasWarned)
+                log.Fault("the example is refused", errors);
+            return false;
+        }
+        log.Sent++;
+        PageRules.AfterSending(page, work, await office.ReadAsync(work.Case.Id), log);
+        return true;
+    }
+
+    /// <summary>Does what the page says must come first: another case, or a later day. Null: it names neither.</summary>
+    private async Task<bool?> ClearObstacleAsync(Screen page)
+    {
+        if (page.Find(".obstacle a") is { } link)
+            return await MoveAsync(CaseAt(link.GetAttribute("href")!));
+        var days = Day()
+            .Matches(page.TextOf(".obstacle") ?? "")
+            .Select(day => DateOnly.ParseExact(day.Value, "dd/MM/yyyy", CultureInfo.InvariantCulture));
+        var last = days.DefaultIfEmpty().Max();
+        if (last < office.Today)
+            return null;
+        await office.WaitUntilAsync(last == office.Today ? last.AddDays(1) : last);
+        return true;
+    }
+
+    private async Task ProbeAsync(Screen page, Work work)
+    {
+        using var untouched = office.Remember();
+        var probes = new FormProbes(page, work, log);
+        ChooseOutcome(page, work, Turn.Straight);
+        await probes.TryUnfilledAsync();
+        await FillAsync(page, work, Turn.Straight);
+        await probes.TryRowsAndDraftAsync();
+        await probes.TryWithoutOptionalAsync();
+        await office.ReturnToAsync(untouched);
+        await page.OpenAsync(work.Address);
+    }
+
+    private static async Task FillAsync(Screen page, Work work, Turn turn)
+    {
+        turn.Answer?.Invoke(page);
+        ChooseOutcome(page, work, turn);
+        await page.ActAsync("example");
+        if (turn.Change is { } change)
+            await change(page);
+        ChooseOutcome(page, work, turn);
+    }
+
+    private static void ChooseOutcome(Screen page, Work work, Turn turn)
+    {
+        var offered = page.All("[name=outcome]").Select(radio => radio.GetAttribute("value")!).ToArray();
+        var rounds = work.Item.Pending is null ? work.Case.Visits.GetValueOrDefault(work.Item.Step)?.Count ?? 0 : 0;
+        var usual = offered.ElementAtOrDefault(rounds / (MostRounds + 1)) ?? offered.FirstOrDefault("");
+        var outcome = turn.Outcome ?? usual;
+        page.Type("outcome", outcome);
+        if (page.Find($"[name='returnTo.{outcome}'] option:last-child") is { } step)
+            page.Type($"returnTo.{outcome}", turn.ReturnTo ?? step.GetAttribute("value")!);
+        if (page.TextOf($"label[for='outcome-{outcome}']")?.Contains("Cần ghi lý do", StringComparison.Ordinal) == true)
+            page.Type("comment", Reason);
+    }
+
+    /// <returns>the errors; null when it was sent</returns>
+    private async Task<string?> SendAsync(Screen page)
+    {
+        var button = page.TextOf("button[value=send]");
+        if (!await page.ActAsync("send"))
+            return "the page has no button to send";
+        if (page.Address.Contains("/check?", StringComparison.Ordinal))
+            await page.PressAsync(page.Find("form button.main")!);
+        else if (page.Errors is null && button == "Tiếp tục")
+            log.Fault("“Tiếp tục” sends", null);
+        return page.Errors;
+    }
+
+    /// <summary>Follows a link under "other acts" of the case page, as the first person who has it.</summary>
+    public async Task<bool> ActOnCaseAsync(CaseState @case, string act, JsonElement? data = null)
+    {
+        log.Step = $"{@case.Procedure}/{act}";
+        var drawing = (await office.ReadAsync(@case.Id)).Drawing;
+        var holders = @case.WorkItems.Values.SelectMany(item => item.Assignees).Select(assignee => assignee.Person);
+        var named = HoldersOf(
+            [.. drawing.Interrupts.SelectMany(interrupt => interrupt.Who), .. drawing.Start.Who],
+            @case.Organisation
+        );
+        foreach (var person in holders.Concat(named).Distinct())
+        {
+            if (!await office.HasAccountAsync(person))
+                continue;
+            // he may not be in the circle of the case
+            var glance = new Screen(await office.BrowserOfAsync(person), _ => { });
+            await glance.OpenAsync($"/cases/{@case.Id}");
+            if (glance.Find($"a[href='/cases/{@case.Id}/{act}']") is not { } link)
+                continue;
+            var page = await OpenAsync(person, link.GetAttribute("href")!);
+            page.Type("reason", Reason);
+            await Turn.TypeAsync(page, "", data ?? CaseJson.Empty);
+            await page.PressAsync(page.Find("form button.main")!);
+            if (page.Find("button[value=confirm]") is { } confirm)
+                await page.PressAsync(confirm);
+            return page.Errors is null;
+        }
+        return false;
+    }
+
+    /// <summary>Reads every tab of a case, as the person who did its last step.</summary>
+    public async Task ReadCaseAsync(CaseId id)
+    {
+        var found = await office.ReadAsync(id);
+        var reader = found.Entries.Last(entry => entry.Person is not null).Person!.Value;
+        if ((await OpenAsync(reader, $"/cases/{id}?done=completed")).Find(".said.left") is not null)
+            return;
+        foreach (var tab in (string[])["content", "dossier", "votes", "papers", "history"])
+        {
+            log.Step = $"{found.State.Procedure}/tab {tab}";
+            await OpenAsync(reader, $"/cases/{id}?tab={tab}");
+        }
+    }
+
+    private async Task<PersonId?> HolderOfAsync(Work work)
+    {
+        foreach (var assignee in work.Item.Assignees)
+        {
+            if (await office.HasAccountAsync(assignee.Person))
+                return assignee.Person;
+        }
+        return null;
+    }
+
+    /// <summary>Whoever holds one of the posts at an organisation or above it.</summary>
+    private IEnumerable<PersonId> HoldersOf(IEnumerable<Who> posts, OrganisationId at)
+    {
+        var tree = office.Reference.Directory;
+        return from place in tree.AncestorsAt(at, office.Today).Prepend(at)
+            from role in posts.Select(who => who.Role).OfType<string>().Distinct()
+            from holder in tree.Holders(role, place, office.Today)
+            select holder.Person;
+    }
+
+    private async Task<Screen> OpenAsync(PersonId person, string address)
+    {
+        var page = new Screen(await office.BrowserOfAsync(person), shown => PageRules.OfEveryPage(shown, log));
+        await page.OpenAsync(address);
+        return page;
+    }
+
+    /// <summary>The case of a case page or of a step page.</summary>
+    private static CaseId CaseAt(string address)
+    {
+        var id = address.Split('/', '?')[2];
+        return WorkItemKey.TryParse(id, out var key) ? key.Case : new CaseId(Guid.Parse(id));
+    }
+
+    [GeneratedRegex(@"\d\d/\d\d/\d{4}")]
+    private static partial Regex Day();
+}

@@ -1,0 +1,82 @@
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Ways;
+
+/// <summary>Every shipped procedure works through its pages. See "The walker" in docs/testing.md.</summary>
+public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
+{
+    public static TheoryData<string> Shipped =>
+        [.. Environment.GetEnvironmentVariable("WAYS")?.Split(',') ?? ShippedProcedure.Ids];
+
+    [Theory, MemberData(nameof(Shipped))]
+    public async Task The_main_way_leads_from_the_start_list_to_the_end(string id)
+    {
+        var procedure = new ShippedProcedure(id, office.Reference);
+        var log = new Log { Way = "the demo" };
+        var walker = new Walker(office, log);
+
+        var demo = procedure.Demo;
+        await office.BeginAsync(demo, procedure.Drawing);
+
+        var @case = await walker.StartAsync(procedure.Drawing, demo);
+        if (@case is { } started && await walker.CarryAsync(started))
+            await walker.ReadCaseAsync(started);
+        else if (!log.Faults.Any())
+            log.Fault("no way on", log.Refusals.Values.LastOrDefault());
+
+        Report("main-ways", $"{id}\t{log.Sent}\t{log.Pages}", log);
+    }
+
+    [Theory, MemberData(nameof(Shipped)), Trait("run", "all")]
+    public async Task Every_outcome_of_every_step_can_be_taken(string id)
+    {
+        var procedure = new ShippedProcedure(id, office.Reference);
+        var log = new Log();
+        using var explorer = new Explorer(office, procedure, log);
+
+        await explorer.ExploreAsync();
+
+        log.Way = "";
+        foreach (var outcome in explorer.Missing)
+        {
+            log.Step = $"{id}/{outcome}";
+            log.Fault(
+                "not reached",
+                log.Refusals.GetValueOrDefault($"{outcome} as told") ?? log.Refusals.GetValueOrDefault(outcome)
+            );
+        }
+        Report(
+            "all-ways",
+            $"{id}\t{log.Sent}\t{log.Pages}\t{procedure.Outcomes.Count()}\t{procedure.Outcomes.Except(log.Taken).Count()}",
+            log
+        );
+    }
+
+    [Fact]
+    public async Task A_cell_reads_of_its_merger_and_the_committee_reads_the_opinions_and_the_numbers()
+    {
+        var procedure = new ShippedProcedure("cell-merge", office.Reference);
+        var shown = new Dictionary<string, string>();
+        var walker = new Walker(office, new Log())
+        {
+            OnArrival = (work, page) => shown.TryAdd(work.Item.Step, page is null ? "" : Screen.Words(page.Main)),
+        };
+        await office.BeginAsync(procedure.Demo, procedure.Drawing);
+
+        await walker.CarryAsync((await walker.StartAsync(procedure.Drawing, procedure.Demo)).ShouldNotBeNull());
+
+        shown["answer"].ShouldContain("Chi bộ có đồng ý sáp nhập không?");
+        shown["answer"].ShouldContain("Nơi gửi: Đảng bộ xã Mẫu 01.");
+        shown["answer"].ShouldMatch("Các chi bộ sáp nhập ?Chi bộ .*; Chi bộ");
+        shown["decision-vote"].ShouldMatch("Các đồng chí khác nói gì.*Chi bộ [^:]* Đồng ý");
+        shown["decision-vote"].ShouldMatch(@"\d+ đảng viên về Chi bộ thôn Mẫu");
+    }
+
+    private static void Report(string table, string counts, Log log)
+    {
+        var results = Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts", "tests"));
+        File.AppendAllLines(Path.Combine(results.FullName, $"{table}.tsv"), [counts]);
+        if (log.Faults.Any())
+            Assert.Fail(string.Join('\n', log.Faults.Select(fault => $"* {fault}")));
+    }
+}
