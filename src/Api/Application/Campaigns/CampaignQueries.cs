@@ -47,12 +47,17 @@ public sealed class CampaignQueries(
         CancellationToken cancel
     ) => PageAsync(viewer, head => !IsOfLowerUnit(head, viewer) && !IsRoutineQuestion(head), cursor, language, cancel);
 
-    private bool IsOfLowerUnit(CampaignHead head, Viewer viewer) =>
-        !head.IsReadersWork
-        && viewer.Posts.All(post => post.Organisation != head.Organisation)
-        && viewer.Posts.Any(post =>
-            register.Current.Directory.IsWithin(head.Organisation, post.Organisation, viewer.Today)
-        );
+    /// <summary>A campaign belongs to the unit that it covers. Its case may stand at a lower one.</summary>
+    private bool IsOfLowerUnit(CampaignHead head, Viewer viewer)
+    {
+        var directory = register.Current.Directory;
+        var drawn = register.Current.Definitions.Find(head.Version)?.Nodes.GetValueOrDefault(head.Step)?.Campaign;
+        if (head.IsReadersWork || drawn is null)
+            return false;
+        var top = ScopeFinder.TopOf(drawn, head.Organisation, directory, viewer.Today);
+        return viewer.Posts.All(post => post.Organisation != top)
+            && viewer.Posts.Any(post => directory.IsWithin(top, post.Organisation, viewer.Today));
+    }
 
     private bool IsRoutineQuestion(CampaignHead head) =>
         register.Current.Definitions.Find(head.Version) is { Start.OpensByItself: true } drawing
