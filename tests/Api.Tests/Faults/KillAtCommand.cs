@@ -22,16 +22,14 @@ internal sealed class KillAtCommand : ICommandWatch
 
     private readonly string[] words = Environment.GetEnvironmentVariable(Words)?.Split(':') ?? [];
     private string? at;
-    private int commits,
-        last,
-        said;
+    private int said;
 
-    /// <param name="where">"commit" or "after-commit", with ":2" when the request commits something else first</param>
-    public void Arm(string where)
-    {
-        var parts = where.Split(':');
-        (at, commits, last) = (parts[0], 0, parts.Length > 1 ? int.Parse(parts[1]) : 1);
-    }
+    // Background work commits too. The commit of the request is the one that writes its idempotency key.
+    private bool hasWrittenKey;
+    private bool hasCommitted;
+
+    /// <param name="where">"commit" or "after-commit"</param>
+    public void Arm(string where) => at = where;
 
     public void Before(string sql)
     {
@@ -43,10 +41,11 @@ internal sealed class KillAtCommand : ICommandWatch
             Process.GetCurrentProcess().Kill();
         if (at is null)
             return;
-        if (at == AfterCommit ? commits >= last : sql == "commit" && commits == last - 1)
+        hasWrittenKey |= sql.Contains("insert into idempotency", StringComparison.Ordinal);
+        var isOwnCommit = hasWrittenKey && sql == "commit";
+        if (at == AfterCommit ? hasCommitted : isOwnCommit)
             Process.GetCurrentProcess().Kill();
-        if (sql == "commit")
-            commits++;
+        hasCommitted |= isOwnCommit;
     }
 }
 

@@ -32,14 +32,13 @@ public sealed class KilledHostTests(ITestOutputHelper output)
                     if (!isFatal(act))
                         return await (await officials.SendAsync(act)).JsonAsync();
                     deaths++;
-                    // opening a case takes the applicant's number first, in a commit of its own
                     var before = await CountsAsync(database["Database:Sqlite"]!);
                     string? after = null;
                     foreach (var where in (string[])[KillAtCommand.Commit, KillAtCommand.AfterCommit])
                     {
                         await officials.TokenAsync(act.User);
                         await Should.ThrowAsync<HttpRequestException>(
-                            () => officials.SendAsync(act, act.Kind == "Open" ? where + ":2" : where),
+                            () => officials.SendAsync(act, where),
                             $"{act.Step} should die at {where}"
                         );
                         await app!.DisposeAsync();
