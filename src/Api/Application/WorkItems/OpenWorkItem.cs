@@ -180,7 +180,7 @@ internal sealed class OpenWorkItem(
         new(
             OutcomeView.Found,
             context.Say(ButtonLabel ?? new Text("Ghi kết quả", "Record the result")),
-            context.Say("Theo nội dung ghi ở trên.", "As entered above."),
+            context.Say("Theo nội dung ghi trên trang này.", "As entered on this page."),
             false,
             [],
             false,

@@ -492,7 +492,12 @@ internal static class ConsultationKind
                     : null,
                 Until = new PathTerm(AnswerDrawing.Until),
                 Told = [.. Told(form, asked)],
-                Read = [Reference.Path(AnswerDrawing.Number), .. form.SelectMany(Looks)],
+                Read =
+                [
+                    Reference.Path(AnswerDrawing.Number),
+                    Reference.Path(Consultation.AskedBy),
+                    .. form.SelectMany(Looks),
+                ],
             },
         };
         return StepReader.Human(activity.Without(OfAnswer), step, Kind!);
