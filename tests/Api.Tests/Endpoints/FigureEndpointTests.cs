@@ -45,14 +45,14 @@ public sealed class FigureEndpointTests(AHost host) : IClassFixture<AHost>
     }
 
     [Fact]
-    public async Task Who_leads_others_begins_at_his_overview_and_who_does_not_at_his_work()
+    public async Task Who_leads_others_begins_at_his_overview_and_a_cell_secretary_at_his_cell()
     {
         var leader = await PortalSession.SignInAsync(host, Officer);
         WebUtility.HtmlDecode(await leader.GetAsync("/")).ShouldContain("<h1>Bảng tình hình</h1>");
         var secretary = await PortalSession.SignInAsync(host, host.Secretary);
         using var answer = await secretary.Client.GetAsync("/");
         answer.StatusCode.ShouldBe(HttpStatusCode.Found);
-        answer.Headers.Location!.ToString().ShouldEndWith("/work");
+        answer.Headers.Location!.ToString().ShouldEndWith("/my-cell");
         await (await host.AsAsync(host.Secretary)).GetAsync("/api/home").ProblemAsync(404, "not-found");
         (await (await host.AsAsync(Officer)).GetAsync("/api/home").JsonAsync())
             .Items("figures")

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Simulation;
 using Procedures.Steps;
@@ -70,9 +71,15 @@ internal sealed class ShippedProcedure(string id, ReferenceData reference)
             select (variant with { Given = AsOpened(variant.Given, @case.State) }, @case),
         ];
 
-    private static ScenarioGiven AsOpened(ScenarioGiven given, CaseState @case)
+    private ScenarioGiven AsOpened(ScenarioGiven given, CaseState @case)
     {
         var opened = given with { Clock = @case.OpenedAt.Day };
+        // a scenario may be told in a cell, where the start page offers only committees
+        var isForCommittees =
+            Drawing.Start.For.Contains(OrganisationTypes.GrassrootsCommittee)
+            && !Drawing.Start.For.Contains(OrganisationTypes.Cell);
+        if (isForCommittees && given.Subject?.Organisation is null)
+            return opened with { Subject = new(Organisation: "grassroots") };
         if (@case.Organisation != SceneTree.Province)
             return opened;
         // a scenario only pretends that a campaign has sub-cases; here a cell's term must really end

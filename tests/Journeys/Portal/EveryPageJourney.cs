@@ -34,6 +34,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
         );
         await official.OpenAsync(await official.ItemAsync(id));
         await CheckAsync(page, null, width);
+        await official.ToLastPartAsync();
         await page.Locator("main button[value=send]").ClickAsync();
         await CheckAsync(page, "step", width);
         // by hand on the phone; at the desk the same steps are only needed
