@@ -75,7 +75,7 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
         await official.Page.GotoAsync($"/cases/{@case}");
         await Assertions.Expect(official.Page.Locator("main")).ToContainTextAsync("Đã kết nạp");
         await official.Page.GotoAsync("/members");
-        await official.Page.GetByLabel("Họ tên hoặc số thẻ").FillAsync("Người xin vào Đảng 014");
+        await official.Page.GetByLabel("Tìm theo họ tên").FillAsync("Người xin vào Đảng 014");
         await official.PressAsync("Lọc");
         await official.Page.Locator("main table a").First.ClickAsync();
         await Assertions

@@ -282,7 +282,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app)
         await official.PressAsync("Chuyển hồ sơ");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã chuyển hồ sơ");
         await page.GotoAsync("/members");
-        await page.GetByLabel("Họ tên hoặc số thẻ").FillAsync(name);
+        await page.GetByLabel("Tìm theo họ tên").FillAsync(name);
         await official.PressAsync("Lọc");
         await page.Locator("main table a").First.ClickAsync();
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Chi bộ thôn 3");

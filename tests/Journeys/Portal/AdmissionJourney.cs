@@ -52,7 +52,7 @@ public sealed class AdmissionJourney(Browser browser)
 
         await official.SignInAsync(Accounts.CellSecretary);
         await page.GotoAsync("/members");
-        await page.GetByLabel("Họ tên hoặc số thẻ").FillAsync("Người xin vào Đảng 014");
+        await page.GetByLabel("Tìm theo họ tên").FillAsync("Người xin vào Đảng 014");
         await official.PressAsync("Lọc");
         await page.Locator("main table a").First.ClickAsync();
         await Assertions.Expect(page.Locator("main .summary")).ToContainTextAsync("05/01/2027");

@@ -117,7 +117,7 @@ public sealed class MistakesJourney(Browser browser)
     {
         await Page.GotoAsync($"/members/{twice.Id}/edit");
         await FollowAsync("Gộp với mục khác");
-        await Page.GetByLabel("Họ tên hoặc số thẻ").Last.FillAsync(kept.Name);
+        await Page.GetByLabel("Tìm theo họ tên").Last.FillAsync(kept.Name);
         await Page.Locator("main button[name=find]").ClickAsync();
         await Page.Locator($".chooser input[value='{kept.Id}']").CheckAsync();
         await Page.GetByLabel("Lý do").FillAsync("Ghi hai lần.");

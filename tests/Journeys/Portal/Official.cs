@@ -72,7 +72,12 @@ internal sealed class Official(IPage page, string url)
     {
         await page.GotoAsync("/work");
         await page.GetByRole(AriaRole.Link, new() { Name = "Lập hồ sơ", Exact = true }).ClickAsync();
-        await page.GetByRole(AriaRole.Link, new() { Name = procedure }).ClickAsync();
+        await page.GetByText("quy trình theo tên").WaitForAsync();
+        var offer = page.GetByRole(AriaRole.Link, new() { Name = procedure });
+        // a procedure that has situations shows its own name only in the folded list
+        if (await offer.CountAsync() == 0)
+            await page.GetByText("quy trình theo tên").ClickAsync();
+        await offer.ClickAsync();
         await page.GetByLabel("Họ và tên người xin vào Đảng").FillAsync(applicant);
         await page.GetByLabel("Ngày sinh").FillAsync(birthDate);
         await page.GetByRole(AriaRole.Button, new() { Name = "Lập hồ sơ" }).ClickAsync();

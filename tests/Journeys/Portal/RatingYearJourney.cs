@@ -175,7 +175,7 @@ public sealed class RatingYearJourney(Browser browser)
     {
         await official.SignInAsync(ProvincialOfficer);
         await Page.GotoAsync("/cases/start/rating-complaint");
-        await Page.GetByLabel("Họ tên hoặc số thẻ").FillAsync(NameOf(Complainant));
+        await Page.GetByLabel("Tìm theo họ tên").FillAsync(NameOf(Complainant));
         await TapAsync(Page.Locator("main").GetByRole(AriaRole.Button, new() { Name = "Tìm", Exact = true }));
         await Page.Locator($".chooser input[value='{Complainant}']").CheckAsync();
         await CheckAsync();

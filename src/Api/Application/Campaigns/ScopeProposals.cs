@@ -16,7 +16,7 @@ public sealed class ScopeProposals(
     CaseClock clock
 )
 {
-    private const int Most = 20;
+    private const int Most = SubCaseStore.MostGone;
 
     /// <summary>Rows of the adjusting form; null when nothing has changed. Asked for who may adjust.</summary>
     public async Task<JsonElement?> OfAsync(CaseId @case, string step, CancellationToken cancel = default)

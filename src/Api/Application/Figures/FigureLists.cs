@@ -128,16 +128,17 @@ public sealed class FigureLists(
         CancellationToken cancel
     )
     {
-        var all = book.People(view.Figure, unit, period).ToArray();
-        var rows = all.OrderBy(one => one.Day).ThenBy(one => one.Who.Person).AsEnumerable();
+        var people = book.People(view.Figure, unit, period).Select(one => (one.Day, one.Who.Person, one.Who.Cell));
+        var all = await sums.OfUnitAsync(unit, (view.Figure, period), () => Task.FromResult(people.Order().ToArray()));
+        var rows = all.AsEnumerable();
         if (
             Cursor.Read(cursor, 2) is [var day, var person]
             && int.TryParse(day, CultureInfo.InvariantCulture, out var on)
             && int.TryParse(person, CultureInfo.InvariantCulture, out var last)
         )
-            rows = rows.SkipWhile(one => (one.Day.DayNumber, one.Who.Person.Value).CompareTo((on, last)) <= 0);
+            rows = rows.SkipWhile(one => (one.Day.DayNumber, one.Person.Value).CompareTo((on, last)) <= 0);
         var page = rows.Take(size + 1).ToArray();
-        var names = await members.NamesAsync([.. page.Select(one => one.Who.Person)], cancel: cancel);
+        var names = await members.NamesAsync([.. page.Select(one => one.Person)], cancel: cancel);
         var hasDay = view.Figure != Figure.Members;
         return view with
         {
@@ -147,19 +148,19 @@ public sealed class FigureLists(
                 On: hasDay ? context.Say("Ngày", "Day") : null
             ),
             Count = all.Length,
-            Next = page.Length > size ? Cursor.Write(page[size - 1].Day.DayNumber, page[size - 1].Who.Person) : null,
+            Next = page.Length > size ? Cursor.Write(page[size - 1].Day.DayNumber, page[size - 1].Person) : null,
             Items =
             [
                 .. page.Take(size)
                     .Select(one => new FigureRowView(
-                        one.Who.Person.Value,
-                        names.GetValueOrDefault(one.Who.Person) ?? "",
-                        context.Organisation(one.Who.Cell),
-                        context.OrganisationWords(one.Who.Cell),
+                        one.Person.Value,
+                        names.GetValueOrDefault(one.Person) ?? "",
+                        context.Organisation(one.Cell),
+                        context.OrganisationWords(one.Cell),
                         hasDay ? one.Day : null
                     )
                     {
-                        Address = $"/members/{one.Who.Person}",
+                        Address = $"/members/{one.Person}",
                     }),
             ],
         };

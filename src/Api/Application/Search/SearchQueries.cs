@@ -6,6 +6,7 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Search;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Search;
 
@@ -45,19 +46,29 @@ public sealed class SearchQueries(
         if (plain.What.Length == 0 && search.Text.When is null)
             return new(request.Typed, null, null, []);
 
-        var found = await ReadAsync(plain, search, onlyPlace);
+        // words that name a place by its number, such as "thôn 3", are not looked for in all names of the province
+        var withPlace = new Lazy<Reading[]>(() => [.. Readings.WithPlace(plain.What, among, context)]);
+        var namesPlace =
+            plain.What.Any(char.IsDigit)
+            && (onlyPlace is not null || withPlace.Value.Any(reading => reading.Where!.Any(char.IsDigit)));
+        var found = await ReadAsync(plain, search, onlyPlace, mayBeName: !namesPlace);
         if (found.Groups.Count > 0)
             return found;
-        foreach (var reading in Readings.WithPlace(plain.What, among, context))
+        foreach (var reading in withPlace.Value)
             if (await ReadAsync(reading, search) is { Groups.Count: > 0 } there)
                 return there;
         return found;
     }
 
     /// <param name="onlyPlace">the same words as the name of organisations, where they are one</param>
-    private async Task<SearchView> ReadAsync(Reading reading, Asked search, Reading? onlyPlace = null)
+    private async Task<SearchView> ReadAsync(
+        Reading reading,
+        Asked search,
+        Reading? onlyPlace = null,
+        bool mayBeName = true
+    )
     {
-        var members = await MembersAsync(reading, search.Context);
+        var members = mayBeName ? await MembersAsync(reading, search.Context) : [];
         var procedures = ProcedureHits.Find(definitions.Published, reading, search.Context).ToArray();
         if (members.Length == 0 && procedures.Length == 0)
             reading = onlyPlace ?? reading;

@@ -72,7 +72,7 @@ public sealed class SubCaseStore(IDatabase database)
                 [Case, Str, Str, Str, .. Enumerable.Repeat(Day, PlanDays)]
             )),
     ];
-    private const int MostGone = 20;
+    public const int MostGone = 200;
 
     // whose case has ended without being done is not meant any more either; why, somebody has to say
     private static readonly Statement ReadGone = new(

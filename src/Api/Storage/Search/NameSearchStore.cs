@@ -28,7 +28,8 @@ public sealed class NameSearchStore(IDatabase database)
         if (exact.Count > 0)
             return exact;
         var beginning = await ReadAsync(members.WithWords(words, row => row.Search, whole: false));
-        if (beginning.Count < most)
+        var areWhole = beginning.All(member => !name.Split(' ').Except(Folded.Of(member.Name).Split(' ')).Any());
+        if (beginning.Count < most || areWhole)
             return beginning;
         var whole = await ReadAsync(members.WithWords(words, row => row.Search, whole: true));
         return [.. whole.Union(beginning).Take(most)];
