@@ -5,6 +5,7 @@ using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Imports;
+using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Application.TwoPeople;
@@ -67,6 +68,7 @@ internal sealed class Host : IAsyncDisposable
             .AddCases()
             .AddWorkItems()
             .AddCampaigns()
+            .AddLeading()
             .AddOrganisations()
             .AddImports(configuration)
             .AddLists();

@@ -7,6 +7,7 @@ using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Imports;
+using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.Meetings;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Ratings;
@@ -37,6 +38,7 @@ public static class ApplicationRegistration
             .AddMeetings()
             .AddRatings()
             .AddCampaigns()
+            .AddLeading()
             .AddCampaignService()
             .AddOrganisations()
             .AddFigures()

@@ -10,6 +10,7 @@ using Procedures.Api.Host.Endpoints.Designing;
 using Procedures.Api.Host.Endpoints.Exports;
 using Procedures.Api.Host.Endpoints.Figures;
 using Procedures.Api.Host.Endpoints.Imports;
+using Procedures.Api.Host.Endpoints.Leading;
 using Procedures.Api.Host.Endpoints.Mail;
 using Procedures.Api.Host.Endpoints.Meetings;
 using Procedures.Api.Host.Endpoints.Papers;
@@ -106,6 +107,8 @@ try
     app.MapStatistics();
     app.MapMeetings();
     app.MapFigures();
+    app.MapLeading();
+    app.MapCalendarFeed();
     app.MapForms();
     app.MapPortal();
     app.GreetDemo();

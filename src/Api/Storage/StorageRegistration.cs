@@ -11,6 +11,7 @@ using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Imports;
+using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Meetings;
 using Procedures.Api.Storage.Papers;
@@ -153,6 +154,11 @@ public static class StorageRegistration
         services.AddSingleton<RegisterEditStore>();
         services.AddSingleton<MemberHistoryStore>();
         services.AddSingleton<ExportLogStore>();
+        services.AddSingleton<LateWorkStore>();
+        services.AddSingleton<UrgingStore>();
+        services.AddSingleton<WeekFigureStore>();
+        services.AddSingleton<MailChoiceStore>();
+        services.AddSingleton<CalendarFeedStore>();
         return services;
     }
 

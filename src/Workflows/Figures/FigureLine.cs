@@ -16,6 +16,15 @@ public sealed record FigureLine(Figure Figure, FigureNumber Now, FigureNumber Be
     /// <summary>Resolution that set the year's target.</summary>
     public string? TargetSource { get; init; }
 
+    /// <summary>Says that the register knows only a part of the period; null: it knows all of it.</summary>
+    public Text? PartialNote { get; init; }
+
+    /// <summary>The register knows only a part of the period a year earlier.</summary>
+    public bool IsBeforePartial { get; init; }
+
+    /// <summary>"giảm 32"; null where the two years cannot be compared.</summary>
+    public Text? Change => IsBeforePartial ? null : Now.ChangeSince(Before);
+
     /// <summary>"nhập sau khi chốt: +2"; null: nothing came later.</summary>
     public Text? Later =>
         Live is { N: { } live } && Now.N is { } locked && live != locked

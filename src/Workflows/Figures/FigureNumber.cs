@@ -17,6 +17,14 @@ public readonly record struct FigureNumber(
     /// <summary>Nobody knows it.</summary>
     public static readonly FigureNumber Unknown;
 
+    /// <summary>Stands beside a number of which only a part is known.</summary>
+    public static readonly Text Partial = new("chưa đủ", "incomplete");
+
+    /// <summary>How often something happened in a period. Where the register began within the period, it cannot say that nothing happened.</summary>
+    /// <param name="begins">the first day that the register knows; null: it knows none</param>
+    public static FigureNumber OfEvents(long count, FigurePeriod period, DateOnly? begins) =>
+        begins <= period.First || (begins <= period.Last && count > 0) ? new(count) : Unknown;
+
     [JsonIgnore]
     public bool IsKnown => N is not null;
 

@@ -31,12 +31,12 @@ public sealed record RegisterFigures(
         var found =
             Tree.Find(unit)?.Exists(period.Last) == true ? TreeCounts.Of(unit, Tree, period.Last, Profiles) : [];
         // of the days before the register began nobody can say how many there were
-        var isKnown = IsKnown(unit, period);
-        FigureNumber Known(int count) => isKnown ? new(count) : FigureNumber.Unknown;
-        found[Figure.Members] = Known(counts.Members);
-        found[Figure.Admitted] = Known(counts.Admitted);
-        found[Figure.AdmittedDecided] = Known(counts.AdmittedDecided);
-        found[Figure.StruckOff] = Known(counts.StruckOff);
+        var begins = Begins(unit, period);
+        var isKnown = begins <= period.Last;
+        found[Figure.Members] = isKnown ? new(counts.Members) : FigureNumber.Unknown;
+        found[Figure.Admitted] = FigureNumber.OfEvents(counts.Admitted, period, begins);
+        found[Figure.AdmittedDecided] = FigureNumber.OfEvents(counts.AdmittedDecided, period, begins);
+        found[Figure.StruckOff] = FigureNumber.OfEvents(counts.StruckOff, period, begins);
         if (LeastOfficials > 0 && isKnown && found.TryGetValue(Figure.Cells, out var cells))
             found[Figure.SmallCells] = new(SmallCells(unit, period).Count(), cells.N);
         if (Seats.Count > 0 && Tree.WithinAt(unit, period.Last).Any(Seats.ContainsKey))
@@ -45,8 +45,20 @@ public sealed record RegisterFigures(
     }
 
     /// <summary>Whether the register knows the members of a unit in a period, or in some of its days.</summary>
-    public bool IsKnown(OrganisationId unit, FigurePeriod period) =>
-        Members.Begins(Tree.WithinAt(unit, period.Last)) <= period.Last;
+    public bool IsKnown(OrganisationId unit, FigurePeriod period) => Begins(unit, period) <= period.Last;
+
+    /// <summary>The first day on which the register knows members of a unit; null: it knows none.</summary>
+    public DateOnly? Begins(OrganisationId unit, FigurePeriod period) =>
+        Members.Begins(Tree.WithinAt(unit, period.Last));
+
+    /// <summary>"chưa đủ: sổ đảng viên có từ 01/07/2025". Null unless the register began within the period.</summary>
+    public Text? PartialNote(OrganisationId unit, FigurePeriod period) =>
+        Begins(unit, period) is { } day && day > period.First && day <= period.Last
+            ? new(
+                $"{FigureNumber.Partial.Vi}: sổ đảng viên có từ {day:dd/MM/yyyy}",
+                $"{FigureNumber.Partial.En}: the register begins on {day:dd/MM/yyyy}"
+            )
+            : null;
 
     /// <summary>The people that a figure counts; empty where it counts none.</summary>
     public IEnumerable<(CountedMember Who, DateOnly Day)> People(

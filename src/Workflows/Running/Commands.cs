@@ -93,7 +93,11 @@ public sealed record Release(int WorkItem) : WorkItemCommand(WorkItem);
 /// <summary>Lends a work item to a colleague; it comes back with <see cref="Release"/> or is done by him.</summary>
 public sealed record Delegate(int WorkItem, PersonId To, string Reason) : WorkItemCommand(WorkItem);
 
-public sealed record Reassign(int WorkItem, PersonId To, string Reason) : WorkItemCommand(WorkItem);
+public sealed record Reassign(int WorkItem, PersonId To, string Reason) : WorkItemCommand(WorkItem)
+{
+    /// <summary>The actor leads the holders and the receiver. A leader may hand over ordinary work only, and not to himself.</summary>
+    public bool AsLeader { get; init; }
+}
 
 /// <summary>A part of the step that was finished does not count any more, nor does what followed it: it is due again, with what stood in it.</summary>
 /// <param name="Entry">the entry that finished it</param>

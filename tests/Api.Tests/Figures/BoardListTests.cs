@@ -31,11 +31,20 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
         await using var office = await installations.WithMembersAsync();
         await new ABusyYear(office).FillAsync();
         var lines = (await LinesAsync(office, period)).Where(line => line.N is not null).ToArray();
-        Figure
+        var unknown = Figure
             .All.Where(figure => !figure.IsTyped && !figure.IsOfKind)
             .Select(figure => figure.Id)
             .Except(lines.Select(line => line.Id))
-            .ShouldBeEmpty("here is something to count for every figure");
+            .ToArray();
+        // the register began within the period, so it cannot say that none of these happened
+        unknown.ShouldBeSubsetOf([Figure.StruckOff, Figure.AdmittedDecided], "every other figure has a number");
+        foreach (var figure in unknown)
+        {
+            var list = await office
+                .Get<FigureLists>()
+                .OfAsync(office.Administrator, figure, null, period, false, null, Language.Vietnamese);
+            list.ShouldNotBeNull().Items.ShouldBeEmpty(figure);
+        }
         foreach (var line in lines)
         {
             var (counted, missing) = await CountAsync(office, line.List.ShouldNotBeNull(line.Id));

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.Meetings;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Meetings;
@@ -46,7 +47,18 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
 
         var counts = await office.Get<FigureStore>().MeetingsAsync("/", FigurePeriod.Year(2026), today, default);
         counts.Keeping.ShouldBe(new(1, 2));
-        (counts.Month?.Id, counts.Met, counts.Pausing).ShouldBe(("2026-10", new FigureNumber(3, 4), 1));
+        var root = office.Directory.Root;
+        var inNovember = new DateOnly(2026, 11, 20);
+        var year = UnitMeetingBook.MonthsUntil(inNovember);
+        var book = new UnitMeetingBook(
+            await office.Get<FigureStore>().OwedAsync("/", year),
+            year,
+            office.Get<ReferenceDataCache>().Current,
+            inNovember
+        );
+        var met = book.Met(root, book.LastMonth);
+        (met.Period, met.Number).ShouldBe(("2026-10", new FigureNumber(3, 4)));
+        book.Paused(root).ShouldBe([cells[1].Id]);
 
         var page = await new MeetingFigures(
             office.Get<MeetingStore>(),
@@ -64,7 +76,9 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
         var counts = await office
             .Get<FigureStore>()
             .MeetingsAsync("/", FigurePeriod.Year(2026), office.Get<CaseClock>().Today, default);
-        (counts.Keeping.IsKnown, counts.Met.IsKnown, counts.Month).ShouldBe((false, false, null));
+        counts.Keeping.IsKnown.ShouldBeFalse();
+        var root = office.Directory.Root;
+        (await office.Get<UnitBooks>().ReadAsync(root)).Find(root, UnitFigure.Met).Number.IsKnown.ShouldBeFalse();
     }
 
     private static Task MeetAsync(

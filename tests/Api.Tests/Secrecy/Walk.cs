@@ -150,6 +150,7 @@ internal sealed partial class Walk
         ["/api/statistics/steps"] = ["?procedure=circle", "?procedure=restricted"],
         ["/cases/{id}"] = ["?tab=content", "?tab=dossier", "?tab=papers", "?tab=history", "?tab=votes"],
         ["/work"] = ["?box=queue", "?box=waiting", "?box=done"],
+        ["/statistics/cases"] = ["?procedure=circle", "?procedure=restricted"],
         ["/statistics"] = ["?procedure=circle", "?procedure=restricted"],
         ["/lists/cases/excel"] = ["?procedure=circle", "?procedure=restricted", "?state=running"],
         ["/lists/campaign/excel"] = ["?campaign={campaign}"],
@@ -283,13 +284,14 @@ internal sealed partial class Walk
                     (_, "paper") => names == Names.Known ? "request-1" : "review-1",
                     ("repair" or "repair-together", "token") => Number(names == Names.Known ? 1 : scene.SecretToken),
                     ("list", "figure") => "members",
+                    ("lists", "figure") => "paused",
                     ("extend", "of") => Number(names == Names.Known ? scene.Deadline : scene.SecretDeadline),
                     ("interrupt", "of") => "heard",
                     (_, "step") => names == Names.Known ? "request" : "review",
                     ("activity-executions", "id") => $"{scene.CaseOf(names)}.{scene.SecretToken}.0",
                     ("files", "id") => office.SecretFile,
                     ("members", "id") or ("users", "person") => Number(office.Somebody),
-                    ("organisations" or "paper-books", "id" or "organisation") => Number(office.Host.Cell),
+                    ("organisations" or "paper-books" or "units", "id" or "organisation") => Number(office.Host.Cell),
                     (
                         "procedures"
                             or "first-days"

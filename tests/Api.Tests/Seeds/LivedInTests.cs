@@ -70,7 +70,7 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host), I
         Count(file, "select count(*) from cases").ShouldBe(await CasesAsync());
         Count(
                 file,
-                "select count(distinct case when period is null then subject_name else procedure || period || coalesce('p' || subject_person, organisation) end) from cases"
+                "select count(distinct case when period is null then procedure || organisation || subject_name else procedure || period || coalesce('p' || subject_person, organisation) end) from cases"
             )
             .ShouldBe(await CasesAsync(), "nobody has a case twice, and no cell a month");
 

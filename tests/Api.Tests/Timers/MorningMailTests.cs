@@ -1,7 +1,9 @@
 using AngleSharp.Html.Parser;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Meetings;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Mail;
@@ -34,7 +36,7 @@ public abstract class MorningMailTests
         TimersHost.As(Roles.CommitteeSecretary, DemoProvince.MainCommittee);
 
     private protected static async Task<OutboxEnvelope[]> MorningsAsync(TimersHost host) =>
-        [.. (await host.EnvelopesAsync()).Where(mail => mail.Kind == MailKinds.Morning)];
+        [.. (await host.EnvelopesAsync()).Where(mail => mail.Kind is MailKinds.Morning or MailKinds.Brief)];
 
     private static string[] Of(IEnumerable<OutboxEnvelope> mails, Actor reader) =>
         [
@@ -43,15 +45,36 @@ public abstract class MorningMailTests
                 .Select(mail => mail.QueuedAt.InVietnam.ToString("dd/MM HH:mm")),
         ];
 
-    private static Viewer Eyes(TimersHost host, Actor reader) =>
-        Viewer.Of(
-            "-",
-            reader.Person!.Value,
-            "-",
-            reader.Name,
-            host.Get<ReferenceDataCache>().Current.Directory,
-            host.Clock.Today
-        );
+    [Theory]
+    [InlineData(MailChoice.Weekly, "02/02 09/02 23/02 02/03")]
+    [InlineData(MailChoice.UrgentOnly, "13/02 23/02")]
+    public async Task A_person_chooses_how_often_mail_comes(string rhythm, string days)
+    {
+        await using var host = await StartAsync();
+        (await host.Get<MailChoices>().SetAsync(host.ViewerOf(TimersHost.Secretary), rhythm, null)).ShouldBeNull();
+        await host.ReceivedAsync(ReceivedOn);
+
+        await host.MoveToAsync("2026-03-03T08:00");
+
+        Of(await MorningsAsync(host), TimersHost.Secretary).ShouldBe(days.Split(' ').Select(day => $"{day} 07:45"));
+    }
+
+    [Fact]
+    public async Task A_feed_has_nothing_need_to_know_and_ends_with_the_sessions_of_its_account()
+    {
+        await using var host = await StartAsync();
+        var ordinary = await host.ReceivedAsync(ReceivedOn);
+        await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 015", SmallProcedures.SecretCeremony);
+        var feeds = host.Get<CalendarFeeds>();
+        var token = (await feeds.RenewAsync(host.ViewerOf(TimersHost.Secretary))).Split('=')[1];
+
+        var calendar = (await feeds.ReadAsync(token)).ShouldNotBeNull();
+
+        calendar.Split("BEGIN:VEVENT")[1..].ShouldHaveSingleItem().ShouldContain(ordinary.Number);
+        calendar.ShouldNotContain(ordinary.Subject.Name);
+        await SignInKeys.ReplaceAsync(host.Get<IDatabase>());
+        (await feeds.ReadAsync(token)).ShouldBeNull();
+    }
 
     [Fact]
     public async Task Who_has_work_hears_of_it_when_a_rung_says_so_those_above_when_it_is_late_and_nobody_on_a_day_off()
@@ -78,7 +101,11 @@ public abstract class MorningMailTests
                 "the notice of the first day, then what is late below"
             );
         Of(mornings, CommitteeSecretary).ShouldBe(["23/02 07:45", "02/03 07:45", "09/03 07:45"]);
-        Of(mornings, TimersHost.As(Roles.CommitteeSecretary, DemoProvince.Commune)).ShouldBeEmpty("two levels above");
+        Of(mornings, TimersHost.As(Roles.CommitteeSecretary, DemoProvince.Commune))
+            .ShouldBe(
+                ["23/02 07:45", "02/03 07:45", "09/03 07:45"],
+                "two levels above, only the weekly brief tells of it"
+            );
         Of(mornings, TimersHost.As(Roles.CellSecretary, DemoProvince.GrassrootsCell)).ShouldBeEmpty("another cell");
         mornings.ShouldAllBe(mail =>
             mail.QueuedAt.Day.DayOfWeek != DayOfWeek.Saturday && mail.QueuedAt.Day.DayOfWeek != DayOfWeek.Sunday
@@ -115,23 +142,23 @@ public abstract class MorningMailTests
         await host.ReceivedAsync(ReceivedOn);
         var queries = host.Get<DigestQueries>();
         foreach (var reader in new[] { CommitteeSecretary, TimersHost.Secretary })
-            await queries.SwitchAsync(Eyes(host, reader), on: false);
+            await queries.SwitchAsync(host.ViewerOf(reader), on: false);
         await host.MoveToAsync("2026-02-24T08:00");
 
         Of(await MorningsAsync(host), CommitteeSecretary).ShouldBeEmpty();
         Of(await MorningsAsync(host), TimersHost.Secretary)[^1].ShouldBe("23/02 07:45");
-        var view = await queries.ViewAsync(Eyes(host, CommitteeSecretary), Language.Vietnamese);
+        var view = await queries.ViewAsync(host.ViewerOf(CommitteeSecretary), Language.Vietnamese);
         (view.Leader, view.On, view.SentAt).ShouldBe((true, false, null));
         view.Sections.ShouldHaveSingleItem()
             .Lines.ShouldHaveSingleItem()
             .Words.ShouldBe("Quá hạn 2 ngày làm việc, hạn thứ Sáu 13/02/2026");
 
-        await queries.SwitchAsync(Eyes(host, CommitteeSecretary), on: true);
-        await host.MoveToAsync("2026-02-25T08:00");
-        Of(await MorningsAsync(host), CommitteeSecretary).ShouldBe(["25/02 07:45"]);
+        await queries.SwitchAsync(host.ViewerOf(CommitteeSecretary), on: true);
+        await host.MoveToAsync("2026-03-02T08:00");
+        Of(await MorningsAsync(host), CommitteeSecretary).ShouldBe(["02/03 07:45"]);
         (
             await queries.ViewAsync(
-                Eyes(host, TimersHost.As(Roles.Clerk, DemoProvince.MainCommittee)),
+                host.ViewerOf(TimersHost.As(Roles.Clerk, DemoProvince.MainCommittee)),
                 Language.Vietnamese
             )
         ).Leader.ShouldBeFalse();
@@ -161,7 +188,7 @@ public abstract class MorningMailTests
                 )
         ).Items.ShouldNotContain(mail => mail.Kind == MailKinds.Restricted, "its reader's own");
         (
-            await host.Get<DigestQueries>().ViewAsync(Eyes(host, CommitteeSecretary), Language.Vietnamese)
+            await host.Get<DigestQueries>().ViewAsync(host.ViewerOf(CommitteeSecretary), Language.Vietnamese)
         ).Sections.ShouldBeEmpty();
     }
 
@@ -181,15 +208,15 @@ public abstract class MorningMailTests
         own.Subject.ShouldBe("Lễ kết nạp, <b>Người</b> xin 016: Quá hạn 1 ngày");
         own.MessageId.ShouldBe($"<morning.{TimersHost.Secretary.Person}.20260223@tinhuy.example>");
         own.Text.ShouldMatch("Mở việc: https://quytrinh\\.example/work-items/");
-        above.Subject.ShouldBe("1 việc quá hạn ở cấp dưới");
+        above.Subject.ShouldBe("Tuần 23/02: 1 việc cần đồng chí. Việc quá hạn: 0 → 1");
         foreach (
             var said in new[]
             {
-                "Thứ Hai 23/02/2026",
-                "Chi bộ thôn 1: 1 việc",
-                $"Người giữ: {TimersHost.Secretary.Name}, bí thư chi bộ",
-                "1 ngày",
-                $"Xem: https://quytrinh.example/deadlines?state=late&organisation={DemoProvince.MainCell}",
+                "Số liệu lúc 07:45 23/02/2026",
+                "Chi bộ thôn 1",
+                $"{TimersHost.Secretary.Name} giữ 1 việc",
+                "1 việc quá hạn, lâu nhất 1 ngày",
+                $"Đôn đốc: https://quytrinh.example/late?organisation={DemoProvince.MainCell}",
             }
         )
             above.Text.ShouldContain(said);
@@ -206,6 +233,21 @@ public abstract class MorningMailTests
                 .ShouldBe(Words(mail.Text.Replace("\n--\n", "\n", StringComparison.Ordinal)));
             page.QuerySelectorAll("img, link, script, style").ShouldBeEmpty();
         }
+    }
+
+    [Fact]
+    public async Task A_statutory_deadline_that_passes_in_mid_week_does_not_wait_for_the_brief()
+    {
+        await using var server = await SmtpPeer.StartAsync();
+        await using var host = await StartAsync(server.Settings());
+        await host.ReceivedAsync(new DateOnly(2025, 12, 23));
+
+        var run = await host.MoveToAsync("2026-02-06T08:00");
+
+        var mail = (await server.MailsAsync(run.Mails)).Last(mail => mail.To[0].Name == TimersHost.Officer.Name);
+        mail.Subject.ShouldMatch("^Vừa quá hạn: Người xin vào Đảng 014 .* 1 việc quá hạn trong đơn vị$");
+        mail.Text.ShouldContain($"Chi bộ thôn 1: 1 việc\n{TimersHost.Secretary.Name}, bí thư chi bộ giữ 1 việc");
+        mail.Text.ShouldContain($"Xem: https://quytrinh.example/late?organisation={DemoProvince.MainCell}");
     }
 
     [Fact]

@@ -4,6 +4,7 @@ using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
@@ -18,6 +19,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Setup;
@@ -65,7 +67,8 @@ internal sealed class TimersHost : IAsyncDisposable
         ICommandWatch? watch = null,
         bool congresses = false,
         Func<RegisterSeed, RegisterSeed>? register = null,
-        TimeProvider? machineClock = null
+        TimeProvider? machineClock = null,
+        DateTimeOffset? realTime = null
     )
     {
         var folder = new TemporaryFolder();
@@ -81,7 +84,7 @@ internal sealed class TimersHost : IAsyncDisposable
         };
         await PreparedDatabases.FillAsync(settings);
         builder.Configuration.AddInMemoryCollection(settings);
-        var time = new ManualTime(new DateTimeOffset(2026, 11, 22, 8, 0, 0, TimeSpan.FromHours(7)));
+        var time = new ManualTime(realTime ?? new DateTimeOffset(2026, 11, 22, 8, 0, 0, TimeSpan.FromHours(7)));
         if (clock is not null)
             builder.Services.AddSingleton<TimeProvider>(time);
         if (machineClock is not null)
@@ -97,6 +100,7 @@ internal sealed class TimersHost : IAsyncDisposable
             .AddCases()
             .AddWorkItems()
             .AddCampaigns()
+            .AddLeading()
             .AddOrganisations()
             .AddOverrides()
             .AddLists();
@@ -122,6 +126,19 @@ internal sealed class TimersHost : IAsyncDisposable
     {
         var post = Demo.Positions.First(one => one.Role == role && one.Organisation == organisation);
         return new Actor(post.Person, post.Name, role, organisation);
+    }
+
+    public Viewer ViewerOf(Actor actor)
+    {
+        var account = Demo.Accounts.First(known => known.Person == actor.Person);
+        return Viewer.Of(
+            "-",
+            account.Person,
+            account.UserName,
+            actor.Name,
+            Get<ReferenceDataCache>().Current.Directory,
+            Clock.Today
+        );
     }
 
     public static Actor Secretary => As(Roles.CellSecretary, DemoProvince.MainCell);
@@ -194,7 +211,7 @@ internal sealed class TimersHost : IAsyncDisposable
 
     /// <summary>The envelopes in the order in which they were written.</summary>
     public async Task<ImmutableArray<OutboxEnvelope>> EnvelopesAsync() =>
-        [.. (await Get<Outbox>().ListAsync(ReadScope.ForSystem, size: 100)).Items.Reverse()];
+        [.. (await Get<Outbox>().ListAsync(ReadScope.ForSystem, size: 200)).Items.Reverse()];
 
     /// <summary>Puts notices into the outbox as steps do.</summary>
     public async Task QueueAsync(CaseState about, int count)

@@ -69,7 +69,8 @@ internal static class EveryPageBenchmark
         await MeasureAsync([.. visits.Where(visit => visit.ProvinceMs > visit.LimitMs(median) / 2)], FurtherRounds);
         visitors.ForEach(visitor => visitor.Dispose());
         Console.WriteLine($"\n## Every page, {databases.Name} (idle before: {Table.Percent(idle)})");
-        return Report([.. visits.OrderByDescending(visit => visit.ProvinceMs)], median);
+        var everyPageHolds = Report([.. visits.OrderByDescending(visit => visit.ProvinceMs)], median);
+        return await LeaderPages.RunAsync(province) && everyPageHolds;
     }
 
     private static IEnumerable<string> Starts()

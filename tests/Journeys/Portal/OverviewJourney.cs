@@ -27,13 +27,11 @@ public sealed class OverviewJourney(Browser browser)
                 .Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = "Bảng tình hình" }))
                 .ToBeVisibleAsync();
             await CheckAsync(page, "overview", width);
-            await page.Locator("main table")
-                .GetByRole(AriaRole.Link, new() { NameRegex = new("khu Trung tâm") })
+            await page.Locator(".reasons > li", new() { HasText = "khu Trung tâm" })
+                .GetByRole(AriaRole.Link, new() { Name = "việc quá hạn" })
                 .ClickAsync();
             await page.LoadedAsync();
-            await page.GetByRole(AriaRole.Row, new() { Name = $"{cell}, tháng 3/2026" })
-                .GetByRole(AriaRole.Link)
-                .ClickAsync();
+            await page.GetByRole(AriaRole.Link, new() { Name = $"{cell}, tháng 3/2026" }).ClickAsync();
             await page.LoadedAsync();
             await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1 })).ToContainTextAsync(cell);
 

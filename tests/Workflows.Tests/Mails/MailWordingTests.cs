@@ -32,7 +32,7 @@ public sealed class MailWordingTests
     [InlineData("morning.subject", 2, "Họp, Bình: S", "Họp, Bình: S")]
     [InlineData("morning.tasks", 1, "1 việc chờ đồng chí", "1 task waits for you")]
     [InlineData("morning.tasks", 2, "2 việc chờ đồng chí", "2 tasks wait for you")]
-    [InlineData("morning.late", 1, "1 việc quá hạn ở cấp dưới", "1 late below you")]
+    [InlineData("morning.late", 1, "1 việc quá hạn trong đơn vị", "1 late in your unit")]
     [InlineData("morning.notices", 1, "1 thông báo", "1 notice")]
     [InlineData("morning.notices", 2, "2 thông báo", "2 notices")]
     [InlineData("morning.trouble", 1, "1 hồ sơ có lỗi", "1 in trouble")]

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Campaigns;
@@ -47,6 +48,20 @@ public sealed class CampaignQueries(
         CancellationToken cancel
     ) => PageAsync(viewer, head => !IsOfLowerUnit(head, viewer) && !IsRoutineQuestion(head), cursor, language, cancel);
 
+    /// <summary>All ordinary main campaigns that run in a unit, each counted for that unit.</summary>
+    internal async Task<IReadOnlyList<CampaignListView>> RunningAsync(OrganisationId unit)
+    {
+        var reader = views.ReaderOf(unit);
+        var pages = Paged.AllAsync<CampaignListView>(
+            async cursor =>
+                await PageAsync(reader, IsMain, cursor, Language.Vietnamese, default, CampaignStates.Running),
+            default
+        );
+        return await pages.Where(campaign => campaign.Scope > 0).ToListAsync();
+
+        bool IsMain(CampaignHead head) => !IsRoutineQuestion(head) && !IsOfLowerUnit(head, reader);
+    }
+
     /// <summary>A campaign belongs to the unit that it covers. Its case may stand at a lower one.</summary>
     private bool IsOfLowerUnit(CampaignHead head, Viewer viewer)
     {
@@ -59,6 +74,16 @@ public sealed class CampaignQueries(
             && viewer.Posts.Any(post => directory.IsWithin(top, post.Organisation, viewer.Today));
     }
 
+    /// <summary>A campaign without a name is stored under its step and its number. Readers know it by its procedure.</summary>
+    private string NameOf(StoredCampaign stored, ViewContext context)
+    {
+        var drawing = register.Current.Definitions.Find(stored.Version)!;
+        var step = drawing[stored.Step].Label.Vi;
+        if (!stored.Name.StartsWith($"{step} {drawing.Prefix} ", StringComparison.Ordinal))
+            return stored.Name;
+        return $"{context.Say(drawing.Name)}: {stored.Name}";
+    }
+
     private bool IsRoutineQuestion(CampaignHead head) =>
         register.Current.Definitions.Find(head.Version) is { Start.OpensByItself: true } drawing
         && drawing.Nodes.GetValueOrDefault(head.Step) is Consultation;
@@ -68,7 +93,8 @@ public sealed class CampaignQueries(
         Func<CampaignHead, bool> isWanted,
         string? cursor,
         Language language,
-        CancellationToken cancel
+        CancellationToken cancel,
+        string? state = null
     )
     {
         var context = views.Context(viewer, language);
@@ -82,7 +108,12 @@ public sealed class CampaignQueries(
         var page = new List<SeenCampaign>();
         foreach (var some in heads.Where(isWanted).Chunk(SubCaseStore.Size + 1))
             if (page.Count <= SubCaseStore.Size)
-                page.AddRange(await access.SeenAsync(viewer, await campaigns.OfAsync(some, cancel), cancel));
+            {
+                var inState = (await campaigns.OfAsync(some, cancel)).Where(campaign =>
+                    state is null || campaign.State == state
+                );
+                page.AddRange(await access.SeenAsync(viewer, [.. inState], cancel));
+            }
         var seen = page.Take(SubCaseStore.Size).ToList();
         var tallies = new Dictionary<(CaseId, string), Dictionary<OrganisationId, Tally>>();
         foreach (var alike in seen.GroupBy(campaign => SeesWhole(campaign, viewer)))
@@ -108,7 +139,7 @@ public sealed class CampaignQueries(
                 new(
                     stored.Id.ToString(),
                     stored.Step,
-                    stored.Name,
+                    NameOf(stored, context),
                     stored.LaunchedAt.Day,
                     stored.State,
                     CampaignWords.State(stored.State, context),
@@ -411,7 +442,7 @@ public sealed class CampaignQueries(
         return new(
             stored.Id.ToString(),
             stored.Step,
-            stored.Name,
+            NameOf(stored, context),
             stored.State,
             CampaignWords.State(stored.State, context),
             stored.Total - total.Planned,

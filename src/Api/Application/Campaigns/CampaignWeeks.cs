@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
@@ -17,7 +18,7 @@ public sealed class CampaignWeeks(CampaignStore campaigns, Outbox outbox, Refere
 
     public static bool IsFirstWorkingDay(DateOnly today, WorkingCalendar calendar)
     {
-        var monday = today.AddDays(-(((int)today.DayOfWeek + 6) % 7));
+        var monday = Weeks.MondayOf(today);
         return calendar.LastWorkingDayOnOrBefore(today) == today
             && calendar.LastWorkingDayOnOrBefore(today.AddDays(-1)) < monday;
     }

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Campaigns;
 
@@ -8,7 +9,7 @@ namespace Procedures.Api.Application.Campaigns;
 public sealed class PlanQueries(SubCaseStore subCases)
 {
     /// <summary>So many weeks are shown before today.</summary>
-    private const int Weeks = SubCaseStore.PlanDays - 1;
+    private const int WeeksShown = SubCaseStore.PlanDays - 1;
 
     /// <param name="path">of the unit: "/1/12/"</param>
     /// <returns>null while nothing was to be reached, and where the drawing compares nothing</returns>
@@ -25,12 +26,12 @@ public sealed class PlanQueries(SubCaseStore subCases)
             is not { Item: { } milestone, Index: var at }
         )
             return null;
-        var monday = context.Today.AddDays(-(((int)context.Today.DayOfWeek + 6) % 7));
+        var monday = Weeks.MondayOf(context.Today);
         DateOnly[] days =
         [
             .. Enumerable
-                .Range(0, Weeks)
-                .Select(week => monday.AddDays(7 * (week - Weeks + (monday < context.Today ? 1 : 0)))),
+                .Range(0, WeeksShown)
+                .Select(week => monday.AddDays(7 * (week - WeeksShown + (monday < context.Today ? 1 : 0)))),
             context.Today,
         ];
         var counts = await subCases.PlanAsync(campaign, at, path, days, cancel);

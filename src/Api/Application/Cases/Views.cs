@@ -36,10 +36,12 @@ public sealed class Views(
         );
     }
 
-    /// <summary>Somebody who sees the whole province and belongs to no circle.</summary>
-    public Viewer ProvinceReader()
+    public Viewer ProvinceReader() => ReaderOf(register.Current.Directory.Root);
+
+    /// <summary>Somebody who sees a unit and all below it, and belongs to no circle.</summary>
+    public Viewer ReaderOf(OrganisationId unit)
     {
-        var post = new ViewerPost("", register.Current.Directory.Root, OrganisationDirectory.Everywhere);
+        var post = new ViewerPost("", unit, register.Current.Directory.ReachAt(unit, clock.Today));
         return new("", default, "", "", [post], false, clock.Today) { Now = clock.Now };
     }
 

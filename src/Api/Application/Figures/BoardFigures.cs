@@ -12,6 +12,7 @@ namespace Procedures.Api.Application.Figures;
 /// <param name="AdmittedByMonth">in the months of the period that have come, in their order</param>
 /// <param name="AdmittedByMonthBefore">in all months of the year before; none where the register knows nothing of them</param>
 public sealed record UnitFigures(
+    OrganisationId Unit,
     RegisterFigures Register,
     KnownFigures Known,
     KnownFigures Before,
@@ -21,7 +22,19 @@ public sealed record UnitFigures(
     FigureLock? Lock
 )
 {
-    public ImmutableArray<FigureLine> Lines(IEnumerable<Figure> figures) => Known.Lines(figures, Before, Entries);
+    public ImmutableArray<FigureLine> Lines(IEnumerable<Figure> figures) =>
+        [.. Known.Lines(figures, Before, Entries).Select(WithPartialNotes)];
+
+    /// <summary>What happened to members before the register began is known in part only, unless somebody typed the number.</summary>
+    private FigureLine WithPartialNotes(FigureLine line)
+    {
+        if (line.Figure is not { IsFlow: true, IsOfPeople: true })
+            return line;
+        return line with { PartialNote = NoteOn(Known), IsBeforePartial = NoteOn(Before) is not null };
+
+        Text? NoteOn(KnownFigures figures) =>
+            figures.Of(line.Figure.Id, Entries).Source is null ? Register.PartialNote(Unit, figures.Period) : null;
+    }
 }
 
 /// <summary>The figures of an organisation and all below it, without asking who looks: the register in memory, what cases and records add to it, what was written down and what was locked.</summary>
@@ -76,6 +89,7 @@ public sealed class BoardFigures(
             LiveAsync(bookBefore, unit, before, countsBefore, cancel)
         );
         return new(
+            unit,
             book,
             new(period, live, locked?.Figures),
             new(before, liveBefore, lockedBefore?.Figures),

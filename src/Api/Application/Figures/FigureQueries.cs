@@ -137,6 +137,10 @@ public sealed class FigureQueries(
     public async Task<bool> IsKnownAsync(OrganisationId unit, FigurePeriod period, CancellationToken cancel) =>
         (await board.RegisterAsync(period, cancel)).IsKnown(unit, period);
 
+    /// <inheritdoc cref="RegisterFigures.PartialNote"/>
+    public async Task<Text?> PartialNoteAsync(OrganisationId unit, FigurePeriod period, CancellationToken cancel) =>
+        (await board.RegisterAsync(period, cancel)).PartialNote(unit, period);
+
     /// <summary>A kind without any cell is no line, nor what never began here; neither is discipline below the province, for who is told of no sanction.</summary>
     private static bool IsShown(FigureLine line, OrganisationId unit, ViewContext context) =>
         line.Figure.Id switch
@@ -160,14 +164,16 @@ public sealed class FigureQueries(
     private static FigureLineView View(FigureLine line, OrganisationId unit, FigurePeriod period, ViewContext context)
     {
         var figure = line.Figure;
+        var partial = line.PartialNote is { } note ? $" ({context.Say(note)})" : "";
+        var partialBefore = line.IsBeforePartial ? $" ({context.Say(FigureNumber.Partial)})" : "";
         var view = new FigureLineView(
             figure.Id,
             context.Say(figure.Name),
-            context.Say(figure.Counts),
+            context.Say(figure.Counts) + partial,
             context.Say(line.Now.Words),
             line.Now.Percent,
-            line.Before.IsKnown ? context.Say(line.Before.Words) : null,
-            line.Now.ChangeSince(line.Before) is { } change ? context.Say(change) : null,
+            line.Before.IsKnown ? context.Say(line.Before.Words) + partialBefore : null,
+            line.Change is { } change ? context.Say(change) : null,
             line.Later is { } later ? context.Say(later) : null,
             line.Source ?? line.TargetSource,
             ListOf(line, unit, period, context.Today)

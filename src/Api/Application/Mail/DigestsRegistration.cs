@@ -1,3 +1,5 @@
+using Procedures.Api.Application.Meetings;
+
 namespace Procedures.Api.Application.Mail;
 
 internal static class DigestsRegistration
@@ -5,6 +7,9 @@ internal static class DigestsRegistration
     public static IServiceCollection AddDigests(this IServiceCollection services)
     {
         services.AddSingleton<MorningMails>();
+        services.AddSingleton<MorningWriter>();
+        services.AddSingleton<MailChoices>();
+        services.AddSingleton<CalendarFeeds>();
         services.AddSingleton<DigestQueries>();
         return services;
     }

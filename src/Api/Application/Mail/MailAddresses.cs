@@ -52,7 +52,8 @@ public sealed class MailAddresses
 
     public string OfRequest(int number) => $"{Root}/approvals/{number}";
 
-    public string OfLate(OrganisationId unit) => $"{Root}/deadlines?state=late&organisation={unit}";
+    /// <param name="page">"/brief"</param>
+    public string Of(string page) => Root + page;
 
     public string OfBoard(CaseId campaign) => $"{Root}/campaigns/{campaign}";
 

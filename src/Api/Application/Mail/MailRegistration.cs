@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Options;
 using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Mail.Gateway;
 using Procedures.Api.Application.Mail.Smtp;
 
 namespace Procedures.Api.Application.Mail;
@@ -23,6 +24,10 @@ public static class MailRegistration
         services.AddSingleton<ITakenList, OutboxList>();
         services.AddSingleton<OutboxSender>();
         services.AddSingleton<OutboxPreview>();
+        services.AddOptions<GatewayOptions>().Bind(configuration.GetSection(GatewayOptions.Section)).ValidateOnStart();
+        services.AddSingleton<IValidateOptions<GatewayOptions>, GatewayOptionsCheck>();
+        services.AddSingleton<GatewayClient>();
+        services.AddSingleton<MessageSender>();
         return services;
     }
 

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
@@ -21,6 +22,7 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache regis
                     MorningMail morning => morning
                         .Tasks.Select(task => task.Case)
                         .Concat(morning.Parked)
+                        .Concat(morning.Cause is { } cause ? [cause.Case] : [])
                         .Concat(morning.Notices.Select(notice => notice.Case)),
                     _ => [],
                 }
@@ -40,6 +42,8 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache regis
             is {
                 Kind: MailKinds.Digest
                     or MailKinds.Morning
+                    or MailKinds.Brief
+                    or MailKinds.Urging
                     or MailKinds.Restricted
                     or MailKinds.AccessRequest
                     or MailKinds.Campaign
@@ -70,6 +74,8 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache regis
                     addresses,
                     language
                 );
+            case UrgingMail urging:
+                return UrgingWords.Mail(urging, mail.Name, addresses, language);
             case RestrictedMail restricted:
                 return RestrictedContent.Of(restricted, addresses, language);
             case AccessRequestMail request:

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Procedures.Api.Application.Leading;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 
@@ -26,7 +27,7 @@ internal static class MorningContent
         string Say(string vi, string en) => language == Language.English ? en : vi;
         var words = register.Words(MailKinds.Morning, mail.Day, language);
         var tasks = mail.Tasks.Where(task => cases.ContainsKey(task.Case) && isOpen(task)).ToArray();
-        var late = mail.Units.Sum(unit => unit.Late);
+        var late = mail.LateInAll ?? mail.Units.Sum(unit => unit.Late);
         var sections = ImmutableArray.CreateBuilder<MailSection>();
         var (waits, held) = (tasks.Length + mail.MoreTasks, new List<string>());
         if (tasks.Length > 0)
@@ -61,8 +62,14 @@ internal static class MorningContent
                 )
             );
         }
+        if (mail.Brief is { } brief)
+            return BriefContent.Of(brief, sections, addresses, language);
         if (sections.Count == 0)
             return null;
+        var opening =
+            mail.Cause is { } cause && cases.TryGetValue(cause.Case, out var about)
+                ? $"{cause.News.In(language)}: {about.SubjectName} ({about.Number}). "
+                : "";
         return new MailContent
         {
             Language = language,
@@ -74,9 +81,9 @@ internal static class MorningContent
                         ("case", cases[tasks[0].Case].SubjectName),
                         ("state", only.State)
                     )
-                    : string.Join(", ", held),
+                    : opening + string.Join(", ", held),
             Greeting = Capital(words.Say("greeting", ("day", mail.Day.InWords(language)))),
-            Lead = "",
+            Lead = opening.TrimEnd(),
             Sections = sections.ToImmutable(),
             Paragraphs =
                 tasks.Length > 0 && mail.MoreTasks > 0
@@ -155,10 +162,10 @@ internal static class MorningContent
         MailItem Unit(MorningUnit unit) =>
             new(
                 $"{register.Directory.NameOf(unit.Unit, language == Language.English)}: {Say($"{unit.Late} việc", unit.Late == 1 ? "1 task" : $"{unit.Late} tasks")}",
-                unit.Holders.IsEmpty
-                    ? ""
-                    : $"{Say("Người giữ", "Held by")}: {string.Join(", ", unit.Holders.Take(2).Select(Holder))}",
-                new(Say("Xem", "Look"), addresses.OfLate(unit.Unit)),
+                unit is { Holders: [var most, ..], Held: { } count }
+                    ? $"{Holder(most)} {Say($"giữ {count} việc", $"holds {count}")}"
+                    : "",
+                new(Say("Xem", "Look"), addresses.Of(new LateFilter(unit.Unit) { Itself = unit.Itself }.Address)),
                 unit.Late == 1
                     ? Say($"{unit.Days} ngày", $"{unit.Days} days")
                     : Say($"Lâu nhất {unit.Days} ngày", $"The longest {unit.Days} days"),

@@ -1,10 +1,14 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Leading;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Timers;
 using Procedures.Definitions;
 using Procedures.Digests;
+using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Mail;
 
@@ -15,8 +19,10 @@ namespace Procedures.Api.Application.Mail;
 public sealed class MorningMails(
     DigestStore deadlines,
     MorningStore store,
-    MailWriter writer,
-    MailAddresses addresses,
+    MorningWriter writer,
+    MailChoiceStore choices,
+    LateQueries late,
+    Briefs briefs,
     ReferenceDataCache registers,
     ScheduleStore schedules
 )
@@ -60,12 +66,13 @@ public sealed class MorningMails(
         var written =
             was >= Instant.StartOf(now.Day) + Midday
                 ? await WriteLaterAsync(now, cancel)
-                : await WriteMorningAsync(now, cancel);
+                : await WriteMorningAsync(now, was, cancel);
         await schedules.MoveAsync(Schedule, was, next, cancel);
         return written;
     }
 
-    private async Task<int> WriteMorningAsync(Instant now, CancellationToken cancel)
+    /// <param name="due">the earliest round that has not run yet</param>
+    private async Task<int> WriteMorningAsync(Instant now, Instant due, CancellationToken cancel)
     {
         var register = await registers.RefreshAsync(cancel);
         var today = now.Day;
@@ -91,49 +98,76 @@ public sealed class MorningMails(
             .Concat(waiting.Select(one => one.Key))
             .Concat(unsent.Select(one => one.Key))
             .Distinct();
+        var chosen = await choices.AllAsync(cancel);
+        MorningReader[] toTell =
+        [
+            .. people
+                .Select(ReaderOf)
+                .OfType<MorningReader>()
+                .Where(reader => reader.MayHaveNews || untold.Contains(reader.Person)),
+        ];
+
+        var lateWork = await late.ReadAsync(register.Directory.Root, today);
+        var briefUnits = toTell
+            .Where(reader => reader.IsBriefDue)
+            .Select(reader => reader.BriefUnit!.Value)
+            .ToHashSet();
+        var round = new MorningRound(register, now, KeyEndAt(now))
+        {
+            Late = lateWork,
+            Briefs = await briefs.BeginWeekAsync(briefUnits, lateWork),
+        };
         var written = 0;
         await Parallel.ForEachAsync(
-            people,
+            toTell,
             new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
-            async (person, stop) =>
+            async (reader, stop) =>
             {
-                var reader = leaders.GetValueOrDefault(person)
-                    ?? new Leader(person, readers.GetValueOrDefault(person, ""), [], [], false);
-                if (!IsWorkingDayOf(reader, untold[person].Select(one => one.Place), register, today))
-                    return;
-                // who wants to hear nothing of others' work still hears of his own
-                var lines = Digest.Lines(
-                    board.For(off.Contains(person) ? reader with { Leads = [], Administrator = false } : reader),
-                    Known(told[person], unsent[person]),
-                    today,
-                    soon
-                );
-                // who knows all of it is not asked what else he has
-                if (
-                    !untold.Contains(person)
-                    && !waiting.Contains(person)
-                    && !unsent.Contains(person)
-                    && !lines.Any(line =>
-                        line is { IsNews: true, Consequence: not Consequence.DueSoon, Item.ComesRound: false }
-                    )
-                )
-                    return;
-                if (
-                    await WriteAsync(
-                        reader,
-                        readers.ContainsKey(person),
-                        lines,
-                        [.. waiting[person]],
-                        [.. unsent[person]],
-                        register,
-                        now,
-                        stop
-                    )
-                )
+                if (!readers.ContainsKey(reader.Person))
+                    await writer.DropAsync(reader, now, stop);
+                else if (await writer.WriteAsync(reader, round, stop))
                     Interlocked.Increment(ref written);
             }
         );
         return written;
+
+        MorningReader? ReaderOf(PersonId person)
+        {
+            var leader = leaders.GetValueOrDefault(person)
+                ?? new Leader(person, readers.GetValueOrDefault(person, ""), [], [], false);
+            bool Works(DateOnly day) =>
+                IsWorkingDayOf(leader, untold[person].Select(work => work.Place), register, day);
+            if (!Works(today))
+                return null;
+            var firstWorkingDay = Enumerable.Range(0, 7).Select(Weeks.MondayOf(today).AddDays).First(Works);
+            // who wants to hear nothing of others' work still hears of his own
+            var concerned = off.Contains(person) ? leader with { Leads = [], Administrator = false } : leader;
+            var rhythm = MailChoices.RhythmOf(chosen.GetValueOrDefault(person), register, today);
+            var getsBrief = readers.ContainsKey(person) && rhythm != MailChoice.UrgentOnly;
+            return new(concerned, rhythm, today)
+            {
+                Lines = Digest.Lines(board.For(concerned), Known(told[person], unsent[person]), today, soon),
+                Waiting = [.. waiting[person]],
+                Unsent = [.. unsent[person]],
+                // a host that was down on Monday begins the week when it is back
+                BeginsWeek = due <= Instant.StartOf(firstWorkingDay) + Morning,
+                BriefUnit = getsBrief ? CommitteeOf(concerned, register.Directory, today) : null,
+            };
+        }
+    }
+
+    /// <summary>A substitute cannot open a leader's pages, so only the holder of the post gets the brief.</summary>
+    private static OrganisationId? CommitteeOf(Leader leader, OrganisationDirectory tree, DateOnly today) =>
+        leader.Leads.IsEmpty
+            ? null
+            : Leadership.CommitteeOf(Viewer.Of("", leader.Person, "", leader.Name, tree, today), tree);
+
+    private static string KeyEndAt(Instant now)
+    {
+        var start = Instant.StartOf(now.Day);
+        if (now < start + Midday)
+            return Parts[0];
+        return now < start + Evening ? Parts[1] : Parts[2];
     }
 
     private async Task<int> WriteLaterAsync(Instant now, CancellationToken cancel)
@@ -148,6 +182,8 @@ public sealed class MorningMails(
             person => [.. Parts.Select(part => KeyOf(person, today) + part)],
             cancel
         );
+        var chosen = await choices.AllAsync(cancel);
+        var round = new MorningRound(register, now, KeyEndAt(now));
         var written = 0;
         foreach (
             var person in untold.Where(person =>
@@ -157,9 +193,10 @@ public sealed class MorningMails(
         )
         {
             var reader = new Leader(person.Key, readers[person.Key], [], [], false);
+            var rhythm = MailChoices.RhythmOf(chosen.GetValueOrDefault(person.Key), register, today);
             if (
                 IsWorkingDayOf(reader, person.Select(one => one.Place), register, today)
-                && await WriteAsync(reader, true, [], [], [], register, now, cancel)
+                && await writer.WriteAsync(new(reader, rhythm, today), round, cancel)
             )
                 written++;
         }
@@ -171,149 +208,6 @@ public sealed class MorningMails(
         unsent.Select(mail => (DateOnly?)mail.QueuedAt.Day).Min() is { } first
             ? told.Where(line => line.On < first)
             : told;
-
-    private async Task<bool> WriteAsync(
-        Leader reader,
-        bool canRead,
-        ImmutableArray<DigestLine> lines,
-        ImmutableArray<WaitingMail> waiting,
-        ImmutableArray<OutboxMail> unsent,
-        ReferenceData register,
-        Instant now,
-        CancellationToken cancel
-    )
-    {
-        var today = now.Day;
-        long[] past = [.. unsent.Select(mail => mail.Id)];
-        if (!canRead)
-        {
-            // nobody opens what such a mail leads to
-            past = [.. past, .. waiting.Select(one => one.Mail.Id)];
-            if (past.Length > 0)
-                await store.WriteAsync(new(reader.Person, reader.Name, today, [], [], [], past, ""), now, cancel);
-            return false;
-        }
-        var own = await store.OwnAsync(reader.Person, cancel);
-        var notices = Notices(waiting, own, lines).Concat(unsent.SelectMany(Lasting)).ToImmutableArray();
-        var open = waiting.Where(one => !one.Mail.Class.IsNeedToKnow()).ToArray();
-        var plan = Procedures.Digests.Morning.Of(
-            reader,
-            own,
-            lines,
-            reminded: open.Length > 0 || notices.Length > 0 || unsent.Length > 0,
-            register.Directory,
-            today
-        );
-        var part = Parts[
-            now < Instant.StartOf(today) + Midday ? 0
-            : now < Instant.StartOf(today) + Evening ? 1
-            : 2
-        ];
-        var mails = new List<(string, string, Confidentiality, MailModel, IReadOnlyList<OwnWork>)>();
-        if (
-            plan.IsNews
-            && (plan.Tasks.Length > 0 || plan.Units.Length > 0 || plan.Parked.Length > 0 || notices.Length > 0)
-        )
-            mails.Add(
-                (
-                    KeyOf(reader.Person, today) + part,
-                    MailKinds.Morning,
-                    Confidentiality.B,
-                    new MorningMail(
-                        today,
-                        [
-                            .. plan.Tasks.Select(task => new MorningTask(
-                                task.Case,
-                                task.Item,
-                                task.Step,
-                                task.Due,
-                                task.Returned && !task.Told ? WorkNews.Returned
-                                    : task.Told ? null
-                                    : WorkNews.New,
-                                task.Told ? null : task.Came
-                            )),
-                        ],
-                        plan.MoreTasks,
-                        [.. plan.Units.Select(unit => new MorningUnit(unit.Unit, unit.Late, unit.Days, unit.Holders))],
-                        notices,
-                        plan.Parked
-                    ),
-                    [.. own.Where(work => !work.Restricted)]
-                )
-            );
-        if (
-            own.Any(work => work is { Restricted: true, IsNews: true })
-            || (plan.Restricted > 0 && waiting.Length > open.Length)
-        )
-            mails.Add(
-                (
-                    KeyOf(reader.Person, today) + part + "/restricted",
-                    MailKinds.Restricted,
-                    NeedToKnow.From,
-                    new RestrictedMail(today, plan.Restricted),
-                    [.. own.Where(work => work.Restricted)]
-                )
-            );
-        if (mails.Count == 0 && past.Length == 0 && waiting.Length == 0)
-            return false;
-        return await store.WriteAsync(
-                new(
-                    reader.Person,
-                    reader.Name,
-                    today,
-                    mails,
-                    plan.Tells,
-                    [.. waiting.Select(one => one.Mail.Id)],
-                    past,
-                    addresses.MessageId(KeyOf(reader.Person, today) + part)
-                ),
-                now,
-                cancel
-            )
-            && mails.Count > 0;
-    }
-
-    /// <summary>What has to be said beside his own work and what is late below him: notices, and reminders of others' work.</summary>
-    private IEnumerable<MorningNotice> Notices(
-        IEnumerable<WaitingMail> waiting,
-        List<OwnWork> own,
-        ImmutableArray<DigestLine> lines
-    )
-    {
-        foreach (
-            var (mail, source) in waiting.Where(one => one.Mail.Case is not null && !one.Mail.Class.IsNeedToKnow())
-        )
-        {
-            var isReminder = mail.Kind == MailKinds.Reminder;
-            if (
-                isReminder
-                && (own.Any(work => work.Case == mail.Case) || lines.Any(line => line.Item.Case == mail.Case))
-            )
-                continue;
-            if (
-                writer.Write(mail, source, ImmutableDictionary<CaseId, CaseSummary>.Empty, Language.Vietnamese)
-                    is not { } vi
-                || writer.Write(mail, source, ImmutableDictionary<CaseId, CaseSummary>.Empty, Language.English)
-                    is not { } en
-            )
-                continue;
-            yield return new(
-                mail.Case!.Value,
-                new(vi.Subject, en.Subject),
-                isReminder
-                    ? new(vi.Lead, en.Lead)
-                    : new(string.Join(' ', vi.Paragraphs), string.Join(' ', en.Paragraphs)),
-                isReminder,
-                vi.Kind is { } kind ? new(kind, en.Kind ?? kind) : null
-            );
-        }
-    }
-
-    /// <summary>What an unsent mail said that still has to be said.</summary>
-    private static IEnumerable<MorningNotice> Lasting(OutboxMail unsent) =>
-        unsent.Model is { } json && MailJson.Read(unsent.Kind, json) is MorningMail mail
-            ? mail.Notices.Where(notice => !notice.Passing)
-            : [];
 
     /// <summary>The same on every host and at every try.</summary>
     internal static string KeyOf(PersonId person, DateOnly day) =>

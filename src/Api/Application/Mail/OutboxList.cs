@@ -3,6 +3,7 @@ using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.Storage.Mail;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Mail;
 
@@ -23,6 +24,11 @@ internal sealed class OutboxList(Outbox outbox) : ITakenList
             return new((TakenList?)null);
         string Say(string vi, string en) => language == Language.English ? en : vi;
         var state = OutboxWords.Known(filter["state"]);
+        var search = new OutboxSearch(
+            filter[ListFilter.Words],
+            OutboxWords.KnownKind(filter["kind"]),
+            TypedDay.Read(filter["day"])
+        );
         return new(
             new TakenList(
                 null,
@@ -39,7 +45,8 @@ internal sealed class OutboxList(Outbox outbox) : ITakenList
                 Paged
                     .AllAsync(
                         async cursor =>
-                            await outbox.ListAsync(viewer.ForReads(), state, cursor, Paged.Size, cancel) is var page
+                            await outbox.ListAsync(viewer.ForReads(), state, cursor, Paged.Size, search, cancel)
+                                is var page
                                 ? new Page<OutboxEnvelope>(page.Items, page.Next)
                                 : null,
                         cancel

@@ -52,7 +52,8 @@ public sealed class OutboxPreview(
             is not { } content
         )
             return null;
-        await using var renderer = new MailRenderer(services, loggers);
+        await using var rendering = services.CreateAsyncScope();
+        await using var renderer = new MailRenderer(rendering.ServiceProvider, loggers);
         return new RenderedMail(
             mail.Id,
             mail.Address ?? "",

@@ -35,9 +35,14 @@ public sealed class OutboxQueries(Outbox outbox, MailServerStore server, IMailTr
         return new(Configured: true, isShown ? state.Fault : null);
     }
 
-    public async Task<Page<EnvelopeView>> EnvelopesAsync(Viewer viewer, string? state, string? cursor)
+    public async Task<Page<EnvelopeView>> EnvelopesAsync(
+        Viewer viewer,
+        string? state,
+        string? cursor,
+        OutboxSearch search
+    )
     {
-        var page = await outbox.ListAsync(viewer.ForReads(), state, cursor);
+        var page = await outbox.ListAsync(viewer.ForReads(), state, cursor, search: search);
         return new Page<EnvelopeView>(
             [
                 .. page.Items.Select(mail => new EnvelopeView(

@@ -106,7 +106,7 @@ public sealed class OutboxSender(
     private async Task<ImmutableArray<OutboxMail>> ClaimAsync(SendingRound round, CancellationToken cancel)
     {
         var size = cancel.IsCancellationRequested ? 0 : round.NextBatch;
-        return size == 0 ? [] : await outbox.ClaimAsync(size, CancellationToken.None);
+        return size == 0 ? [] : await outbox.ClaimAsync(size, messages: false, CancellationToken.None);
     }
 
     private async Task<OutboxRun> SendBatchesAsync(
@@ -200,7 +200,7 @@ public sealed class OutboxSender(
     }
 
     private bool IsPast(OutboxMail mail) =>
-        mail.Kind is MailKinds.Morning or MailKinds.Restricted && mail.QueuedAt.Day < clock.Today;
+        mail.Kind is MailKinds.Morning or MailKinds.Brief or MailKinds.Restricted && mail.QueuedAt.Day < clock.Today;
 
     /// <summary>Without fault and message: nothing that it says is true any more.</summary>
     private async IAsyncEnumerable<(OutboxMail Mail, MailMessage? Message, string? Fault)> WriteAsync(

@@ -1,3 +1,5 @@
+using Procedures.Api.Storage.Mail;
+
 namespace Procedures.Api.Application.Mail;
 
 /// <summary>The words of a mail's states and kinds.</summary>
@@ -6,6 +8,23 @@ public static class OutboxWords
     public static readonly string[] States = ["queued", "accepted", "bounced", "given-up"];
 
     public static string? Known(string? state) => States.Contains(state) ? state : null;
+
+    /// <summary>The kinds by which the outbox is searched.</summary>
+    public static readonly string[] Kinds =
+    [
+        MailKinds.Morning,
+        MailKinds.Brief,
+        MailKinds.Urging,
+        MailKinds.Message,
+        MailKinds.Invitation,
+        MailKinds.Reminder,
+        MailKinds.Notice,
+        MailKinds.Campaign,
+        MailKinds.CampaignWeek,
+        MailKinds.AccessRequest,
+    ];
+
+    public static string? KnownKind(string? kind) => Kinds.Contains(kind) ? kind : null;
 
     public static bool HasFailed(string state) => state is "bounced" or "given-up";
 
@@ -42,7 +61,11 @@ public static class OutboxWords
             "notice" => new("Thông báo", "Notice"),
             "access-request" => new("Duyệt quyền", "Approval"),
             "invitation" => new("Mời họp", "Invitation"),
-            "campaign" or "campaign-week" => new("Đợt công tác", "Campaign"),
+            "brief" => new("Bản tin tuần", "Weekly brief"),
+            "urging" => new("Đôn đốc", "Urging"),
+            "message" => new("Tin nhắn", "Short message"),
+            "campaign-week" => new("Đợt công tác, hằng tuần", "Campaign, weekly"),
+            "campaign" => new("Đợt công tác", "Campaign"),
             "digest" => new("Thư tổng hợp", "Digest"),
             "morning" => new("Thư sáng", "Morning's mail"),
             "restricted" => new("Việc hạn chế", "Restricted work"),

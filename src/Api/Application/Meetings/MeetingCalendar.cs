@@ -55,6 +55,40 @@ internal static class MeetingCalendar
                 },
             ],
         };
+        SetTime(entry, meeting);
+        var calendar = new Calendar { Method = method, ProductId = "-//Procedures//Meetings//VI" };
+        calendar.Events.Add(entry);
+        return new MailCalendar(
+            method,
+            new CalendarSerializer().SerializeToString(calendar)
+                ?? throw new InvalidOperationException("A calendar without text.")
+        );
+    }
+
+    /// <summary>A calendar to subscribe to. What is no longer in it disappears from the subscriber's.</summary>
+    public static string Feed(IEnumerable<CalendarMeeting> entries)
+    {
+        var calendar = new Calendar { Method = "PUBLISH", ProductId = "-//Procedures//Feed//VI" };
+        calendar.AddProperty("X-WR-CALNAME", "Công tác Đảng");
+        foreach (var entry in entries)
+        {
+            var shown = new CalendarEvent
+            {
+                Uid = entry.Id,
+                Sequence = entry.Sequence,
+                DtStamp = Utc(entry.SentAt.InVietnam),
+                Summary = entry.Title,
+                Location = entry.Place,
+                Description = entry.Agenda,
+            };
+            SetTime(shown, entry);
+            calendar.Events.Add(shown);
+        }
+        return new CalendarSerializer().SerializeToString(calendar)!;
+    }
+
+    private static void SetTime(CalendarEvent entry, CalendarMeeting meeting)
+    {
         if (meeting.At is { } at)
         {
             var start = new DateTimeOffset(meeting.On.ToDateTime(at), Instant.VietnamOffset);
@@ -64,13 +98,6 @@ internal static class MeetingCalendar
         {
             (entry.DtStart, entry.DtEnd) = (new CalDateTime(meeting.On), new CalDateTime(meeting.On.AddDays(1)));
         }
-        var calendar = new Calendar { Method = method, ProductId = "-//Procedures//Meetings//VI" };
-        calendar.Events.Add(entry);
-        return new MailCalendar(
-            method,
-            new CalendarSerializer().SerializeToString(calendar)
-                ?? throw new InvalidOperationException("A calendar without text.")
-        );
     }
 
     private static CalDateTime Utc(DateTimeOffset time) => new(time.UtcDateTime);

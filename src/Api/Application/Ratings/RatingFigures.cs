@@ -31,6 +31,8 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         ByKind = "kind",
         ByArea = "area",
         ByLevel = "level";
+    internal const string ComparablePercent = "figures.comparable-percent";
+
     private const string Grades = "rating.grades";
 
     public static readonly IReadOnlyList<(string Id, Text Name)> Rows =
@@ -71,10 +73,16 @@ public sealed class RatingFigures(RatingStore reads, Views views)
             by,
             context.Organisation(top),
             grades,
-            View(total, context.Organisations.NameOf(top, context.English), false, grades),
+            View(total, context.Organisations.NameOf(top, context.English), false, grades, context),
             [
                 .. rows.Select(row =>
-                        View(row, NameOf(by, row.Key, context), by == ByUnit && HasUnits(row.Key, context), grades)
+                        View(
+                            row,
+                            NameOf(by, row.Key, context),
+                            by == ByUnit && HasUnits(row.Key, context),
+                            grades,
+                            context
+                        )
                     )
                     .OrderBy(row => by == ByUnit ? PathOf(row.Id, context) : row.Name, StringComparer.Ordinal),
             ]
@@ -134,7 +142,7 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         ViewContext context
     )
     {
-        var known = RuleOf(year, context)?.Grades ?? [];
+        var known = RuleOf(year, context.Rules)?.Grades ?? [];
         return
         [
             .. known.Select(grade => new GradeView(grade.Id, context.Say(grade.Short), true)),
@@ -148,13 +156,18 @@ public sealed class RatingFigures(RatingStore reads, Views views)
     }
 
     /// <summary>The grades that hold for a rating year.</summary>
-    internal static GradesRule? RuleOf(int year, ViewContext context) =>
-        context.Rules.TryAt(Grades, new DateOnly(year, 12, 31), out var rule) ? rule.Content as GradesRule : null;
+    internal static GradesRule? RuleOf(int year, RuleBook rules) =>
+        rules.TryAt(Grades, new DateOnly(year, 12, 31), out var rule) ? rule.Content as GradesRule : null;
 
-    private static RatingRowView View(RatingRow row, string name, bool unit, GradeView[] grades)
+    /// <summary>A year with far fewer results than the last is still being rated. Its shares are compared with nothing.</summary>
+    internal static bool IsPartial(int rated, int ratedBefore, int comparablePercent) =>
+        rated > 0 && rated * 100L < ratedBefore * (long)comparablePercent;
+
+    private static RatingRowView View(RatingRow row, string name, bool unit, GradeView[] grades, ViewContext context)
     {
         var named = grades.Where(grade => grade.IsGrade).Select(grade => grade.Id).ToArray();
         var (rated, before) = (RatingRow.Rated(row.Grades, named), RatingRow.Rated(row.Before, named));
+        var isPartial = IsPartial(rated, before, context.Rules.At(ComparablePercent, context.Today).Count);
         return new(
             row.Key,
             name,
@@ -174,11 +187,14 @@ public sealed class RatingFigures(RatingStore reads, Views views)
                         one.Now,
                         one.IsGrade && rated > 0 ? new Share(one.Now, rated).Percent : null,
                         one.Then,
-                        one.IsGrade && before > 0 ? new Share(one.Then, before).Percent : null
+                        one.IsGrade && before > 0 && !isPartial ? new Share(one.Then, before).Percent : null
                     )),
             ],
             row.UnderReview
-        );
+        )
+        {
+            IsPartial = isPartial,
+        };
     }
 
     private static string? AttributeOf(string by, OrganisationId place, ViewContext context) =>

@@ -159,5 +159,5 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
         : NameOf(row.Grade, row.Year, context);
 
     private static string NameOf(string grade, int year, ViewContext context) =>
-        RatingFigures.RuleOf(year, context)?.Find(grade) is { } known ? context.Say(known.Name) : grade;
+        RatingFigures.RuleOf(year, context.Rules)?.Find(grade) is { } known ? context.Say(known.Name) : grade;
 }

@@ -22,7 +22,11 @@ public sealed record RatingRowView(
     int RatedBefore,
     IReadOnlyList<GradeCountView> Grades,
     int UnderReview
-);
+)
+{
+    /// <summary>Far fewer are rated than last year, so the shares of last year are left out.</summary>
+    public bool IsPartial { get; init; }
+}
 
 /// <summary>Ratings of a year within one's reach, beside the year before.</summary>
 /// <param name="Object">member, leader, collective or organisation</param>

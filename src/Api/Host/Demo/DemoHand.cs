@@ -54,6 +54,15 @@ internal sealed class DemoHand(
         );
     }
 
+    /// <summary>Whoever the drawing names first opens a case about the whole province.</summary>
+    public Task<ActResult> OpenForProvinceAsync(string procedure)
+    {
+        var directory = register.Current.Directory;
+        var role = register.Current.Definitions.Latest(procedure)!.Start.Who[0].Role!;
+        var starter = directory.Holders(role, directory.Root, clock.Today)[0];
+        return cases.OpenAsync(Viewer(starter.Person), new(procedure, directory.Root.Value, null, null));
+    }
+
     /// <summary>Whoever the drawing names first does a work item; where he may not, the next who has it.</summary>
     /// <param name="turn">the way to take instead of the straight one</param>
     public async Task<ActResult> DoAsync(CaseState @case, WorkItem item, DemoTurn? turn)

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mail.Gateway;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Running;
@@ -11,6 +12,8 @@ internal sealed class DemoOutbox(
     IClockAdvance advance,
     IMailTransport transport,
     OutboxSender sender,
+    MessageSender messages,
+    GatewayClient gateway,
     ILogger<DemoOutbox> log
 ) : WorkBeside
 {
@@ -18,7 +21,7 @@ internal sealed class DemoOutbox(
 
     protected override async Task WorkAsync(CancellationToken stopping)
     {
-        if (!clock.IsMovable || !transport.IsConfigured)
+        if (!clock.IsMovable || !(transport.IsConfigured || gateway.IsConfigured))
             return;
         using var timer = new PeriodicTimer(Tick);
         while (await timer.WaitForNextTickAsync(stopping))
@@ -28,6 +31,7 @@ internal sealed class DemoOutbox(
                 // a moving clock sends each day's mails itself
                 if (!advance.IsMoving)
                     await sender.SendDueAsync(stopping);
+                await messages.SendDueAsync(stopping);
             }
 #pragma warning disable CA1031 // as with a job of Quartz, a fault ends this tick and not the host
             catch (Exception fault) when (fault is not OperationCanceledException)

@@ -35,6 +35,11 @@ internal sealed class DemoPast(
     /// <summary>How many days before the demo's first the past begins.</summary>
     public const int Days = 80;
     private const int AbsenceNoted = 5;
+
+    // so many working days before the first, the province begins a campaign that is still running then
+    private const int CampaignOpened = 12;
+    private const string CampaignProcedure = "dissemination";
+
     private const string Setting = "demo-past";
     private const string Whole = "whole";
     private static readonly TimeSpan Morning = TimeSpan.FromHours(8);
@@ -101,6 +106,8 @@ internal sealed class DemoPast(
         var (names, open) = await KnownAsync(cancel);
         foreach (var one in DemoCase.All.Where(one => one.Opened >= before && !names.Contains(one.Applicant)))
             Tell(await hand.OpenAsync(one, first), one.Applicant);
+        if (before == CampaignOpened && open.All(@case => @case.Procedure != CampaignProcedure))
+            Tell(await hand.OpenForProvinceAsync(CampaignProcedure), CampaignProcedure);
         foreach (var @case in open.OrderBy(@case => @case.Number, StringComparer.Ordinal))
         {
             var story = DemoCase.All.FirstOrDefault(one => one.Applicant == @case.Subject.Name);
@@ -146,6 +153,8 @@ internal sealed class DemoPast(
     {
         if (item.Assignees.IsEmpty || refused.Contains((@case.Id, item.Id)))
             return false;
+        if (@case.Procedure == CampaignProcedure)
+            return item.OpenedOn < day && views.Definition(@case)[item.Step].Campaign is null;
         // what ends by itself needs nobody
         if (@case.Deadlines.Values.Any(own => own.WorkItem == item.Id && own.Reminder == Deadline.ByItself))
             return false;

@@ -11,7 +11,11 @@ namespace Procedures.Api.Host.Demo;
 internal static class DemoSeeding
 {
     public static IServiceCollection AddDemo(this IServiceCollection services) =>
-        services.AddSingleton<DemoHand>().AddSingleton<DemoPast>().AddHostedService<DemoOutbox>();
+        services
+            .AddSingleton<DemoHand>()
+            .AddSingleton<DemoPast>()
+            .AddSingleton<DemoTargets>()
+            .AddHostedService<DemoOutbox>();
 
     public static async Task SeedDemoAsync(this IServiceProvider services, CancellationToken cancel = default)
     {
@@ -35,9 +39,12 @@ internal static class DemoSeeding
         var firstDays = services.GetRequiredService<FirstDayStore>();
         foreach (var procedure in services.GetRequiredService<DefinitionStore>().Published)
             await firstDays.SetAsync(procedure.Id, lives ? past.From : clock.Today, cancel);
+        if (lives || demo.Full)
+            await services.GetRequiredService<DemoTargets>().SetAsync(cancel);
         if (lives)
         {
             Console.WriteLine("Đang dựng hồ sơ của những tháng trước … / The months before are being lived through …");
+
             await past.LiveAsync(day => ShowProgress(day, past.From, clock.FirstDay), cancel);
         }
         // a movable clock runs nothing by itself: what is due on the first day is done before the first visitor comes

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mail.Gateway;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Timers;
@@ -66,6 +67,14 @@ internal sealed class FreezeJob(FrozenPapers papers) : IJob
 /// <summary>Sends what waits in the outbox.</summary>
 [DisallowConcurrentExecution]
 internal sealed class OutboxJob(OutboxSender sender) : IJob
+{
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
+        await sender.SendDueAsync(cancellationToken);
+}
+
+/// <summary>Sends the short messages that wait in the outbox.</summary>
+[DisallowConcurrentExecution]
+internal sealed class MessageJob(MessageSender sender) : IJob
 {
     public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
         await sender.SendDueAsync(cancellationToken);

@@ -59,6 +59,7 @@ internal static class JobsRegistration
             Every<RecountJob>(quartz, "recounts", Tick);
             Every<FreezeJob>(quartz, "freeze", Tick);
             Every<OutboxJob>(quartz, "outbox", Tick);
+            Every<MessageJob>(quartz, "messages", Tick);
             Every<TidyJob>(quartz, "tidy", Tidy);
         });
         services.AddQuartzHostedService(options => options.WaitForJobsToComplete = true);

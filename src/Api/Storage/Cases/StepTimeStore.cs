@@ -2,17 +2,37 @@ using System.Collections.Immutable;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Caching.Memory;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
+using Procedures.Figures;
+using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Cases;
 
 /// <summary>One handling of a step. <c>DoneOn</c> is the day on which it happened on paper; null while it is open.</summary>
-public sealed record StepTime(string Step, DateOnly OpenedOn, DateOnly? DoneOn, bool Late);
+public sealed record StepTime(string Step, DateOnly OpenedOn, DateOnly? DoneOn, bool Late)
+{
+    public required CaseSummary Case { get; init; }
+
+    public required int WorkItem { get; init; }
+
+    /// <summary>The day of a holder's first act before the completion, such as taking the work; null: there was none.</summary>
+    public DateOnly? TakenOn { get; init; }
+
+    /// <summary>Why this handling sent the case back; null: it did not.</summary>
+    public string? ReturnReason { get; init; }
+}
+
+/// <summary>Which cases are read.</summary>
+/// <param name="Version">null: all versions</param>
+/// <param name="Opened">null: on any day</param>
+public sealed record StepTimeFilter(string Procedure, string? Version, string Path, FigurePeriod? Opened);
 
 /// <summary>
-/// How long the steps of a version took in its latest cases, told by their entries. A bounded number of them: a version with a hundred thousand cases costs no more than one
+/// How long the steps of a procedure took in its latest cases, told by their entries. A bounded number of them: a version with a hundred thousand cases costs no more than one
 /// with three hundred, and the latest say more of today than the oldest.
 /// </summary>
 public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
@@ -23,12 +43,12 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
     private static readonly TimeSpan KeptFor = TimeSpan.FromHours(8);
 
     /// <summary>The times of a case change only with a new entry or a new day.</summary>
-    private sealed record CaseOnDay(CaseId Id, int Version, DateOnly Day);
+    private sealed record CaseOnDay(CaseSummary Case, int Version, DateOnly Day);
 
     /// <param name="scope">the eyes: cases that they may not know of are left out</param>
     /// <returns>in how many cases, and each handling in them</returns>
     public async Task<(int Cases, ImmutableArray<StepTime> Times)> OfAsync(
-        string version,
+        StepTimeFilter filter,
         ReadScope scope,
         DateOnly today,
         CancellationToken cancel = default
@@ -37,11 +57,22 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
         List<CaseOnDay> latest;
         await using (var db = database.Open())
             latest = await db.CasesVisibleTo(scope)
-                .Where(row => row.DefinitionVersion == version)
-                .InAnyStatus(scope.SeesEverywhere)
+                .Where(
+                    filter.Version is null
+                        ? row => row.Procedure == filter.Procedure
+                        : row => row.DefinitionVersion == filter.Version
+                )
+                .Where(Gate.Within<CaseRow>(filter.Path, row => row.UnitPath))
+                .Where(row => row.Outcome != CaseEnds.Discarded)
+                .OpenedWithin(filter.Opened?.First, filter.Opened?.Last)
+                .InAnyStatus(scope.SeesEverywhere && filter.Path == OrganisationDirectory.Everywhere)
                 .OrderByDescending(row => row.OpenedAt)
                 .Take(MostCases)
-                .Select(row => new CaseOnDay(row.Id, row.Version, today))
+                .Select(row => new CaseOnDay(
+                    new(row.Id, row.Number, row.SubjectName, row.DefinitionVersion, row.Organisation),
+                    row.Version,
+                    today
+                ))
                 .ToListAsync(cancel);
         var times = ImmutableArray.CreateBuilder<StepTime>();
         var unread = new List<CaseOnDay>();
@@ -52,7 +83,7 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
                 unread.Add(@case);
         foreach (var block in unread.Chunk(Block))
         {
-            var cases = block.ToDictionary(@case => @case.Id, _ => new List<CaseEntry>());
+            var cases = block.ToDictionary(@case => @case.Case.Id, _ => new List<CaseEntry>());
             await database.ReadAsync(
                 cancel,
                 [
@@ -62,71 +93,101 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
                 ]
             );
             foreach (var @case in block)
-                times.AddRange(cache.Set(@case, TimesOf(cases[@case.Id], today), KeptFor));
+                times.AddRange(cache.Set(@case, TimesOf(@case.Case, cases[@case.Case.Id], today), KeptFor));
         }
         return (latest.Count, times.ToImmutable());
     }
 
-    private static List<StepTime> TimesOf(List<CaseEntry> entries, DateOnly today)
+    private static List<StepTime> TimesOf(CaseSummary @case, List<CaseEntry> entries, DateOnly today)
     {
         var times = new List<StepTime>();
         var open = new Dictionary<int, WorkItem>();
         var due = new Dictionary<int, DateOnly>();
         // a step that is done in parts takes from the first opening to the last completion
         var begun = new Dictionary<string, DateOnly>();
+        var takenOn = new Dictionary<string, DateOnly>();
         foreach (var entry in entries)
-        foreach (var @event in entry.Events)
-            switch (@event)
-            {
-                case WorkItemOpened { Item: var next }:
-                    open[next.Id] = begun.TryGetValue(next.Step, out var first) ? next with { OpenedOn = first } : next;
-                    break;
-                case WorkItemRedrawn redrawn:
-                    open[redrawn.Item.Id] = redrawn.Item;
-                    break;
-                case DeadlineChanged { Deadline: { WorkItem: { } item, IsWait: false, Reminder: null } deadline }:
-                    due[item] = deadline.Due;
-                    break;
-                case WorkItemClosed closed:
-                    open.Remove(closed.WorkItem);
-                    begun.Remove(closed.Step);
-                    break;
-                case PartVoided voided:
-                    open.Remove(voided.WorkItem);
-                    break;
-                case WorkItemCompleted { Next: not null } part when open.Remove(part.WorkItem, out var here):
-                    begun[part.Step] = here.OpenedOn;
-                    break;
-                case TakenBack taken:
-                    open = taken.Before.WorkItems.ToDictionary();
-                    break;
-                case CaseRewound rewound:
-                    open = rewound.Before.WorkItems.ToDictionary();
-                    break;
-                case MigrationUndone undone:
-                    open = undone.Before.WorkItems.ToDictionary();
-                    break;
-                case WorkItemCompleted done when open.Remove(done.WorkItem, out var item):
-                    begun.Remove(done.Step);
-                    times.Add(
-                        new StepTime(
-                            done.Step,
-                            item.OpenedOn,
-                            done.On < item.OpenedOn ? item.OpenedOn : done.On,
-                            entry
-                                .Events.OfType<DeadlineEnded>()
-                                .Any(ended => ended.Of == done.Step && ended.LateDays > 0)
-                        )
-                    );
-                    break;
-            }
+        {
+            // a remark, such as the answer to an urging, is no work on the step
+            if (entry.Events is not [CommentAdded])
+                foreach (
+                    var held in open.Values.Where(item => item.Assignees.Any(holder => holder.Person == entry.Person))
+                )
+                    takenOn.TryAdd(held.Step, entry.On);
+            foreach (var @event in entry.Events)
+                switch (@event)
+                {
+                    case WorkItemOpened { Item: var next }:
+                        open[next.Id] = begun.TryGetValue(next.Step, out var first)
+                            ? next with
+                            {
+                                OpenedOn = first,
+                            }
+                            : next;
+                        break;
+                    case WorkItemRedrawn redrawn:
+                        open[redrawn.Item.Id] = redrawn.Item;
+                        break;
+                    case DeadlineChanged { Deadline: { WorkItem: { } item, IsWait: false, Reminder: null } deadline }:
+                        due[item] = deadline.Due;
+                        break;
+                    case WorkItemClosed closed:
+                        open.Remove(closed.WorkItem);
+                        begun.Remove(closed.Step);
+                        takenOn.Remove(closed.Step);
+                        break;
+                    case PartVoided voided:
+                        open.Remove(voided.WorkItem);
+                        break;
+                    case WorkItemCompleted { Next: not null } part when open.Remove(part.WorkItem, out var here):
+                        begun[part.Step] = here.OpenedOn;
+                        break;
+                    case TakenBack taken:
+                        open = taken.Before.WorkItems.ToDictionary();
+                        times.RemoveAll(time => open.ContainsKey(time.WorkItem));
+                        break;
+                    case CaseRewound rewound:
+                        open = rewound.Before.WorkItems.ToDictionary();
+                        break;
+                    case MigrationUndone undone:
+                        open = undone.Before.WorkItems.ToDictionary();
+                        break;
+                    case WorkItemCompleted done when open.Remove(done.WorkItem, out var item):
+                        begun.Remove(done.Step);
+                        times.Add(
+                            new StepTime(
+                                done.Step,
+                                item.OpenedOn,
+                                done.On < item.OpenedOn ? item.OpenedOn : done.On,
+                                entry
+                                    .Events.OfType<DeadlineEnded>()
+                                    .Any(ended => ended.Of == done.Step && ended.LateDays > 0)
+                            )
+                            {
+                                Case = @case,
+                                WorkItem = item.Id,
+                                TakenOn = takenOn.Remove(done.Step, out var firstAct) ? firstAct : null,
+                                ReturnReason = entry
+                                    .Events.OfType<WorkItemOpened>()
+                                    .Select(opened => opened.Item.Returned)
+                                    .FirstOrDefault(returned => returned?.At == entry.At)
+                                    ?.Reason,
+                            }
+                        );
+                        break;
+                }
+        }
         times.AddRange(
             open.Values.Select(item => new StepTime(
                 item.Step,
                 item.OpenedOn,
                 null,
                 due.TryGetValue(item.Id, out var day) && day < today
-            ))
+            )
+            {
+                Case = @case,
+                WorkItem = item.Id,
+            })
         );
         return times;
     }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Campaigns;
@@ -22,7 +23,7 @@ public readonly record struct FigureCase(CaseId? Case, OrganisationId Organisati
 public sealed class FigureCaseStore(
     IDatabase database,
     CampaignStore campaigns,
-    FigureStore reads,
+    LateWorkStore late,
     ReferenceDataCache register
 )
 {
@@ -157,12 +158,7 @@ public sealed class FigureCaseStore(
             found[Figure.Congresses] = congresses;
         // what was late on another day nobody knows any more
         if (only is null or Figure.LateTransfers && period.Last == today)
-            found[Figure.LateTransfers] = await reads.LateCasesAsync(
-                definitions.ProceduresFeeding(FigureFeed.Transfers),
-                path,
-                today,
-                cancel
-            );
+            found[Figure.LateTransfers] = await LateTransfersAsync(path, today, cancel);
         return found;
 
         List<FigureCase>? Wanted(string figure)
@@ -178,6 +174,23 @@ public sealed class FigureCaseStore(
     /// <summary>What a figure comes to.</summary>
     public static FigureNumber NumberOf(string figure, IReadOnlyList<FigureCase> rows) =>
         figure == Figure.LateTransfers ? new(rows.Count) : FigureNumber.Sum(rows.Select(row => row.Counts));
+
+    /// <summary>Each with the earliest day on which something in it was due.</summary>
+    private async Task<IReadOnlyList<FigureCase>> LateTransfersAsync(
+        string path,
+        DateOnly today,
+        CancellationToken cancel
+    )
+    {
+        var transfers = register.Current.Definitions.ProceduresFeeding(FigureFeed.Transfers);
+        return
+        [
+            .. (await late.WithinAsync(path, today, cancel))
+                .Where(item => transfers.Contains(item.Procedure))
+                .DistinctBy(item => item.Case.Id)
+                .Select(item => new FigureCase(item.Case.Id, item.Case.Organisation, new(1), item.Due)),
+        ];
+    }
 
     private void AddTask(
         Row row,

@@ -38,6 +38,11 @@ public sealed class FigureEntryStore(IDatabase database)
         Day
     );
 
+    private static readonly Statement ReadLast = new("select coalesce(max(id), 0) from figure_entries");
+
+    /// <summary>Grows with every entry.</summary>
+    public Task<long> VersionAsync() => database.SingleAsync(ReadLast.With(), row => row.Long(0));
+
     /// <summary>Those of an organisation that stand.</summary>
     public async Task<ImmutableArray<FigureEntry>> OfAsync(
         OrganisationId organisation,

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Meetings;
+using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
@@ -17,19 +18,18 @@ namespace Procedures.Api.Storage.Figures;
 
 /// <summary>How the cells of a unit keep their meetings.</summary>
 /// <param name="Keeping">met in every month and with a topic in every quarter, of those that owed all of them</param>
-/// <param name="Month">the latest month of which anything is known; null: none</param>
-/// <param name="Met">of the cells that owed a meeting in it</param>
-/// <param name="Pausing">cells that did not meet in the two latest months that are over</param>
-public sealed record CellMeetingCounts(FigureNumber Keeping, Period? Month, FigureNumber Met, int Pausing)
+public sealed record CellMeetingCounts(FigureNumber Keeping)
 {
     /// <summary>Whom <see cref="Keeping"/> counts: the cells that owed all meetings, and whether each met.</summary>
     public ImmutableArray<(OrganisationId Cell, bool Keeps)> Owing { get; init; } = [];
 }
 
-/// <summary>Late work of the cases of one organisation.</summary>
-/// <param name="Path">its way from the province</param>
-/// <param name="Since">the earliest of the days on which it was due</param>
-public readonly record struct LateWork(string Path, int Count, DateOnly Since);
+/// <summary>The regular meeting that a cell owed for a month.</summary>
+/// <param name="Outcome">null: it may still be entered</param>
+public sealed record OwedMeeting(string CellPath, Period Month, string? Outcome)
+{
+    public bool IsHeld => Outcome == PeriodMeeting.Held;
+}
 
 /// <summary>What organisations had said of themselves by a day, and what their congresses had decided.</summary>
 public sealed record SaidByOrganisations(
@@ -56,54 +56,21 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache register)
         Str
     );
     private static readonly ManyStatement ReadPeriods = new(
-        $"select period, count(*), sum(case when outcome = '{PeriodMeeting.Held}' then 1 else 0 end) {Meetings} group by period order by period",
+        $"select distinct period {Meetings}",
         Str,
         Str,
         Str,
         Str,
         Str
     );
-    private static readonly ManyStatement ReadPausing = new(
-        $"select count(*) from (select {Way} {Meetings} and outcome in ('{PeriodEnds.NotHeld}', '{PeriodEnds.NoEntry}') group by {Way} having count(distinct period) = 2) twice",
-        Str,
-        Str,
-        Str,
-        Str,
-        Str
-    );
-
-    private static readonly string IsOpenWork =
-        $"c.status = 'running' and not d.is_wait and not d.is_reminder and not d.resting and d.{ByClass.Open}";
-
-    private static readonly Statement ReadLate = new(
+    private static readonly Statement ReadMonth = new(
         $"""
-        select d.unit_path, d."of", d.is_span, count(*), min(d.due) from deadlines d join {CaseRows.ForAnybody} c on c.id = d.case_id
-        where d.due < $1 and d.unit_path >= $2 and d.unit_path < $3 and {IsOpenWork} group by d.unit_path, d."of", d.is_span
+        select unit_path, outcome from {CaseRows.ForAnybody} c
+        where procedure = $1 and period = $2 and unit_path >= $3 and unit_path < $4
+            and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}')
         """,
-        Day,
         Str,
-        Str
-    );
-
-    // a span is everybody's who has work in the case now; who has secret work in it is not told
-    private static readonly Statement ReadHolders = new(
-        $"""
-        select d.case_id, d.deadline, d."of", d.is_span, a.person from deadlines d join {CaseRows.ForAnybody} c on c.id = d.case_id
-        join work_items w on w.case_id = d.case_id and w.state = 'open' and w.{ByClass.Open} and (d.is_span or w.item = d.work_item)
-        join work_item_assignees a on a.case_id = w.case_id and a.item = w.item and a.box in ('mine', 'queue')
-        where d.due = $1 and d.unit_path >= $2 and d.unit_path < $3 and {IsOpenWork} order by d.case_id, d.deadline, a.person limit 20
-        """,
-        Day,
         Str,
-        Str
-    );
-
-    private static readonly Statement ReadLateCases = new(
-        $"""
-        select d.case_id, c.organisation, c.procedure, d."of", d.is_span, min(d.due) from deadlines d join {CaseRows.ForAnybody} c on c.id = d.case_id
-        where d.due < $1 and d.unit_path >= $2 and d.unit_path < $3 and {IsOpenWork} group by d.case_id, c.organisation, c.procedure, d."of", d.is_span
-        """,
-        Day,
         Str,
         Str
     );
@@ -145,28 +112,21 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache register)
         var end = SubCaseStore.EndOf(path);
         Period[] months = [.. PeriodsIn(period, 1, today)],
             quarters = [.. PeriodsIn(period, 3, today)];
-        var counts = new Dictionary<string, FigureNumber>();
+        var withCases = new HashSet<string>();
         var regular = register.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings);
         var thematic = register.Current.Definitions.ProceduresFeeding(FigureFeed.ThematicMeetings);
         IEnumerable<Query> Periods(string[] procedures, Period[] of) =>
             of.Length == 0
                 ? []
-                : ReadPeriods.Of(
-                    procedures,
-                    row => counts[row.Text(0)] = new(row.Long(2), row.Long(1)),
-                    of[0].Id,
-                    of[^1].Id,
-                    path,
-                    end
-                );
+                : ReadPeriods.Of(procedures, row => withCases.Add(row.Text(0)), of[0].Id, of[^1].Id, path, end);
         if (months.Length == 0 || regular.Length == 0)
-            return new(FigureNumber.Unknown, null, FigureNumber.Unknown, 0);
+            return new(FigureNumber.Unknown);
         await database.ReadAsync(cancel, [.. Periods(regular, months), .. Periods(thematic, quarters)]);
         // a period in which nobody had a case was before the program
-        Period[] over = [.. months.Where(month => counts.ContainsKey(month.Id) && IsOver(month))],
-            overQuarters = [.. quarters.Where(quarter => counts.ContainsKey(quarter.Id) && IsOver(quarter))];
-        var latest = months.LastOrDefault(month => counts.ContainsKey(month.Id));
-        var (owed, kept, pausing) = (new Dictionary<string, int>(), new Dictionary<string, int>(), 0);
+        Period[] over = [.. months.Where(month => withCases.Contains(month.Id) && IsOver(month))],
+            overQuarters = [.. quarters.Where(quarter => withCases.Contains(quarter.Id) && IsOver(quarter))];
+        var owed = new Dictionary<string, int>();
+        var kept = new Dictionary<string, int>();
         IEnumerable<Query> Kept(string[] procedures, Period[] of) =>
             ReadKept.Of(
                 procedures,
@@ -187,10 +147,6 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache register)
             queries.AddRange(Kept(regular, over));
         if (overQuarters.Length > 0)
             queries.AddRange(Kept(thematic, overQuarters));
-        if (over.Length > 1)
-            queries.AddRange(
-                ReadPausing.Of(regular, row => pausing = (int)row.Long(0), over[^2].Id, over[^1].Id, path, end)
-            );
         if (queries.Count > 0)
             await database.ReadAsync(cancel, [.. queries]);
         var all = (over.Length > 0 ? 1 : 0) + (overQuarters.Length > 0 ? 1 : 0);
@@ -200,10 +156,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache register)
                 : new(
                     owed.Count(cell => cell.Value == all && kept.GetValueOrDefault(cell.Key) == all),
                     owed.Count(cell => cell.Value == all)
-                ),
-            latest,
-            latest is null ? FigureNumber.Unknown : counts[latest.Id],
-            pausing
+                )
         )
         {
             Owing =
@@ -212,104 +165,37 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache register)
                     :
                     [
                         .. owed.Where(cell => cell.Value == all)
-                            .Select(cell => (CellAt(cell.Key), kept.GetValueOrDefault(cell.Key) == all)),
+                            .Select(cell => (UnitPaths.Last(cell.Key), kept.GetValueOrDefault(cell.Key) == all)),
                     ],
         };
 
         // its last day, and the days in which it may still be entered, have passed
         bool IsOver(Period one) => MeetingPeriods.IsOver(one, register.Current, today);
-
-        // "/1/12/4/"
-        static OrganisationId CellAt(string way) =>
-            new(
-                int.Parse(
-                    way.AsSpan(way.LastIndexOf('/', way.Length - 2) + 1).TrimEnd('/'),
-                    NumberStyles.None,
-                    CultureInfo.InvariantCulture
-                )
-            );
     }
 
-    /// <summary>What is late on a day, by where the case lies: as the list of deadlines has it.</summary>
-    public async Task<List<LateWork>> LateAsync(string path, DateOnly today, CancellationToken cancel)
+    /// <summary>One for each cell and month that has a case. Of two cases the one that was held counts.</summary>
+    public async Task<IReadOnlyCollection<OwedMeeting>> OwedAsync(string path, IEnumerable<Period> months)
     {
-        var late = new List<LateWork>();
-        var byThemselves = ByThemselves();
-        await database.ReadAsync(cancel, new Query(ReadLate.With(today, path, SubCaseStore.EndOf(path)), row =>
-            {
-                if (!row.Flag(2) || !byThemselves.Contains(row.Text(1)))
-                    late.Add(new(row.Text(0), (int)row.Long(3), row.Day(4)));
-            }));
-        return late;
-    }
-
-    /// <summary>Cases of some procedures in which something is late, each with the earliest day on which it was due.</summary>
-    public async Task<IReadOnlyList<FigureCase>> LateCasesAsync(
-        IReadOnlyCollection<string> procedures,
-        string path,
-        DateOnly today,
-        CancellationToken cancel
-    )
-    {
-        var late = new Dictionary<CaseId, FigureCase>();
-        var byThemselves = ByThemselves();
-        await database.ReadAsync(cancel, new Query(ReadLateCases.With(today, path, SubCaseStore.EndOf(path)), row =>
-            {
-                if (!procedures.Contains(row.Text(2)) || row.Flag(4) && byThemselves.Contains(row.Text(3)))
-                    return;
-                var (id, due) = (row.Case(0), row.Day(5));
-                if (!late.TryGetValue(id, out var known) || due < known.On)
-                    late[id] = new(id, row.Organisation(1), new(1), due);
-            }));
-        return [.. late.Values];
-    }
-
-    /// <summary>Who has the work that has been due since a day, for each unit; of several things due on that day one is told.</summary>
-    /// <param name="units">the way of each, whether its own cases alone are meant, and the day</param>
-    public async Task<IReadOnlyList<PersonId>[]> HoldersAsync(
-        IReadOnlyList<(string Path, bool Itself, DateOnly Since)> units,
-        CancellationToken cancel
-    )
-    {
-        var byThemselves = ByThemselves();
-        List<PersonId>[] holders = [.. units.Select(_ => new List<PersonId>())];
-        var first = new (CaseId, int)?[units.Count];
-        if (units.Count > 0)
-            await database.ReadAsync(
-                cancel,
-                [
-                    .. units.Select(
-                        (unit, at) =>
-                            new Query(
-                                ReadHolders.With(
-                                    unit.Since,
-                                    unit.Path,
-                                    unit.Itself ? unit.Path + "!" : SubCaseStore.EndOf(unit.Path)
-                                ),
-                                row =>
-                                {
-                                    if (row.Flag(3) && byThemselves.Contains(row.Text(2)))
-                                        return;
-                                    var deadline = (row.Case(0), row.Int(1));
-                                    first[at] ??= deadline;
-                                    if (first[at] == deadline && !holders[at].Contains(row.Person(4)))
-                                        holders[at].Add(row.Person(4));
-                                }
-                            )
-                    ),
-                ]
-            );
-        return holders;
-    }
-
-    /// <summary>Spans that only watch, or that run out by themselves, are nobody's work.</summary>
-    private HashSet<string> ByThemselves() =>
+        var owed = new Dictionary<(string, string), OwedMeeting>();
+        Query[] queries =
         [
-            .. register
-                .Current.Definitions.Published.SelectMany(definition => definition.Spans)
-                .Where(span => span.ComesByItself)
-                .Select(span => span.Id),
+            .. from procedure in register.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings)
+            from month in months
+            select new Query(ReadMonth.With(procedure, month.Id, path, SubCaseStore.EndOf(path)), row =>
+                Add(new(row.Text(0), month, row.TextOrNull(1)))
+            ),
         ];
+        if (queries.Length > 0)
+            await database.ReadAsync(default, queries);
+        return owed.Values;
+
+        void Add(OwedMeeting meeting)
+        {
+            var key = (meeting.CellPath, meeting.Month.Id);
+            if (!owed.TryAdd(key, meeting) && meeting.IsHeld)
+                owed[key] = meeting;
+        }
+    }
 
     /// <summary>The whole months, or quarters, of a period that have begun.</summary>
     private static IEnumerable<Period> PeriodsIn(FigurePeriod period, int months, DateOnly today)

@@ -39,5 +39,8 @@ public sealed class ProvinceSums(IDatabase database, ReferenceDataCache register
     public Task<T> OfUnitAsync<T>(OrganisationId unit, object key, Func<Task<T>> count) =>
         unit == register.Current.Directory.Root ? GetAsync(key, count) : count();
 
+    /// <summary>For an act whose result must show at once.</summary>
+    public void Forget<T>(object key) => cache.Remove((typeof(T), key));
+
     private sealed record Kept<T>(object Stamp, T Sum);
 }

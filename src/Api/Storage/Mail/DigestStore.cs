@@ -221,6 +221,8 @@ public sealed class DigestStore
         return (told, off, queued);
     }
 
+    public Task<bool> IsOffAsync(PersonId person) => database.AnyAsync(ReadIsOff.With(person));
+
     public Task SwitchAsync(PersonId person, bool on, CancellationToken cancel = default) =>
         database.WriteAsync([(on ? SwitchOn : SwitchOff).With(person)], cancel);
 

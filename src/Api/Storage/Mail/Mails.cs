@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
+using Procedures.Api.Storage.Leading;
 using Procedures.Digests;
 using Procedures.Running;
 
@@ -13,6 +14,9 @@ public static class MailKinds
         Notice = "notice",
         Digest = "digest",
         Morning = "morning",
+        Brief = "brief",
+        Urging = "urging",
+        Message = "message",
         Restricted = "restricted",
         Invitation = "invitation",
         AccessRequest = "access-request",
@@ -86,7 +90,23 @@ public sealed record MorningMail(
     ImmutableArray<MorningUnit> Units,
     ImmutableArray<MorningNotice> Notices,
     ImmutableArray<CaseId> Parked
-) : MailModel;
+) : MailModel
+{
+    /// <summary>Late work in all units, also in those that did not fit. Null in mails of earlier releases.</summary>
+    public int? LateInAll { get; init; }
+
+    /// <summary>At the beginning of a week, a leader reads this in place of the tasks and the units.</summary>
+    public Brief? Brief { get; init; }
+
+    /// <summary>Why it comes today. The subject begins with this.</summary>
+    public MorningCause? Cause { get; init; }
+}
+
+/// <param name="News">"Vừa quá hạn"</param>
+public sealed record MorningCause(CaseId Case, Text News);
+
+/// <summary>A leader urges the receiver about some late work.</summary>
+public sealed record UrgingMail(Urging Urging, int Count) : MailModel;
 
 /// <param name="News">new to him, or come back; null: he knows of it</param>
 public sealed record MorningTask(
@@ -107,8 +127,15 @@ public enum WorkNews
 }
 
 /// <param name="Days">working days that the latest is late</param>
-/// <param name="Holders">who has the latest</param>
-public sealed record MorningUnit(OrganisationId Unit, int Late, int Days, ImmutableArray<PersonId> Holders);
+/// <param name="Holders">who has most of it</param>
+public sealed record MorningUnit(OrganisationId Unit, int Late, int Days, ImmutableArray<PersonId> Holders)
+{
+    /// <summary>How many the holder has. Null in mails of earlier releases.</summary>
+    public int? Held { get; init; }
+
+    /// <summary>Only the unit's own cases are counted.</summary>
+    public bool Itself { get; init; }
+}
 
 /// <param name="Passing">about a deadline: true on its morning only</param>
 /// <param name="Kind">the step that gave it; null for a deadline</param>
@@ -160,7 +187,9 @@ public static class MailJson
             MailKinds.Reminder => JsonSerializer.Deserialize<ReminderMail>(json, CaseJson.Options),
             MailKinds.Notice => JsonSerializer.Deserialize<NoticeMail>(json, CaseJson.Options),
             MailKinds.Digest => JsonSerializer.Deserialize<DigestMail>(json, CaseJson.Options),
-            MailKinds.Morning => JsonSerializer.Deserialize<MorningMail>(json, CaseJson.Options),
+            MailKinds.Urging => JsonSerializer.Deserialize<UrgingMail>(json, CaseJson.Options),
+            MailKinds.Message => JsonSerializer.Deserialize<ShortMessage>(json, CaseJson.Options),
+            MailKinds.Morning or MailKinds.Brief => JsonSerializer.Deserialize<MorningMail>(json, CaseJson.Options),
             MailKinds.AccessRequest => JsonSerializer.Deserialize<AccessRequestMail>(json, CaseJson.Options),
             MailKinds.Restricted => JsonSerializer.Deserialize<RestrictedMail>(json, CaseJson.Options),
             MailKinds.CampaignWeek => JsonSerializer.Deserialize<CampaignWeekMail>(json, CaseJson.Options),

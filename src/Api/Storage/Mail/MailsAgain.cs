@@ -12,7 +12,7 @@ public static class MailsAgain
 
     // a wrong address may have been corrected since
     private static readonly string QueueOrdinary = $"""
-        {Queue}, address = coalesce((select email from persons where persons.id = outbox.person), address)
+        {Queue}, address = coalesce((select email from persons where persons.id = outbox.person and outbox.kind <> '{MailKinds.Message}'), address)
         where {Failed} and {ByClass.Open}
         """;
 

@@ -8,14 +8,23 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Mail;
 
 /// <summary>A mail that a step called for and that waits for the morning.</summary>
-public sealed record WaitingMail(OutboxMail Mail, MailSource Source);
+public sealed record WaitingMail(OutboxMail Mail, MailSource Source)
+{
+    /// <summary>The day that a reminder is about; null for a notice.</summary>
+    public DateOnly? Due =>
+        Mail is { Kind: MailKinds.Reminder, Entry: not null } ? ReminderKey.Read(Mail.Key).Due : null;
+}
 
 /// <summary>What the mails of mornings read and write: who has work, of what he was told, and what waits in the outbox to be told.</summary>
 public sealed class MorningStore
 {
     // who can be written to and can open what the mail leads to
     private static readonly Statement ReadReaders = new(
-        "select p.id, p.name from persons p where p.email is not null and exists (select 1 from accounts a where a.person = p.id and a.enabled)"
+        """
+        select p.id, p.name from persons p
+        where p.id in (select person from accounts where enabled)
+            and (p.email is not null or p.id in (select person from mail_choices where phone is not null))
+        """
     );
 
     // told is who got the mail, not whose mail still waits for a server that is away; and who opened the work by his own step was led to it
@@ -40,7 +49,7 @@ public sealed class MorningStore
         $"select {Outbox.Columns} from outbox where state = 'gathering' order by id"
     );
     private static readonly Statement ReadUnsent = new(
-        $"select {Outbox.Columns} from outbox where state = 'queued' and kind in ('morning', 'restricted') order by id"
+        $"select {Outbox.Columns} from outbox where state = 'queued' and kind in ('morning', 'brief', 'restricted') order by id"
     );
     private static readonly Statement ReadWritten = new(
         "select 1 from outbox where key in ($1, $2, $3) limit 1",
@@ -59,7 +68,8 @@ public sealed class MorningStore
     private static readonly Statement Queue = new(
         """
         insert into outbox (key, kind, case_id, class, person, name, address, model, queued_at, due_at, attempts, state)
-        select $1, $2, null, $3, $4, $5, p.email, $6, $7, $8, 0, 'queued' from persons p where p.id = $4
+        select $1, $2, null, $3, $4, $5, p.email, $6, $7, $8, 0, case when p.email is null then 'no-address' else 'queued' end
+        from persons p where p.id = $4
         """,
         Str,
         Str,
@@ -101,7 +111,7 @@ public sealed class MorningStore
     public MorningStore(IDatabase database, TimeProvider time, DueWorkStore reads) =>
         (this.database, this.time, this.reads) = (database, time, reads);
 
-    /// <summary>People with an address and an account.</summary>
+    /// <summary>People with an account, and with an address or a phone.</summary>
     public async Task<Dictionary<PersonId, string>> ReadersAsync(CancellationToken cancel = default)
     {
         var readers = new Dictionary<PersonId, string>();
@@ -219,7 +229,11 @@ public sealed class MorningStore
         IReadOnlyList<long> Gathered,
         IReadOnlyList<long> Outdated,
         string MessageId
-    );
+    )
+    {
+        /// <summary>The short messages that go with the mails.</summary>
+        public IReadOnlyList<Call> Messages { get; init; } = [];
+    }
 
     /// <summary>Writes it in one transaction; once for its keys, whoever comes first.</summary>
     /// <returns>false when it was there: nothing was written</returns>
@@ -245,6 +259,7 @@ public sealed class MorningStore
                     .. writing.Mails.SelectMany(mail =>
                         mail.Tasks.Select(task => TellWork.With(person, task.Case, task.Item, writing.Day, mail.Key))
                     ),
+                    .. writing.Messages,
                     .. writing.Lines.Select(line => DigestStore.TellOf(person, line)),
                     .. writing.Gathered.Select(id => Gather.With(id, writing.MessageId)),
                     .. writing.Outdated.Select(id => Outdate.With(id)),

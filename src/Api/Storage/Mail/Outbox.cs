@@ -46,6 +46,9 @@ public sealed record OutboxEnvelope(
     string? LastAnswer
 );
 
+/// <param name="Receiver">parts of a name, or a whole address</param>
+public sealed record OutboxSearch(string? Receiver, string? Kind, DateOnly? Day);
+
 public sealed record OutboxListing(ImmutableArray<OutboxEnvelope> Items, string? Next);
 
 /// <summary>The mails that steps called for. Times of trying and sending are real time.</summary>
@@ -67,7 +70,7 @@ public sealed class Outbox
 
     // What somebody waits for goes first, and summaries go last.
     private const string Urgency = $"""
-        case when kind in ('{MailKinds.Invitation}', '{MailKinds.AccessRequest}') then 0
+        case when kind in ('{MailKinds.Invitation}', '{MailKinds.AccessRequest}', '{MailKinds.Urging}') then 0
              when kind in ('{MailKinds.Reminder}', '{MailKinds.Restricted}', '{MailKinds.Morning}') then 1
              when kind in ('{MailKinds.Digest}', '{MailKinds.CampaignWeek}') then 3
              else 2 end
@@ -97,7 +100,7 @@ public sealed class Outbox
         Str
     );
     private static readonly Statement AnyOrdinaryWaiting = new(
-        $"select 1 from outbox where state = 'queued' and {ByClass.Open} limit 1"
+        $"select 1 from outbox where state = 'queued' and kind <> '{MailKinds.Message}' and {ByClass.Open} limit 1"
     );
     private static readonly Statement End = new(
         "update outbox set state = $2, last_answer = $3 where id = $1",
@@ -106,7 +109,7 @@ public sealed class Outbox
         Str
     );
     private static readonly Statement KeepAll = new(
-        "update outbox set state = 'not-configured' where state = 'queued'"
+        $"update outbox set state = 'not-configured' where state = 'queued' and kind <> '{MailKinds.Message}'"
     );
     private static readonly Statement ById = new($"select {Columns} from outbox where id = $1", Long);
     private static readonly Statement Put = new(
@@ -137,12 +140,14 @@ public sealed class Outbox
             $"""
             update outbox set due_at = $2, attempts = attempts + 1 where id in (
                 select id from outbox where state = 'queued' and (due_at <= $1 or due_at > $1 + {LongestWait})
+                    and (kind = '{MailKinds.Message}') = $4
                 order by {Urgency}, due_at, id limit $3{database.SkipLocked})
             returning {Columns}, {Urgency}
             """,
             Long,
             Long,
-            Int
+            Int,
+            Flag
         );
     }
 
@@ -152,7 +157,12 @@ public sealed class Outbox
     /// Takes in hand what is due, the most urgent first; a host that dies with it leaves it to another after a quarter of an hour. The try is counted before it is made, so that a mail
     /// over which hosts die is not tried for ever.
     /// </summary>
-    public async Task<ImmutableArray<OutboxMail>> ClaimAsync(int limit, CancellationToken cancel = default)
+    /// <param name="messages">short messages, not mails</param>
+    public async Task<ImmutableArray<OutboxMail>> ClaimAsync(
+        int limit,
+        bool messages = false,
+        CancellationToken cancel = default
+    )
     {
         var now = Now.Milliseconds;
         return await database.RunAsync(
@@ -160,7 +170,7 @@ public sealed class Outbox
             {
                 var mails = new List<(OutboxMail Mail, int Urgency)>();
                 await session.ReadAsync(
-                    new Query(claim.With(now, now + Lease, limit), row => mails.Add((Read(row), row.Int(15))))
+                    new Query(claim.With(now, now + Lease, limit, messages), row => mails.Add((Read(row), row.Int(15))))
                 );
                 await session.CommitAsync([]);
                 return mails
@@ -252,6 +262,7 @@ public sealed class Outbox
         string? state = null,
         string? cursor = null,
         int size = 50,
+        OutboxSearch? search = null,
         CancellationToken cancel = default
     )
     {
@@ -263,6 +274,19 @@ public sealed class Outbox
         var rows = db.Outbox.Where(row => row.Class < NeedToKnow.From || scope.IsHost);
         if (state is not null)
             rows = rows.Where(row => row.State == state);
+        if (search?.Kind is { } kind)
+            rows = rows.Where(row => row.Kind == kind);
+        if (search?.Day is { } day)
+        {
+            var start = Instant.StartOf(day);
+            var end = start + TimeSpan.FromDays(1);
+            rows = rows.Where(row => row.QueuedAt >= start && row.QueuedAt < end);
+        }
+        if (search?.Receiver is { } words)
+        {
+            var named = db.Persons.Matching(words, row => row.Search).Select(row => row.Id);
+            rows = rows.Where(row => named.Contains(row.Person) || row.Address == words);
+        }
         if (Cursor.Read(cursor, 1) is [var last] && long.TryParse(last, out var before))
             rows = rows.Where(row => row.Id < before);
         size = Cursor.Size(size);

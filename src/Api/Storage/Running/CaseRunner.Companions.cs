@@ -1,7 +1,11 @@
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
+
+/// <summary>Commands to several cases, and the other rows of the same act.</summary>
+public sealed record ManyCommands(IReadOnlyList<(CaseId Case, Command Command)> Commands, IReadOnlyList<Call> Calls);
 
 /// <summary>One act that completes work in several cases: a meeting with the lines of its agenda.</summary>
 public sealed partial class CaseRunner
@@ -60,6 +64,44 @@ public sealed partial class CaseRunner
             await transaction.CommitAsync([]);
             return first;
         }
+    }
+
+    /// <summary>Gives commands to several cases and writes further rows: all of it, or nothing when a command is refused.</summary>
+    /// <param name="plan">runs inside the transaction while no other such act does, and again after a lost race</param>
+    public async Task<Refusal?> HandleAllAsync(Func<ITransaction, Task<ManyCommands>> plan)
+    {
+        try
+        {
+            await PersistAsync(() => database.RunAsync(StepsAsync, alone: true), default);
+            return null;
+        }
+        catch (RefusedException refused)
+        {
+            return refused.Refusal;
+        }
+
+        async Task<bool> StepsAsync(ITransaction transaction)
+        {
+            await AuditLog.NextAsync(transaction, 0);
+            var (commands, calls) = await plan(transaction);
+            var shared = new SharedTransaction(transaction);
+            foreach (var (@case, command) in commands)
+                if (
+                    await StepAsync(shared, @case, new Attempt(command) { Alone = true }, null)
+                    is RunResult.Refused refused
+                )
+                    throw new RefusedException(refused.Refusal);
+            await transaction.CommitAsync(calls);
+            return true;
+        }
+    }
+
+    /// <summary>Rolls back what the earlier commands have written.</summary>
+#pragma warning disable CA1064 // it never leaves this class
+    private sealed class RefusedException(Refusal refusal) : Exception
+#pragma warning restore CA1064
+    {
+        public Refusal Refusal => refusal;
     }
 
     /// <summary>A step's commit only writes its rows here. They stand or fall with the commit of the transaction around it.</summary>

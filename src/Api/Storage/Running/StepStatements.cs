@@ -324,7 +324,9 @@ internal static class StepStatements
     public static readonly Statement QueueMail = new(
         """
         insert into outbox (key, kind, case_id, class, person, name, address, entry, queued_at, due_at, attempts, state)
-        select $1, $2, $3, $4, $5, $6, p.email, $7, $8, $9, 0, case when p.email is null then 'no-address' when $2 = 'invitation' then 'queued' else 'gathering' end
+        select $1, $2, $3, $4, $5, $6, p.email, $7, $8, $9, 0, case
+            when p.email is null and ($2 = 'invitation' or not exists (select 1 from mail_choices where person = $5 and phone is not null)) then 'no-address'
+            when $2 = 'invitation' then 'queued' else 'gathering' end
         from (select 1) one left join persons p on p.id = $5 where true
         on conflict (key) do update set state = excluded.state, due_at = excluded.due_at where outbox.state = 'outdated'
         """,

@@ -54,7 +54,9 @@ public static class FigureSentences
             var (_, percent) => $"{now.Words.Vi}, đạt {percent}",
         };
         // two shares are not compared by their parts
-        var change = line.Figure.HasTarget || now.Of is null ? now.ChangeSince(line.Before)?.Vi : null;
+        var change = line.Figure.HasTarget || now.Of is null ? line.Change?.Vi : null;
+        if (line.PartialNote is { } note)
+            count += $" ({note.Vi})";
         return $"{line.Figure.Name.Vi}: {count}{(change is null ? "" : $"; {change} so với cùng kỳ năm trước")}.";
     }
 }

@@ -74,7 +74,7 @@ internal sealed record UnitFacts(
     public bool IsOpeningKnown => Begins <= Period.First;
 
     /// <summary>What happened in days of which the register may not know all: something is something, nothing is no knowledge.</summary>
-    public bool Knows(long happened) => IsOpeningKnown || IsKnown && happened > 0;
+    public bool Knows(long happened) => FigureNumber.OfEvents(happened, new(Period.First, On), Begins).IsKnown;
 }
 
 /// <summary>What the form of an admission asked about somebody. Null: it did not ask.</summary>

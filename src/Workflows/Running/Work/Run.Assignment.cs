@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Steps;
 
@@ -69,7 +70,8 @@ internal sealed partial class Run
     {
         var item = Open(reassign.WorkItem);
         var hasWork = item.Assignees.Any(one => one.Person == by.Person);
-        RefuseUnless(by.Administrator || hasWork, Refusal.NotAllowed);
+        var leads = reassign.AsLeader && LeadsHandOver(item, reassign.To);
+        RefuseUnless(by.Administrator || hasWork || leads, Refusal.NotAllowed);
         RefuseUnless(
             hasWork || reassign.To != by.Person,
             Refusal.At("to", Refusal.OwnGrant.Code, Refusal.OwnGrant.Sentence)
@@ -77,6 +79,23 @@ internal sealed partial class Run
         RequireReason(reassign.Reason);
         Emit(new WorkItemAssigned(item.Id, "reassigned", [Colleague(item, reassign.To)], null, null, reassign.Reason));
         return Accept(Nothing);
+    }
+
+    private bool LeadsHandOver(WorkItem item, PersonId receiver)
+    {
+        if (
+            by.Person is not { } leader
+            || State.Class.IsNeedToKnow()
+            || definition.Step(item.Step).Class.IsNeedToKnow()
+        )
+            return false;
+        var tree = facts.Organisations;
+        return tree.PostsOf(leader, Today)
+            .Any(post => tree.Roles.May(post.Role, PostRight.Lead) && Covers(post.Organisation));
+
+        bool Covers(OrganisationId led) =>
+            item.Assignees.All(holder => tree.IsWithin(holder.Organisation, led, Today))
+            && tree.PostsOf(receiver, Today).Any(post => tree.IsWithin(post.Organisation, led, Today));
     }
 
     private Assignee Colleague(WorkItem item, PersonId to)

@@ -41,6 +41,9 @@ public sealed record FlowchartNote(string State, string Note, string Line, strin
 {
     public int Times { get; init; }
 
+    /// <summary>The page that the card opens; null: none.</summary>
+    public string? Address { get; init; }
+
     /// <summary>Part of the card's width that a bar takes, 0 to 1; null: no bar.</summary>
     public double? Bar { get; init; }
 }

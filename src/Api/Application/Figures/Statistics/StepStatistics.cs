@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Designing.Flowcharts;
@@ -5,6 +6,7 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Figures.Statistics;
@@ -31,7 +33,7 @@ public sealed record StepTimeView(
     public int Late { get; init; }
 }
 
-/// <summary>The steps of one version, over the latest of its cases that the viewer may know of.</summary>
+/// <summary>The steps of one version or of all, over the latest of its cases that the viewer may know of.</summary>
 /// <param name="Cases">over how many cases</param>
 public sealed record StepStatisticsView(
     string Procedure,
@@ -40,7 +42,18 @@ public sealed record StepStatisticsView(
     int Cases,
     IReadOnlyList<StatisticsVersion> Versions,
     IReadOnlyList<StepTimeView> Steps
-);
+)
+{
+    /// <summary>Waiting and working time by "step", "unit" and "month".</summary>
+    public required IReadOnlyDictionary<string, TimeBarView[]> Bars { get; init; }
+
+    /// <summary>There may be older cases, which are not counted.</summary>
+    public bool IsCut => Cases == StepTimeStore.MostCases;
+
+    /// <summary>What all of it is counted from.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<Handling> Handlings { get; init; } = [];
+}
 
 /// <summary>How long the steps of a procedure take and how often they are late, counted over what the viewer may see: whoever sees fewer cases is told of fewer.</summary>
 public sealed class StepStatistics(
@@ -55,16 +68,17 @@ public sealed class StepStatistics(
     public const decimal Sometimes = 0.1m,
         Often = 0.3m;
 
-    /// <param name="version">null: the one in force, else the latest that was</param>
     /// <returns>null when there is no such version, or it is a draft</returns>
     public async Task<StepStatisticsView?> OfAsync(
         Viewer viewer,
-        string procedure,
-        string? version,
+        StatisticsQuery query,
         Language language,
         CancellationToken cancel
     )
     {
+        var procedure = query.Procedure;
+        var isOfAllVersions = query.Version == StatisticsQuery.AllVersions;
+        var version = isOfAllVersions ? null : query.Version;
         if (register.Current.Definitions.IsOff(procedure))
             return null;
         var known = (await versions.OfAsync(procedure, cancel)).Where(each => !each.IsDraft).ToArray();
@@ -74,24 +88,40 @@ public sealed class StepStatistics(
         if (asked is null || definitions.Find(asked.Id)?.ForOutsiders() is not { } definition)
             return null;
         var context = views.Context(viewer, language);
-        var calendar = register.Current.Calendars.Province;
-        var (cases, found) = await times.OfAsync(asked.Id, viewer.ForReads(), context.Today, cancel);
-        var steps = found
-            .Where(time => definition.Nodes.GetValueOrDefault(time.Step) is HumanStep)
-            .GroupBy(time => time.Step)
+        var top = FigureQueries.UnitOf(viewer, query.Unit, context);
+        if (query.Unit is not null && top is null)
+            return null;
+        var filter = new StepTimeFilter(
+            procedure,
+            Version: isOfAllVersions ? null : asked.Id,
+            Path: query.Unit is { } unit
+                ? context.Organisations.ReachAt(new(unit), context.Today)
+                : OrganisationDirectory.Everywhere,
+            Opened: query.Period is null ? null : FigureQueries.PeriodOf(query.Period, context.Today)
+        );
+        var (cases, found) = await times.OfAsync(
+            filter,
+            viewer.ForReads() with
+            {
+                IsOpenOnly = true,
+            },
+            context.Today,
+            cancel
+        );
+        var handlings = HandlingsOf(found, definition, top, context);
+        string[] groupings = [Handling.ByStep, Handling.ByUnit, Handling.ByMonth];
+        var steps = handlings
+            .GroupBy(handling => handling.Time.Step)
             .Select(group =>
             {
                 int[] days =
                 [
-                    .. group
-                        .Where(time => time.DoneOn is not null)
-                        .Select(time => calendar.WorkingDaysBetween(time.OpenedOn, time.DoneOn!.Value))
-                        .Order(),
+                    .. group.Select(handling => handling.WaitingDays + handling.WorkingDays).OfType<int>().Order(),
                 ];
-                var late = group.Count(time => time.Late);
+                var late = group.Count(handling => handling.Time.Late);
                 return new StepTimeView(
                     group.Key,
-                    context.Say(definition[group.Key].Label),
+                    group.First().StepName,
                     days.Length,
                     group.Count() - days.Length,
                     days.Length == 0 ? null : (days[(days.Length - 1) / 2] + days[days.Length / 2]) / 2m,
@@ -121,11 +151,62 @@ public sealed class StepStatistics(
                     .ThenBy(step => definition.Layout.Spots.GetValueOrDefault(step.Step).X)
                     .ThenBy(step => step.Step, StringComparer.Ordinal),
             ]
-        );
+        )
+        {
+            Bars = groupings.ToDictionary(by => by, by => TimeBarView.Of(handlings, by, query)),
+            Handlings = handlings,
+        };
+    }
+
+    /// <summary>A step counts where its own version shows it to outsiders. It has the name that it has in the version shown.</summary>
+    private Handling[] HandlingsOf(
+        IReadOnlyList<StepTime> found,
+        Definition shown,
+        OrganisationId? top,
+        ViewContext context
+    )
+    {
+        var drawings = found
+            .Select(time => time.Case.DefinitionVersion)
+            .Distinct()
+            .ToDictionary(id => id, id => definitions.Find(id)?.ForOutsiders());
+        var units = found.Select(time => time.Case.Organisation).Distinct().ToDictionary(id => id, UnitOf);
+        var open = found.Where(time => StepOf(time) is not null).ToArray();
+        var names = open.DistinctBy(time => time.Step)
+            .ToDictionary(
+                time => time.Step,
+                time => context.Say((shown.Nodes.GetValueOrDefault(time.Step) as HumanStep ?? StepOf(time))!.Label)
+            );
+        return [.. open.Select(HandlingOf)];
+
+        HumanStep? StepOf(StepTime time) =>
+            drawings[time.Case.DefinitionVersion]?.Nodes.GetValueOrDefault(time.Step) as HumanStep;
+
+        OrganisationReference UnitOf(OrganisationId id)
+        {
+            var way = context.Organisations.AncestorsAt(id, context.Today).Prepend(id);
+            return context.Organisation(
+                way.FirstOrDefault(unit => context.Organisations.ParentAt(unit, context.Today) == top, id)
+            );
+        }
+
+        Handling HandlingOf(StepTime time)
+        {
+            var handling = new Handling(time, names[time.Step], units[time.Case.Organisation], null, null);
+            if (time.DoneOn is not { } done)
+                return handling;
+            var calendar = context.Calendars.Province;
+            var days = calendar.WorkingDaysBetween(time.OpenedOn, done);
+            var working =
+                time.TakenOn is { } taken && taken < done
+                    ? Math.Min(days, calendar.WorkingDaysBetween(taken, done))
+                    : 0;
+            return handling with { WaitingDays = days - working, WorkingDays = working };
+        }
     }
 
     /// <summary>The drawing with the times on its cards.</summary>
-    public FlowchartView Drawing(StepStatisticsView statistics, Viewer viewer, Language language)
+    public FlowchartView Drawing(StepStatisticsView statistics, StatisticsQuery query, Viewer viewer, Language language)
     {
         var definition = definitions
             .Get(statistics.Procedure, statistics.Versions.Single(version => version.Shown).Id)
@@ -157,6 +238,7 @@ public sealed class StepStatistics(
             )
             {
                 Times = step.Done,
+                Address = query.AddressOf(Handling.ByStep, step.Step),
                 Bar = longest == 0 ? 0 : (double)((step.MedianWorkingDays ?? 0) / longest),
             };
         });

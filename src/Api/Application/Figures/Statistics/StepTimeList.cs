@@ -20,13 +20,24 @@ internal sealed class StepTimeList(StepStatistics statistics, ProcedureQueries p
     )
     {
         string Say(string vi, string en) => language == Language.English ? en : vi;
+        var version = filter["version"] ?? StatisticsQuery.AllVersions;
         // without one: the first, as on the page
         if (
             (filter["procedure"] ?? procedures.List(viewer, language).Select(one => one.Id).FirstOrDefault())
                 is not { } procedure
-            || await statistics.OfAsync(viewer, procedure, filter["version"], language, cancel) is not { } found
+            || await statistics.OfAsync(
+                viewer,
+                new(procedure, version, filter.Number("organisation"), filter["period"]),
+                language,
+                cancel
+            )
+                is not { } found
         )
             return null;
+        var versions =
+            version == StatisticsQuery.AllVersions
+                ? new Text("mọi phiên bản", "all versions")
+                : new($"phiên bản {found.Version}", $"version {found.Version}");
         return new(
             new(found.Name),
             [
@@ -57,8 +68,8 @@ internal sealed class StepTimeList(StepStatistics statistics, ProcedureQueries p
             Narrowed =
             [
                 new(
-                    $"phiên bản {found.Version}, tính trên {found.Cases} hồ sơ gần nhất",
-                    $"version {found.Version}, over the latest {found.Cases} cases"
+                    $"{versions.Vi}, tính trên {found.Cases} hồ sơ gần nhất",
+                    $"{versions.En}, over the latest {found.Cases} cases"
                 ),
             ],
         };

@@ -31,11 +31,19 @@ internal static class StatisticsEndpoints
     private static async Task<Results<Ok<StepStatisticsView>, ProblemHttpResult>> Steps(
         string procedure,
         string? version,
+        int? organisation,
+        string? period,
         Asking asking,
         StepStatistics reads,
         HttpContext http
     ) =>
-        await reads.OfAsync(asking.Viewer, procedure, version, asking.Language, http.RequestAborted) is { } found
+        await reads.OfAsync(
+            asking.Viewer,
+            new(procedure, version, organisation, period),
+            asking.Language,
+            http.RequestAborted
+        )
+            is { } found
             ? TypedResults.Ok(found)
             : Problems.Of(Refusals.NotFound, http);
 }

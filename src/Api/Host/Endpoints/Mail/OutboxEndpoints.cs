@@ -36,6 +36,8 @@ internal static class OutboxEndpoints
         Asking asking,
         OutboxQueries outbox,
         string? state,
-        string? cursor
-    ) => TypedResults.Ok(await outbox.EnvelopesAsync(asking.Viewer, state, cursor));
+        string? cursor,
+        string? kind,
+        DateOnly? day
+    ) => TypedResults.Ok(await outbox.EnvelopesAsync(asking.Viewer, state, cursor, new(null, kind, day)));
 }

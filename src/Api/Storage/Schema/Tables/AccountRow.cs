@@ -41,6 +41,7 @@ internal sealed class AccountRow
             builder.ToTable("accounts").HasKey(row => row.UserName);
             builder.Property(row => row.Stamp).HasDefaultValue("");
             builder.Property(row => row.OneTime).HasDefaultValue(false);
+            builder.HasIndex(row => row.Place).HasFilter("place > 0");
             builder.HasIndex(row => row.Person);
             builder.HasIndex(row => new { row.Issuer, row.Sub }).IsUnique();
         }

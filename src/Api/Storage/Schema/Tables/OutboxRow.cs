@@ -55,6 +55,7 @@ internal sealed class OutboxRow
             builder.HasIndex(row => row.DueAt).HasFilter("state = 'queued'");
             builder.HasIndex(row => row.Person).HasFilter("state = 'gathering'");
             builder.HasIndex(row => row.CaseId);
+            builder.HasIndex(row => new { row.Person, row.QueuedAt }).HasFilter("kind = 'invitation'");
         }
     }
 }

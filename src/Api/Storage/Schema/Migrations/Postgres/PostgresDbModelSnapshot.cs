@@ -222,6 +222,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.HasIndex("Person")
                         .HasDatabaseName("ix_accounts_person");
 
+                    b.HasIndex("Place")
+                        .HasDatabaseName("ix_accounts_place")
+                        .HasFilter("place > 0");
+
                     b.HasIndex("Issuer", "Sub")
                         .IsUnique()
                         .HasDatabaseName("ix_accounts_issuer_sub");
@@ -564,6 +568,34 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .HasName("pk_calendar_days");
 
                     b.ToTable("calendar_days", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CalendarFeedRow", b =>
+                {
+                    b.Property<int>("Person")
+                        .HasColumnType("integer")
+                        .HasColumnName("person");
+
+                    b.Property<string>("Stamp")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("stamp")
+                        .UseCollation("C");
+
+                    b.Property<string>("TokenHash")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("token_hash")
+                        .UseCollation("C");
+
+                    b.HasKey("Person")
+                        .HasName("pk_calendar_feeds");
+
+                    b.HasIndex("TokenHash")
+                        .IsUnique()
+                        .HasDatabaseName("ix_calendar_feeds_token_hash");
+
+                    b.ToTable("calendar_feeds", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CampaignRow", b =>
@@ -1824,6 +1856,29 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.ToTable("circle", (string)null);
                 });
 
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MailChoiceRow", b =>
+                {
+                    b.Property<int>("Person")
+                        .HasColumnType("integer")
+                        .HasColumnName("person");
+
+                    b.Property<string>("Phone")
+                        .HasColumnType("text")
+                        .HasColumnName("phone")
+                        .UseCollation("C");
+
+                    b.Property<string>("Rhythm")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("rhythm")
+                        .UseCollation("C");
+
+                    b.HasKey("Person")
+                        .HasName("pk_mail_choices");
+
+                    b.ToTable("mail_choices", (string)null);
+                });
+
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MeetingRow", b =>
                 {
                     b.Property<int>("Organisation")
@@ -2317,6 +2372,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.HasIndex("Person")
                         .HasDatabaseName("ix_outbox_person")
                         .HasFilter("state = 'gathering'");
+
+                    b.HasIndex("Person", "QueuedAt")
+                        .HasDatabaseName("ix_outbox_person_queued_at")
+                        .HasFilter("kind = 'invitation'");
 
                     b.ToTable("outbox", (string)null);
                 });
@@ -3539,6 +3598,76 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.ToTable("term_names", (string)null);
                 });
 
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgedWorkRow", b =>
+                {
+                    b.Property<int>("Person")
+                        .HasColumnType("integer")
+                        .HasColumnName("person");
+
+                    b.Property<DateOnly>("Day")
+                        .HasColumnType("date")
+                        .HasColumnName("day");
+
+                    b.Property<Guid>("CaseId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("case_id");
+
+                    b.Property<int>("Deadline")
+                        .HasColumnType("integer")
+                        .HasColumnName("deadline");
+
+                    b.HasKey("Person", "Day", "CaseId", "Deadline")
+                        .HasName("pk_urged_work");
+
+                    b.HasIndex("CaseId")
+                        .HasDatabaseName("ix_urged_work_case_id");
+
+                    b.ToTable("urged_work", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgingRow", b =>
+                {
+                    b.Property<int>("Person")
+                        .HasColumnType("integer")
+                        .HasColumnName("person");
+
+                    b.Property<DateOnly>("Day")
+                        .HasColumnType("date")
+                        .HasColumnName("day");
+
+                    b.Property<string>("Answer")
+                        .HasColumnType("text")
+                        .HasColumnName("answer")
+                        .UseCollation("C");
+
+                    b.Property<string>("Asks")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("asks")
+                        .UseCollation("C");
+
+                    b.Property<string>("LeaderName")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("leader_name")
+                        .UseCollation("C");
+
+                    b.Property<string>("Message")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("message")
+                        .UseCollation("C");
+
+                    b.Property<DateOnly?>("PromisedDay")
+                        .HasColumnType("date")
+                        .HasColumnName("promised_day");
+
+                    b.HasKey("Person", "Day")
+                        .HasName("pk_urgings");
+
+                    b.ToTable("urgings", (string)null);
+                });
+
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WaitingCorrectionRow", b =>
                 {
                     b.Property<Guid>("CaseId")
@@ -3561,6 +3690,28 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .HasDatabaseName("ix_waiting_corrections_person");
 
                     b.ToTable("waiting_corrections", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WeekFigureRow", b =>
+                {
+                    b.Property<int>("Organisation")
+                        .HasColumnType("integer")
+                        .HasColumnName("organisation");
+
+                    b.Property<DateOnly>("Day")
+                        .HasColumnType("date")
+                        .HasColumnName("day");
+
+                    b.Property<string>("Numbers")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("numbers")
+                        .UseCollation("C");
+
+                    b.HasKey("Organisation", "Day")
+                        .HasName("pk_week_figures");
+
+                    b.ToTable("week_figures", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WorkItemAssigneeRow", b =>

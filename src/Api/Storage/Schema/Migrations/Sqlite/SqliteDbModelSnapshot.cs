@@ -205,6 +205,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.HasIndex("Person")
                         .HasDatabaseName("ix_accounts_person");
 
+                    b.HasIndex("Place")
+                        .HasDatabaseName("ix_accounts_place")
+                        .HasFilter("place > 0");
+
                     b.HasIndex("Issuer", "Sub")
                         .IsUnique()
                         .HasDatabaseName("ix_accounts_issuer_sub");
@@ -519,6 +523,32 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasName("pk_calendar_days");
 
                     b.ToTable("calendar_days", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CalendarFeedRow", b =>
+                {
+                    b.Property<int>("Person")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("person");
+
+                    b.Property<string>("Stamp")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("stamp");
+
+                    b.Property<string>("TokenHash")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("token_hash");
+
+                    b.HasKey("Person")
+                        .HasName("pk_calendar_feeds");
+
+                    b.HasIndex("TokenHash")
+                        .IsUnique()
+                        .HasDatabaseName("ix_calendar_feeds_token_hash");
+
+                    b.ToTable("calendar_feeds", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.CampaignRow", b =>
@@ -1699,6 +1729,27 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.ToTable("circle", (string)null);
                 });
 
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MailChoiceRow", b =>
+                {
+                    b.Property<int>("Person")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("person");
+
+                    b.Property<string>("Phone")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("phone");
+
+                    b.Property<string>("Rhythm")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("rhythm");
+
+                    b.HasKey("Person")
+                        .HasName("pk_mail_choices");
+
+                    b.ToTable("mail_choices", (string)null);
+                });
+
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.MeetingRow", b =>
                 {
                     b.Property<int>("Organisation")
@@ -2159,6 +2210,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.HasIndex("Person")
                         .HasDatabaseName("ix_outbox_person")
                         .HasFilter("state = 'gathering'");
+
+                    b.HasIndex("Person", "QueuedAt")
+                        .HasDatabaseName("ix_outbox_person_queued_at")
+                        .HasFilter("kind = 'invitation'");
 
                     b.ToTable("outbox", (string)null);
                 });
@@ -3284,6 +3339,72 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.ToTable("term_names", (string)null);
                 });
 
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgedWorkRow", b =>
+                {
+                    b.Property<int>("Person")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("person");
+
+                    b.Property<DateOnly>("Day")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("day");
+
+                    b.Property<byte[]>("CaseId")
+                        .HasColumnType("BLOB")
+                        .HasColumnName("case_id");
+
+                    b.Property<int>("Deadline")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("deadline");
+
+                    b.HasKey("Person", "Day", "CaseId", "Deadline")
+                        .HasName("pk_urged_work");
+
+                    b.HasIndex("CaseId")
+                        .HasDatabaseName("ix_urged_work_case_id");
+
+                    b.ToTable("urged_work", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.UrgingRow", b =>
+                {
+                    b.Property<int>("Person")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("person");
+
+                    b.Property<DateOnly>("Day")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("day");
+
+                    b.Property<string>("Answer")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("answer");
+
+                    b.Property<string>("Asks")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("asks");
+
+                    b.Property<string>("LeaderName")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("leader_name");
+
+                    b.Property<string>("Message")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("message");
+
+                    b.Property<DateOnly?>("PromisedDay")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("promised_day");
+
+                    b.HasKey("Person", "Day")
+                        .HasName("pk_urgings");
+
+                    b.ToTable("urgings", (string)null);
+                });
+
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WaitingCorrectionRow", b =>
                 {
                     b.Property<byte[]>("CaseId")
@@ -3305,6 +3426,27 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasDatabaseName("ix_waiting_corrections_person");
 
                     b.ToTable("waiting_corrections", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WeekFigureRow", b =>
+                {
+                    b.Property<int>("Organisation")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("organisation");
+
+                    b.Property<DateOnly>("Day")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("day");
+
+                    b.Property<string>("Numbers")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("numbers");
+
+                    b.HasKey("Organisation", "Day")
+                        .HasName("pk_week_figures");
+
+                    b.ToTable("week_figures", (string)null);
                 });
 
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.WorkItemAssigneeRow", b =>

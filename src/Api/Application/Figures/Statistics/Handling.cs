@@ -1,0 +1,80 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Cases;
+
+namespace Procedures.Api.Application.Figures.Statistics;
+
+/// <summary>Which cases the statistics of a procedure are about.</summary>
+/// <param name="Version">null: the one in force; <see cref="AllVersions"/>: all</param>
+/// <param name="Unit">null: all that the viewer sees</param>
+/// <param name="Period">when they were opened, written as on the board of figures; null: at any time</param>
+public sealed record StatisticsQuery(string Procedure, string? Version, int? Unit, string? Period)
+{
+    public const string AllVersions = "all";
+
+    public string Address => Addresses.With("/statistics", Parameters);
+
+    private (string, string?)[] Parameters =>
+        [("procedure", Procedure), ("version", Version), ("organisation", $"{Unit}"), ("period", Period)];
+
+    /// <summary>The list behind one bar.</summary>
+    public string AddressOf(string by, string key) =>
+        Addresses.With("/statistics/cases", [.. Parameters, ("by", by), ("key", key)]);
+}
+
+/// <summary>One time that a step was handled. Days are working days, and null while it is open.</summary>
+/// <param name="Unit">the unit directly below the one that is looked at</param>
+/// <param name="WaitingDays">until a holder first acted</param>
+/// <param name="WorkingDays">from then until it was done</param>
+public sealed record Handling(
+    StepTime Time,
+    string StepName,
+    OrganisationReference Unit,
+    int? WaitingDays,
+    int? WorkingDays
+)
+{
+    public const string ByStep = "step";
+    public const string ByUnit = "unit";
+    public const string ByMonth = "month";
+
+    /// <summary>The bar in which it stands.</summary>
+    public (string Key, string Name) GroupBy(string? by) =>
+        by switch
+        {
+            ByUnit => ($"{Unit.Id}", Unit.Name),
+            ByMonth => ($"{Time.OpenedOn:yyyy-MM}", $"{Time.OpenedOn:MM/yyyy}"),
+            _ => (Time.Step, StepName),
+        };
+}
+
+/// <summary>The handlings of a step, a unit or a month. Days are means over those that are done, so the two add up.</summary>
+/// <param name="Address">their list</param>
+public sealed record TimeBarView(
+    string Name,
+    int Count,
+    decimal? WaitingDays,
+    decimal? WorkingDays,
+    int Late,
+    int Returns,
+    string Address
+)
+{
+    /// <summary>Months stand in their order. Steps and units begin with the slowest.</summary>
+    internal static TimeBarView[] Of(IEnumerable<Handling> handlings, string by, StatisticsQuery query)
+    {
+        var bars = handlings
+            .GroupBy(handling => handling.GroupBy(by))
+            .OrderBy(group => group.Key.Key, StringComparer.Ordinal)
+            .Select(group => new TimeBarView(
+                Name: group.Key.Name,
+                Count: group.Count(),
+                WaitingDays: group.Average(handling => (decimal?)handling.WaitingDays),
+                WorkingDays: group.Average(handling => (decimal?)handling.WorkingDays),
+                Late: group.Count(handling => handling.Time.Late),
+                Returns: group.Count(handling => handling.Time.ReturnReason is not null),
+                Address: query.AddressOf(by, group.Key.Key)
+            ));
+        return [.. by == Handling.ByMonth ? bars : bars.OrderByDescending(bar => bar.WaitingDays + bar.WorkingDays)];
+    }
+}

@@ -1,0 +1,155 @@
+using System.Collections.Immutable;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Leading;
+using Procedures.Figures;
+
+namespace Procedures.Api.Application.Leading;
+
+/// <summary>Writes a unit's weekly brief from its figures of now and of the week before.</summary>
+internal sealed class BriefWriter(Overview overview, IReadOnlyList<RunningCampaignView> campaigns, WeekFigures? before)
+{
+    public const int MostNeeds = 3;
+
+    private readonly ViewContext context = overview.Context;
+    private readonly LateGroup[] lateUnits = overview.Late.Below(overview.Unit);
+
+    /// <summary>What next week's brief compares with.</summary>
+    public WeekFigures ToKeep()
+    {
+        var figures = Figures().Select(figure => (KeyOf(figure), figure.Number.N!.Value));
+        var units = lateUnits.Select(group => (KeyOf(group.Filter.Unit), (long)group.Items.Count));
+        return new(context.Today, figures.Concat(units).ToDictionary());
+    }
+
+    /// <param name="tasks">the most urgent of the reader's own work</param>
+    /// <param name="allTasks">how much own work there is</param>
+    public Brief Write(PersonId reader, IReadOnlyList<BriefLine> tasks, int allTasks)
+    {
+        BriefLine[] below = [.. NeedsBelow(reader).Take(MostNeeds)];
+        // own work comes first, but it leaves one place for what is wrong below
+        BriefLine[] own = [.. tasks.Take(below.Length > 0 ? MostNeeds - 1 : MostNeeds)];
+        ImmutableArray<BriefLine> needs = [.. own.Concat(below).Take(MostNeeds)];
+        ImmutableArray<BriefLine> changes =
+        [
+            .. Changes().OrderByDescending(line => line.IsPressing),
+            .. GoodNews().Take(1),
+        ];
+        var monday = Weeks.MondayOf(context.Today);
+        var moment = Written.Moment(overview.Book.At.InVietnam);
+        var changesTitle = before is null
+            ? context.Say("Tình hình hiện nay", "How things stand")
+            : context.Say($"Thay đổi từ ngày {before.Day:dd/MM}", $"Changes since {before.Day:dd/MM}");
+        return new(
+            Unit: context.Organisation(overview.Unit).Name,
+            Week: context.Say($"Tuần {monday:dd/MM}", $"Week of {monday:dd/MM}"),
+            Headline: changes.IsEmpty
+                ? context.Say("Số liệu không đổi", "No figure has changed")
+                : string.Join("; ", changes.Take(2).Select(line => $"{line.Title}: {line.State}")),
+            AsOf: context.Say($"Số liệu lúc {moment}", $"Figures at {moment}"),
+            Needs: new(context.Say($"{needs.Length} việc cần đồng chí", $"What needs you ({needs.Length})"), needs),
+            Changes: new(changesTitle, changes)
+        )
+        {
+            MoreWork =
+                allTasks > own.Length
+                    ? context.Say($"Xem cả {allTasks} việc chờ đồng chí", $"See all {allTasks} of your tasks")
+                    : null,
+        };
+    }
+
+    /// <summary>The unit with most late work, then the campaigns that are not on schedule, then further units.</summary>
+    private IEnumerable<BriefLine> NeedsBelow(PersonId reader)
+    {
+        BriefLine[] units =
+        [
+            .. lateUnits.Where(group => !group.Items.All(item => item.IsHeldBy(reader))).Take(MostNeeds).Select(LineOf),
+        ];
+        var delayed =
+            from campaign in campaigns
+            from delay in campaign.Delays.Take(1)
+            let note = context.Say($"Đã xong {campaign.Done.Number}", $"{campaign.Done.Number} done")
+            select new BriefLine(campaign.Name, note, delay.Words, Look, delay.Address!, IsPressing: true);
+        return units.Take(1).Concat(delayed).Concat(units.Skip(1));
+    }
+
+    private BriefLine LineOf(LateGroup group)
+    {
+        var count = Written.Number(group.Items.Count);
+        var holder = group.MostHeld is { } most
+            ? context.Say(
+                $"{most.Holder.Name} giữ {most.Items.Count} việc",
+                $"{most.Holder.Name} holds {most.Items.Count}"
+            )
+            : "";
+        var state = context.Say(
+            $"{count} việc quá hạn, lâu nhất {group.Days} ngày",
+            $"{count} late, the oldest by {group.Days} days"
+        );
+        return new(
+            context.Organisation(group.Filter.Unit).Name,
+            holder,
+            state,
+            context.Say("Đôn đốc", "Urge"),
+            group.Filter.Address,
+            IsPressing: true
+        );
+    }
+
+    /// <summary>A figure that last week did not have is news unless it is zero.</summary>
+    private IEnumerable<BriefLine> Changes()
+    {
+        foreach (var figure in Figures())
+        {
+            var earlier = Earlier(KeyOf(figure));
+            var change = figure.Number.N - (earlier ?? 0);
+            if (change == 0)
+                continue;
+            var now = context.Say(figure.Number.Words);
+            var state = earlier is { } number ? $"{FigureNumber.Written(number)} → {now}" : now;
+            var note = figure.Note ?? (figure.Id == Figure.Admitted ? TargetViews.Verdict(overview) : null);
+            yield return new(
+                context.Say(figure.Name),
+                note?.In(context.Language) ?? "",
+                state,
+                Look,
+                figure.Address ?? $"/units/{overview.Unit}",
+                IsPressing: change * figure.Direction < 0
+            );
+        }
+    }
+
+    private IEnumerable<BriefLine> GoodNews() =>
+        from child in overview.Below
+        let earlier = Earlier(KeyOf(child.Unit))
+        where child.Exists && earlier > 0 && child.LateFigure.Number.N == 0
+        orderby earlier descending
+        select new BriefLine(
+            context.Organisation(child.Unit).Name,
+            "",
+            context.Say("Đã hết việc quá hạn", "Nothing is late any more"),
+            Look,
+            $"/units/{child.Unit}",
+            IsPressing: false
+        );
+
+    private IEnumerable<UnitFigure> Figures()
+    {
+        var done = campaigns
+            .Select(campaign => campaign.Done)
+            .Select(view => new UnitFigure(view.Id, new(view.Name), new(view.N, view.Of), view.Address)
+            {
+                Direction = 1,
+            });
+        return overview.Figures.Concat(done).Where(figure => figure.Number.IsKnown);
+    }
+
+    private string Look => context.Say("Xem", "Look");
+
+    private long? Earlier(string key) =>
+        before is not null && before.Numbers.TryGetValue(key, out var number) ? number : null;
+
+    private static string KeyOf(UnitFigure figure) => $"{figure.Id}/{figure.Period}";
+
+    private static string KeyOf(OrganisationId lateUnit) => $"late-at/{lateUnit}";
+}

@@ -1,0 +1,98 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Leading;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Digests;
+
+namespace Procedures.Api.Application.Leading;
+
+/// <summary>The weekly brief of those who lead a committee. It tells nothing of need-to-know work, even to its circle.</summary>
+public sealed class Briefs(
+    UnitQueries units,
+    UnitBooks books,
+    CampaignQueries campaigns,
+    WeekFigureStore weeks,
+    MorningStore mornings,
+    DigestStore cases,
+    ReferenceDataCache register,
+    Views views
+)
+{
+    /// <summary>As it stands now. Null for somebody who leads no committee.</summary>
+    public async Task<Brief?> OfAsync(Viewer viewer, Language language)
+    {
+        var context = views.Context(viewer, language);
+        if (Leadership.CommitteeOf(viewer, context.Organisations) is not { } unit)
+            return null;
+        var writer = await WriterAsync(await units.OverviewAsync(unit, context), await units.CampaignsAsync(unit));
+        return await WriteAsync(writer, viewer.Person, await mornings.OwnAsync(viewer.Person), language);
+    }
+
+    /// <summary>Counts the province once for all these units, and keeps their figures for the next week.</summary>
+    internal async Task<Dictionary<OrganisationId, BriefWriter>> BeginWeekAsync(
+        IReadOnlySet<OrganisationId> committees,
+        LateWork late
+    )
+    {
+        var writers = new Dictionary<OrganisationId, BriefWriter>();
+        if (committees.Count == 0)
+            return writers;
+        var book = await books.ReadAsync(register.Current.Directory.Root);
+        foreach (var unit in committees)
+        {
+            var context = views.Context(views.ReaderOf(unit), Language.Vietnamese);
+            writers[unit] = await WriterAsync(new(unit, book, late, context), await campaigns.RunningAsync(unit));
+        }
+        await weeks.KeepAsync(writers.Select(writer => (writer.Key, writer.Value.ToKeep())));
+        return writers;
+    }
+
+    /// <param name="own">the most urgent first</param>
+    internal async Task<Brief> WriteAsync(
+        BriefWriter writer,
+        PersonId reader,
+        IEnumerable<OwnWork> own,
+        Language language
+    )
+    {
+        var current = register.Current;
+        var context = views.Context(views.ProvinceReader(), language);
+        OwnWork[] ordinary = [.. own.Where(work => !work.Restricted)];
+        OwnWork[] urgent = [.. ordinary.Take(BriefWriter.MostNeeds)];
+        var heads = await cases.HeadsAsync(urgent.Select(work => work.Case));
+        return writer.Write(reader, [.. urgent.Select(LineOf)], ordinary.Length);
+
+        BriefLine LineOf(OwnWork work)
+        {
+            var head = heads[work.Case];
+            var drawing = current.Definitions.Find(head.DefinitionVersion)!;
+            var deadline = DeadlineViews.OfRow(
+                work.Due,
+                statutory: false,
+                work.Step,
+                head.Organisation,
+                drawing,
+                context
+            );
+            return new(
+                Title: Words.Step(work.Step, drawing, context).Name,
+                Note: head.SubjectName,
+                State: deadline?.Words ?? "",
+                Button: context.Say("Mở việc", "Open"),
+                Address: $"/work-items/{new WorkItemKey(work.Case, work.Item)}",
+                IsPressing: work.Due <= context.Today
+            );
+        }
+    }
+
+    private async Task<BriefWriter> WriterAsync(Overview overview, IEnumerable<CampaignListView> running) =>
+        new(
+            overview,
+            overview.Campaigns(running),
+            await weeks.BeforeAsync(overview.Unit, Weeks.MondayOf(overview.Context.Today))
+        );
+}

@@ -1,0 +1,49 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Storage.Leading;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Leading;
+
+/// <summary>What and whom a viewer leads.</summary>
+internal static class Leadership
+{
+    /// <summary>The highest organisation that the viewer leads and that is no cell.</summary>
+    public static OrganisationId? CommitteeOf(Viewer viewer, OrganisationDirectory tree) =>
+        LeadingPosts(viewer)
+            .Where(post =>
+                tree.Find(post.Organisation) is not null
+                && !OrganisationTypes.IsCell(tree.TypeAt(post.Organisation, viewer.Today))
+            )
+            .MinBy(post => (post.Path.Length, post.Organisation))
+            ?.Organisation;
+
+    public static bool Leads(this ViewContext context, OrganisationId unit) =>
+        LeadingPosts(context.Viewer)
+            .Any(post => context.Organisations.IsWithin(unit, post.Organisation, context.Today));
+
+    /// <summary>A leader acts on others within the units that they lead, and never in a case about themselves.</summary>
+    public static bool MayActOn(this ViewContext context, LateItem item, LateHolder holder) =>
+        holder.Person != context.Viewer.Person
+        && item.Subject != context.Viewer.Person
+        && context.Leads(holder.Organisation);
+
+    /// <summary>The items with only those holders on whom the viewer may act. Items without any are left out.</summary>
+    public static IEnumerable<LateItem> ToActOn(
+        this ViewContext context,
+        IEnumerable<LateItem> items,
+        LateFilter filter
+    ) =>
+        from item in items
+        let holders = item.Holders.RemoveAll(holder =>
+            holder.Person != (filter.Holder ?? holder.Person) || !context.MayActOn(item, holder)
+        )
+        where !holders.IsEmpty
+        select item with
+        {
+            Holders = holders,
+        };
+
+    private static IEnumerable<ViewerPost> LeadingPosts(Viewer viewer) =>
+        viewer.Posts.Where(post => post.May.Contains(PostRight.Lead));
+}

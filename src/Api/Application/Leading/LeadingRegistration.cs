@@ -1,0 +1,15 @@
+namespace Procedures.Api.Application.Leading;
+
+internal static class LeadingRegistration
+{
+    /// <summary>Late work, urging, the pages of units and the weekly brief. Needs the cases and the campaigns.</summary>
+    public static IServiceCollection AddLeading(this IServiceCollection services) =>
+        services
+            .AddSingleton<LateQueries>()
+            .AddSingleton<UrgingQueries>()
+            .AddSingleton<UrgingCommands>()
+            .AddSingleton<LateHandOver>()
+            .AddSingleton<UnitBooks>()
+            .AddSingleton<UnitQueries>()
+            .AddSingleton<Briefs>();
+}

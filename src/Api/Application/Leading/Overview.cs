@@ -1,0 +1,144 @@
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
+using Procedures.Figures;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Leading;
+
+/// <summary>One unit's figures in words. First page, unit page and weekly brief are all made from this.</summary>
+internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Late, ViewContext Context)
+{
+    /// <summary>By parent. A unit that was merged or dissolved stays for a year, because what it did is still counted above it.</summary>
+    private static readonly DirectoryCache<OrganisationId, ILookup<OrganisationId?, OrganisationId>> Children = new(
+        (tree, day, _) =>
+            tree
+                .All.Where(unit => Enumerable.Range(0, 13).Any(months => unit.Exists(day.AddMonths(-months))))
+                .Select(unit => unit.Id)
+                .Order(TreePlace.OrderIn(tree, day))
+                .ToLookup(id => tree.ParentAt(id, day))
+    );
+
+    public bool Exists => Tree.Get(Unit).Exists(Context.Today);
+
+    public IEnumerable<Overview> Below =>
+        Children.Get(Tree, Context.Today, Tree.Root)[Unit].Select(child => this with { Unit = child });
+
+    public UnitFigure LateFigure =>
+        new(
+            UnitFigure.Late,
+            new("Việc quá hạn", "Late work"),
+            new(Late.Count(new(Unit))),
+            new LateFilter(Unit).Address
+        );
+
+    public IReadOnlyList<UnitFigure> Figures => [LateFigure, .. Book.Of(Unit)];
+
+    public TargetPace? Pace =>
+        Book.Find(Unit, Figure.Admitted).Number is { N: { } done, Of: var target }
+            ? new(done, target, Context.Today)
+            : null;
+
+    private OrganisationDirectory Tree => Context.Organisations;
+
+    public UnitFigureView View(UnitFigure figure) => UnitFigureView.From(figure, Context);
+
+    /// <summary>The units directly below that have a reason. Those with more reasons come first, then those with more late work.</summary>
+    public UnitAttentionView[] Attention() =>
+        [
+            .. from child in Below
+            let reasons = child.Reasons().ToArray()
+            where reasons.Length > 0
+            orderby reasons.Length descending, Late.Count(new(child.Unit)) descending
+            select new UnitAttentionView(Context.Organisation(child.Unit), reasons),
+        ];
+
+    public RunningCampaignView[] Campaigns(IEnumerable<CampaignListView> running) =>
+        [
+            .. running
+                .OrderByDescending(campaign => campaign.Late)
+                .Select(CampaignOf)
+                .OrderByDescending(campaign => campaign.Delays.Count > 0),
+        ];
+
+    public CountLink? Bottleneck()
+    {
+        if (
+            Late.List(new(Unit)).GroupBy(LateFilter.StepOf).MaxBy(step => step.Count()) is not { } most
+            || most.Count() < 2
+        )
+            return null;
+        var name = Late.StepName(most.First());
+        return Link(
+            most.Count(),
+            new($"việc quá hạn dồn ở “{name.Vi}”", $"items are late at “{name.En}”"),
+            new LateFilter(Unit) { Step = most.Key }.Address
+        );
+    }
+
+    public string? Ended()
+    {
+        if (Exists)
+            return null;
+        return Tree.Get(Unit).Successor is { } successor
+            ? Context.Say(
+                $"Đã sáp nhập vào {Tree.NameOf(successor)}",
+                $"Merged into {Tree.NameOf(successor, english: true)}"
+            )
+            : Context.Say("Không còn hoạt động", "No longer active");
+    }
+
+    private IEnumerable<CountLink> Reasons()
+    {
+        if (LateFigure is { Number.N: > 0 } late)
+            yield return Reason(late);
+        if (!Exists)
+            yield break;
+        foreach (
+            var figure in Book.Of(Unit)
+                .Where(figure => figure is { Id: UnitFigure.Paused or UnitFigure.NoSecretary, Number.N: > 0 })
+        )
+            yield return Reason(figure);
+        if (Pace is { Behind: > 0 } pace)
+        {
+            var words = new Text(
+                $"kết nạp, kế hoạch đến nay {pace.Planned}",
+                $"admitted, {pace.Planned} planned by now"
+            );
+            yield return Link(pace.Done, words, Book.Find(Unit, Figure.Admitted).Address);
+        }
+    }
+
+    private CountLink Reason(UnitFigure figure) =>
+        Link(figure.Number.N ?? 0, new(Context.Say(figure.Name).ToLowerInvariant()), figure.Address);
+
+    private RunningCampaignView CampaignOf(CampaignListView campaign)
+    {
+        var lateWork = new LateFilter(Unit) { Case = new CaseId(Guid.Parse(campaign.Id)) };
+        var lateItems = Late.Count(lateWork);
+        var delays = new List<CountLink>();
+        if (campaign.Late > 0)
+            delays.Add(Link(campaign.Late, new("hồ sơ chậm mốc", "behind a milestone"), AddressOf("/cases", "late")));
+        if (lateItems > 0)
+            delays.Add(Link(lateItems, new("việc quá hạn", "late"), lateWork.Address));
+        var done = new UnitFigure(
+            $"campaign/{campaign.Id}/{campaign.Step}",
+            new(campaign.Name),
+            new(campaign.Done, campaign.Scope),
+            AddressOf("/cases", "done")
+        );
+        return new(campaign.Name, AddressOf("", null), View(done), delays);
+
+        string AddressOf(string page, string? show) =>
+            Addresses.With(
+                $"/campaigns/{campaign.Id}{page}",
+                ("step", campaign.Step),
+                ("unit", $"{Unit}"),
+                ("show", show)
+            );
+    }
+
+    private CountLink Link(long count, Text words, string? address) =>
+        new($"{FigureNumber.Written(count)} {Context.Say(words)}", address);
+}

@@ -1,0 +1,78 @@
+using Procedures.Figures;
+
+namespace Procedures.Api.Application.Leading;
+
+/// <summary>A unit's admissions against the plan and against last year.</summary>
+internal static class TargetViews
+{
+    private const string PaceDays = "figures.pace-days";
+
+    public static TargetView Of(Overview overview)
+    {
+        var (unit, book, _, context) = overview;
+        var today = context.Today;
+        var soFar = FigurePeriod.YearTo(today);
+        var lastYear = FigurePeriod.Year(today.Year - 1);
+        var admitted = book.Find(unit, Figure.Admitted);
+        var admittedLastYear = book.Admitted(unit, lastYear);
+        var pace = overview.Pace;
+
+        // a typed or locked number has no days, so it has no curve and no pace
+        var isCounted = admitted.Address is not null;
+        var window = TargetPace.Window(today, context.Rules.At(PaceDays, today).Count);
+        var forecast =
+            isCounted && book.Admitted(unit, window) is { Note: null, Number.N: { } recent }
+                ? pace?.Forecast(window, recent)
+                : null;
+        var planMethod = context.Say(
+            "Kế hoạch chia đều chỉ tiêu theo ngày.",
+            "The plan spreads the target evenly over the days."
+        );
+        var forecastMethod = context.Say(
+            $"Dự báo giữ mức bình quân từ {context.Day(window.First)} đến nay cho những ngày còn lại.",
+            $"The forecast keeps the average since {context.Day(window.First)} for the remaining days."
+        );
+
+        return new(
+            overview.View(admitted),
+            overview.View(book.Admitted(unit, soFar.YearBefore)),
+            overview.View(admittedLastYear),
+            context.Say(Verdict(overview)),
+            today
+        )
+        {
+            Planned = pace?.Planned,
+            Forecast = forecast,
+            Method = $"{(pace?.Planned is null ? "" : planMethod)} {(forecast is null ? "" : forecastMethod)}".Trim(),
+            Months = isCounted ? RunningTotals(soFar, today.Month - 1) : [],
+            MonthsBefore = admittedLastYear.Number.IsKnown ? RunningTotals(lastYear, 12) : [],
+        };
+
+        int[] RunningTotals(FigurePeriod period, int months) =>
+            [
+                .. Enumerable
+                    .Range(1, months)
+                    .Select(month => book.Admissions(unit, period).Count(day => day.Month <= month)),
+            ];
+    }
+
+    public static Text Verdict(Overview overview)
+    {
+        if (!overview.Book.Targets.TryGetValue(overview.Unit, out var target))
+            return new("Chưa ghi chỉ tiêu", "No target is entered");
+        if (target == 0)
+            return new("Chỉ tiêu năm nay là 0", "This year's target is 0");
+        var behind = overview.Pace?.Behind;
+        var gap = FigureNumber.Written(Math.Abs(behind ?? 0));
+        return behind switch
+        {
+            null => new(
+                $"Chỉ tiêu {FigureNumber.Written(target)} người",
+                $"The target is {FigureNumber.Written(target)}"
+            ),
+            0 => new("Đúng tiến độ", "On plan"),
+            > 0 => new($"Chậm {gap} người so với tiến độ", $"{gap} behind the plan"),
+            < 0 => new($"Vượt {gap} người so với tiến độ", $"{gap} ahead of the plan"),
+        };
+    }
+}

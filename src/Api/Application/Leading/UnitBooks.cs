@@ -1,0 +1,92 @@
+using Procedures.Api.Application.Ratings;
+using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.Ratings;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Figures;
+using Procedures.Ratings;
+
+namespace Procedures.Api.Application.Leading;
+
+/// <summary>Reads a <see cref="UnitBook"/>.</summary>
+public sealed class UnitBooks(
+    MemberBookCache members,
+    FigureStore figures,
+    FigureCaseStore cases,
+    FigureEntryStore entries,
+    FigureLockStore locks,
+    RatingStore ratings,
+    ProvinceSums sums,
+    ReferenceDataCache register,
+    CaseClock clock
+)
+{
+    /// <summary>For pages. That of a large province is kept for a minute, or until somebody enters a target.</summary>
+    internal async Task<UnitBook> ShownAsync(OrganisationId top) =>
+        top == register.Current.Directory.Root
+            ? await sums.GetAsync(top, () => ReadAsync(top), await entries.VersionAsync())
+            : await ReadAsync(top);
+
+    internal async Task<UnitBook> ReadAsync(OrganisationId top)
+    {
+        var current = register.Current;
+        var tree = current.Directory;
+        var today = clock.Today;
+        var path = tree.ReachAt(top, today);
+        var year = FigurePeriod.Year(today.Year);
+        var months = UnitMeetingBook.MonthsUntil(today);
+        var said = await sums.GetAsync(today, () => figures.SaidAsync(today, default));
+        var proposals = await cases.OfAsync(path, new(months[0].Start, today), today, Figure.Proposals);
+        var unanswered = proposals[Figure.Proposals].Where(proposal => proposal.Counts.N == 0);
+        return new(new(await members.CurrentAsync(), tree, said.Profiles) { Seats = said.Seats }, today)
+        {
+            Top = top,
+            At = clock.Now,
+            Meetings = new(await figures.OwedAsync(path, months), months, current, today),
+            Targets = await entries.TargetsAsync(Figure.Admitted, year),
+            Reported = await ReportedAsync(year),
+            OpenProposals = UnitPaths.RollUp(unanswered, proposal => tree.PathAt(proposal.Organisation, today)),
+            Ratings = await RatingsAsync(top, current, today),
+        };
+    }
+
+    private async Task<Dictionary<OrganisationId, (long? Number, Text Source)>> ReportedAsync(FigurePeriod year)
+    {
+        var reported = new Dictionary<OrganisationId, (long?, Text)>();
+        foreach (var ((unit, figure), typed) in await entries.TypedAsync(year, default))
+            if (figure == Figure.Admitted && typed.Number is not null)
+                reported[unit] = (typed.Number, new(typed.Source));
+        foreach (var (unit, locked) in await locks.AllAsync(year))
+            if (locked.Figures.TryGetValue(Figure.Admitted, out var number))
+                reported[unit] = (number.N, new("đã chốt", "locked"));
+        return reported;
+    }
+
+    private async Task<UnitRatings> RatingsAsync(OrganisationId top, ReferenceData current, DateOnly today)
+    {
+        var tree = current.Directory;
+        var year = (await ratings.OfAsync(today.Year)).IsEmpty ? today.Year - 1 : today.Year;
+        var grades = RatingFigures.RuleOf(year, current.Rules)?.Grades ?? [];
+        var comparable = current.Rules.At(RatingFigures.ComparablePercent, today).Count;
+        return new(
+            year,
+            [.. grades.Select(grade => (grade.Id, grade.Short))],
+            await OfAsync(year),
+            await OfAsync(year - 1),
+            comparable
+        );
+
+        async Task<ILookup<string, RatingCount>> OfAsync(int ratingYear)
+        {
+            var counts = (await ratings.OfAsync(ratingYear))
+                .Select(row => row.Count)
+                .Where(count =>
+                    count.Object == RatingQuery.Member
+                    && tree.Find(count.Place) is not null
+                    && tree.IsWithin(count.Place, top, today)
+                );
+            return UnitPaths.RollUp(counts, count => tree.PathAt(count.Place, today));
+        }
+    }
+}

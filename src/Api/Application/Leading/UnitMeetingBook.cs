@@ -1,0 +1,79 @@
+using System.Collections.Concurrent;
+using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.Meetings;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
+using Procedures.Figures;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Leading;
+
+/// <summary>The regular meetings that the cells of some units owed in the last twelve months.</summary>
+internal sealed class UnitMeetingBook(
+    IReadOnlyCollection<OwedMeeting> owed,
+    IReadOnlyList<Period> months,
+    ReferenceData register,
+    DateOnly today
+)
+{
+    private readonly ILookup<string, OwedMeeting> byPath = UnitPaths.RollUp(owed, meeting => meeting.CellPath);
+    private readonly Period[] over = [.. months.Where(month => MeetingPeriods.IsOver(month, register, today))];
+    private readonly ConcurrentDictionary<OrganisationId, ILookup<string, OwedMeeting>> byMonth = [];
+
+    /// <summary>The running month is the last.</summary>
+    public IReadOnlyList<Period> Months => months;
+
+    /// <summary>The latest month that can no longer be entered.</summary>
+    public Period LastMonth => over.LastOrDefault(months[0]);
+
+    public static Period[] MonthsUntil(DateOnly today) =>
+        [
+            .. Enumerable
+                .Range(-11, 12)
+                .Select(back => MeetingPeriods.Of(new DateOnly(today.Year, today.Month, 1).AddMonths(back), 1)),
+        ];
+
+    public IEnumerable<OwedMeeting> Owed(OrganisationId unit, Period month) =>
+        byMonth.GetOrAdd(unit, id =>
+            byPath[register.Directory.PathAt(id, today)].ToLookup(meeting => meeting.Month.Id)
+        )[month.Id];
+
+    /// <summary>The cells that met, of those that owed it. It is unknown for a month without cases.</summary>
+    public UnitFigure Met(OrganisationId unit, Period month)
+    {
+        var meetings = Owed(unit, month).ToArray();
+        var number =
+            meetings.Length == 0
+                ? FigureNumber.Unknown
+                : new(meetings.Count(meeting => meeting.IsHeld), meetings.Length);
+        var name = new Text($"Chi bộ đã họp {month.Name.Vi}", $"Cells that met in {month.Name.En}");
+        return new(UnitFigure.Met, name, number, $"/units/{unit}/lists/{UnitFigure.Met}?month={month.Id}")
+        {
+            Direction = 1,
+            Period = month.Id,
+            Note = meetings.Any(meeting => meeting.Outcome is null) ? FigureNumber.Partial : null,
+        };
+    }
+
+    /// <summary>Cells without a meeting in each of the two latest months that are over.</summary>
+    public IEnumerable<OrganisationId> Paused(OrganisationId unit) =>
+        over.TakeLast(2)
+            .SelectMany(month => Owed(unit, month))
+            .Where(meeting => meeting.Outcome is PeriodEnds.NotHeld or PeriodEnds.NoEntry)
+            .CountBy(meeting => meeting.CellPath)
+            .Where(missed => missed.Value == 2)
+            .Select(missed => UnitPaths.Last(missed.Key));
+
+    public UnitFigure PausedFigure(OrganisationId unit)
+    {
+        var isKnown = over.TakeLast(2).All(month => Owed(unit, month).Any());
+        var name = new Text("Chi bộ không họp hai tháng liền", "Cells without a meeting for two months");
+        return new(
+            UnitFigure.Paused,
+            name,
+            isKnown ? new(Paused(unit).Count()) : FigureNumber.Unknown,
+            $"/units/{unit}/lists/{UnitFigure.Paused}"
+        );
+    }
+}

@@ -1,0 +1,182 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Figures;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.Register;
+using Procedures.Figures;
+
+namespace Procedures.Api.Application.Leading;
+
+/// <summary>The page of a unit and its lists. Each answers null for a unit that the viewer does not see.</summary>
+public sealed class UnitQueries(
+    UnitBooks books,
+    LateQueries late,
+    CampaignQueries campaigns,
+    ProvinceSums sums,
+    Views views
+)
+{
+    private const int MostLines = 5;
+    private const int PageSize = 50;
+
+    public async Task<UnitPageView?> PageAsync(Viewer viewer, int id, Language language)
+    {
+        var context = views.Context(viewer, language);
+        if (FigureQueries.UnitOf(viewer, id, context) is not { } unit)
+            return null;
+        var tree = context.Organisations;
+        var parent = tree.ParentAt(unit, context.Today);
+        var above =
+            parent is { } seen && viewer.Sees(tree.ReachAt(seen, context.Today))
+                ? await OverviewAsync(seen, context)
+                : null;
+        var own = above is null ? await OverviewAsync(unit, context) : above with { Unit = unit };
+        return new(
+            context.Organisation(unit),
+            above is null ? null : context.Organisation(above.Unit),
+            await ViewAsync(own),
+            Compared(own, above),
+            Months(own)
+        )
+        {
+            Bottleneck = own.Bottleneck(),
+            Ended = own.Ended(),
+        };
+    }
+
+    /// <summary>The unit itself, then each unit directly below it.</summary>
+    /// <param name="sort">the figure whose worst units come first</param>
+    public async Task<IReadOnlyList<UnitRowView>?> TableAsync(Viewer viewer, int id, string sort, Language language)
+    {
+        var context = views.Context(viewer, language);
+        if (FigureQueries.UnitOf(viewer, id, context) is not { } unit)
+            return null;
+        var top = await OverviewAsync(unit, context);
+        var below = top.Below.OrderBy(child =>
+            child.Figures.FirstOrDefault(figure => figure.Id == sort)?.Score ?? decimal.MaxValue
+        );
+        return
+        [
+            .. below
+                .Prepend(top)
+                .Select(row => new UnitRowView(
+                    context.Organisation(row.Unit),
+                    row.Ended(),
+                    [.. row.Figures.Select(row.View)]
+                )),
+        ];
+    }
+
+    public async Task<UnitListView?> ListAsync(Viewer viewer, UnitListQuery query, Language language)
+    {
+        var context = views.Context(viewer, language);
+        if (FigureQueries.UnitOf(viewer, query.Unit, context) is not { } unit)
+            return null;
+        var book = await books.ShownAsync(unit);
+        var month = book.Meetings.Months.FirstOrDefault(known => known.Id == query.Month);
+        return query.Figure switch
+        {
+            UnitFigure.Paused => List(book.Find(unit, query.Figure), book.Meetings.Paused(unit)),
+            UnitFigure.NoSecretary => List(book.Find(unit, query.Figure), book.WithoutSecretary(unit)),
+            UnitFigure.Met when month is not null => List(
+                book.Meetings.Met(unit, month),
+                book.Meetings.Owed(unit, month)
+                    .Where(meeting => meeting.IsHeld != query.Missing)
+                    .Select(meeting => UnitPaths.Last(meeting.CellPath))
+            ),
+            _ => null,
+        };
+
+        UnitListView List(UnitFigure figure, IEnumerable<OrganisationId> rows)
+        {
+            var tree = context.Organisations;
+            var (page, next) = OrganisationQueries.PageAfter(
+                rows.Order(TreePlace.OrderIn(tree, context.Today)),
+                query.Cursor,
+                PageSize,
+                tree,
+                context.Today
+            );
+            var (count, whole) = figure.Number;
+            return new(
+                context.Organisation(unit),
+                context.Say(figure.Name),
+                (int)(count ?? 0),
+                (int?)(whole - count),
+                new([.. page.Select(context.Organisation)], next)
+            );
+        }
+    }
+
+    internal async Task<Overview> OverviewAsync(OrganisationId unit, ViewContext context) =>
+        new(unit, await books.ShownAsync(unit), await late.ShownAsync(unit), context);
+
+    internal Task<IReadOnlyList<CampaignListView>> CampaignsAsync(OrganisationId unit) =>
+        sums.OfUnitAsync(unit, unit, () => campaigns.RunningAsync(unit));
+
+    internal async Task<OverviewView> ViewAsync(Overview overview)
+    {
+        var filter = new LateFilter(overview.Unit);
+        var holders = HeldWork.Of(overview.Late.List(filter)).Take(MostLines);
+        var attention = overview.Attention();
+        return new()
+        {
+            At = overview.Book.At.InVietnam,
+            Targets = [TargetViews.Of(overview)],
+            Campaigns = overview.Campaigns(await CampaignsAsync(overview.Unit)),
+            Attention = [.. attention.Take(MostLines)],
+            MoreAttention = Math.Max(0, attention.Length - MostLines),
+            UnitsBelow = overview.Below.Count(),
+            Late = overview.View(overview.LateFigure),
+            Holders = await late.HoldersAsync([.. holders], filter, overview.Late, overview.Context),
+        };
+    }
+
+    private static ComparedFigureView[] Compared(Overview own, Overview? above)
+    {
+        var ofParent = above?.Figures.ToDictionary(figure => figure.Id, own.View);
+        var ofSisters = (above?.Below ?? [])
+            .Where(sister => sister.Exists)
+            .SelectMany(sister => sister.Figures)
+            .ToLookup(figure => figure.Id, figure => figure.Score);
+        return
+        [
+            .. own.Figures.Select(figure => new ComparedFigureView(
+                own.View(figure),
+                ofParent?[figure.Id],
+                RankOf(figure)
+            )),
+        ];
+
+        // where all are equal, a rank says nothing
+        string? RankOf(UnitFigure figure)
+        {
+            decimal[] scores = [.. ofSisters[figure.Id].OfType<decimal>()];
+            var isRanked = own.Exists && figure.Score is not null && scores.Any(score => score != figure.Score);
+            return isRanked ? $"{1 + scores.Count(score => score > figure.Score)}/{scores.Length}" : null;
+        }
+    }
+
+    private static UnitMonthView[] Months(Overview overview)
+    {
+        var (unit, book, _, context) = overview;
+        DateOnly[] ceremonies = [.. book.Admissions(unit, new(book.Meetings.Months[0].Start, context.Today))];
+        return
+        [
+            .. from month in book.Meetings.Months
+            let days = new FigurePeriod(month.Start, month.End)
+            let admitted = book.Admitted(unit, days, ceremonies.Count(days.Covers))
+            select new UnitMonthView(
+                month.Start,
+                overview.View(book.Meetings.Met(unit, month)),
+                overview.View(admitted)
+            ),
+        ];
+    }
+}
+
+/// <param name="Month">"2026-05", for the cells that met</param>
+/// <param name="Missing">the cells that did not meet</param>
+public sealed record UnitListQuery(int Unit, string Figure, string? Month, bool Missing, string? Cursor);

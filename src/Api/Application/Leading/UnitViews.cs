@@ -1,0 +1,136 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
+
+namespace Procedures.Api.Application.Leading;
+
+/// <summary>Words that begin with a number, and the list that the number counts.</summary>
+public sealed record CountLink(string Words, string? Address);
+
+/// <param name="Number">"24/28", "3", "chưa có"</param>
+/// <param name="Note">"chưa đủ", or the source of a typed number</param>
+/// <param name="Address">the list that it counts; null: there is none</param>
+public sealed record UnitFigureView(
+    string Id,
+    string Name,
+    string Number,
+    string? Percent,
+    string? Note,
+    string? Address
+)
+{
+    public long? N { get; init; }
+
+    public long? Of { get; init; }
+
+    internal static UnitFigureView From(UnitFigure figure, ViewContext context) =>
+        new(
+            figure.Id,
+            context.Say(figure.Name),
+            context.Say(figure.Number.Words),
+            figure.Number.Percent,
+            figure.Note?.In(context.Language),
+            figure.Number.IsKnown ? figure.Address : null
+        )
+        {
+            N = figure.Number.N,
+            Of = figure.Number.Of,
+        };
+}
+
+/// <summary>A target of the year with its pace.</summary>
+/// <param name="Before">the same days of last year</param>
+/// <param name="Verdict">"Chậm 9 người so với tiến độ"</param>
+public sealed record TargetView(
+    UnitFigureView Now,
+    UnitFigureView Before,
+    UnitFigureView LastYear,
+    string Verdict,
+    DateOnly Today
+)
+{
+    /// <summary>By today; null without a target.</summary>
+    public long? Planned { get; init; }
+
+    /// <summary>On 31 December at this pace; null where the register does not know the pace.</summary>
+    public long? Forecast { get; init; }
+
+    /// <summary>How plan and forecast are reckoned.</summary>
+    public string Method { get; init; } = "";
+
+    /// <summary>The running total at the end of each month that is over.</summary>
+    public IReadOnlyList<int> Months { get; init; } = [];
+
+    /// <summary>The same of last year.</summary>
+    public IReadOnlyList<int> MonthsBefore { get; init; } = [];
+}
+
+/// <param name="Delays">why it is not on schedule; empty when it is</param>
+public sealed record RunningCampaignView(
+    string Name,
+    string Address,
+    UnitFigureView Done,
+    IReadOnlyList<CountLink> Delays
+);
+
+public sealed record UnitAttentionView(OrganisationReference Unit, IReadOnlyList<CountLink> Reasons);
+
+/// <summary>What a leader's first page and a unit's page have in common.</summary>
+public sealed record OverviewView
+{
+    /// <summary>When it was counted.</summary>
+    public required DateTimeOffset At { get; init; }
+
+    public required IReadOnlyList<TargetView> Targets { get; init; }
+
+    /// <summary>The late ones first.</summary>
+    public required IReadOnlyList<RunningCampaignView> Campaigns { get; init; }
+
+    /// <summary>The units directly below that need attention most.</summary>
+    public required IReadOnlyList<UnitAttentionView> Attention { get; init; }
+
+    /// <summary>So many more have a reason.</summary>
+    public required int MoreAttention { get; init; }
+
+    public required int UnitsBelow { get; init; }
+
+    public required UnitFigureView Late { get; init; }
+
+    /// <summary>Those who hold most of the late work.</summary>
+    public required IReadOnlyList<LateHolderView> Holders { get; init; }
+}
+
+/// <param name="Above">the same of the parent; null where the viewer does not see it</param>
+/// <param name="Rank">"3/28" among its sisters, the best first</param>
+public sealed record ComparedFigureView(UnitFigureView Own, UnitFigureView? Above, string? Rank);
+
+public sealed record UnitMonthView(DateOnly Start, UnitFigureView Met, UnitFigureView Admitted);
+
+/// <summary>The page of a commune, a committee or a cell.</summary>
+/// <param name="Above">its parent; null where the viewer does not see it</param>
+public sealed record UnitPageView(
+    OrganisationReference Unit,
+    OrganisationReference? Above,
+    OverviewView Overview,
+    IReadOnlyList<ComparedFigureView> Figures,
+    IReadOnlyList<UnitMonthView> Months
+)
+{
+    /// <summary>The step at which most work is late.</summary>
+    public CountLink? Bottleneck { get; init; }
+
+    /// <summary>Says that it was merged or dissolved.</summary>
+    public string? Ended { get; init; }
+}
+
+/// <param name="Ended">says that it was merged or dissolved</param>
+public sealed record UnitRowView(OrganisationReference Unit, string? Ended, IReadOnlyList<UnitFigureView> Figures);
+
+/// <summary>The organisations behind a figure of a unit.</summary>
+/// <param name="Missing">how many cells owed the meeting and have not held it; null in other lists</param>
+public sealed record UnitListView(
+    OrganisationReference Unit,
+    string Name,
+    int Count,
+    int? Missing,
+    Page<OrganisationReference> Rows
+);

@@ -1,0 +1,92 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Storage.Leading;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Secrecy;
+
+namespace Procedures.Api.Application.Leading;
+
+/// <summary>Somebody who would be urged, with the work that it is about.</summary>
+public sealed record UrgingReceiver(LateHolderView Holder, IReadOnlyList<LateRowView> Items);
+
+/// <param name="IsCut">more is late than one urging takes</param>
+public sealed record UrgingPreview(IReadOnlyList<UrgingReceiver> Receivers, bool IsCut);
+
+/// <summary>An urging as its receiver sees it, with the work that is still late and still theirs.</summary>
+public sealed record OwnUrging(Urging Urging, IReadOnlyList<LateRowView> Items);
+
+public sealed class UrgingQueries(
+    LateQueries late,
+    LateWorkStore lateItems,
+    UrgingStore urgings,
+    ReferenceDataCache register,
+    Views views
+)
+{
+    /// <summary>One act writes into so many cases at most, because other acts wait for it.</summary>
+    public const int MostItems = 200;
+
+    public async Task<UrgingPreview> PreviewAsync(Viewer viewer, LateFilter filter, Language language)
+    {
+        var context = views.Context(viewer, language);
+        var work = await late.ShownAsync(filter.Unit);
+        var all = Candidates(work, filter, context);
+        var urgedToday = await urgings.UrgedOnAsync(context.Today, all.Select(held => held.Person));
+        HeldWork[] waiting = [.. all.Where(held => !urgedToday.Contains(held.Person))];
+        HeldWork[] fitting = [.. Fitting(waiting)];
+        HeldWork[] shown = [.. fitting, .. Fitting(all.Except(waiting))];
+
+        var holders = await late.HoldersAsync(shown, filter, work, context);
+        var receivers = holders.Zip(shown, (holder, held) =>
+            new UrgingReceiver(holder, [.. held.Items.Select(item => LateQueries.Row(item, work, context))])
+        );
+        return new([.. receivers], IsCut: waiting.Sum(held => held.Items.Count) > MostItems);
+    }
+
+    /// <summary>The latest first. Work that was urged twice stands under the later urging.</summary>
+    public async Task<IReadOnlyList<OwnUrging>> OwnAsync(Viewer viewer, Language language)
+    {
+        var context = views.Context(viewer, language);
+        var own = new List<OwnUrging>();
+        var seen = new HashSet<(CaseId, int)>();
+        foreach (var urging in await urgings.OpenAsync(viewer.Person))
+        {
+            var urged = await lateItems.UrgedAsync(urging, context.Today);
+            LateItem[] items =
+            [
+                .. urged.Where(item => item.IsHeldBy(viewer.Person) && seen.Add((item.Case.Id, item.Deadline))),
+            ];
+            var work = new LateWork(items, register.Current, context.Today);
+            if (items.Length > 0)
+                own.Add(new(urging, [.. items.Select(item => LateQueries.Row(item, work, context))]));
+        }
+        return own;
+    }
+
+    /// <summary>Whom the viewer may urge. Somebody who has just left the post is not among them, even before the work has moved on.</summary>
+    internal static HeldWork[] Candidates(LateWork work, LateFilter filter, ViewContext context)
+    {
+        return [.. HeldWork.Of(context.ToActOn(work.List(filter), filter)).Where(held => !HasLeft(held.Holder))];
+
+        bool HasLeft(LateHolder holder) =>
+            ReadScope
+                .LostBy(holder.Person, context.Organisations, context.Today)
+                .Contains((holder.Role, holder.Organisation));
+    }
+
+    /// <summary>Whole holders as long as their work fits into one act. Of one who has more, the oldest work.</summary>
+    internal static IEnumerable<HeldWork> Fitting(IEnumerable<HeldWork> holders)
+    {
+        var room = MostItems;
+        foreach (var held in holders)
+        {
+            room -= Math.Min(held.Items.Count, MostItems);
+            if (room < 0)
+                yield break;
+            yield return held with
+            {
+                Items = [.. held.Items.Take(MostItems)],
+            };
+        }
+    }
+}

@@ -1,0 +1,83 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Leading;
+using Procedures.Api.Storage.Mail;
+
+namespace Procedures.Api.Application.Leading;
+
+/// <summary>What an urging says: in lists, in the history of its cases, and in its mail.</summary>
+public static class UrgingWords
+{
+    public static readonly IReadOnlyList<string> AllAsks = [UrgingAsks.Nothing, UrgingAsks.Reason, UrgingAsks.NewDay];
+
+    public static readonly Text Suggested = new(
+        "Đề nghị đồng chí sớm giải quyết việc quá hạn, hoặc báo lại vướng mắc.",
+        "Please finish your late work soon, or say what is in the way."
+    );
+
+    public static Text Asks(string asks) =>
+        asks switch
+        {
+            UrgingAsks.Reason => new("Cần báo lý do chậm", "Give the reason"),
+            UrgingAsks.NewDay => new("Cần hẹn ngày xong", "Name a new day"),
+            _ => new("Không cần trả lời", "No answer is needed"),
+        };
+
+    /// <param name="urgings">the latest first</param>
+    internal static IEnumerable<string> Latest(IEnumerable<Urging> urgings, LateItem item, ViewContext context)
+    {
+        foreach (var holder in item.Holders.DistinctBy(holder => holder.Person))
+        {
+            Urging[] own = [.. urgings.Where(urging => urging.Person == holder.Person)];
+            if (own is not [var latest, ..])
+                continue;
+            var waits = latest is { IsAnswered: false, Asks: not UrgingAsks.Nothing }
+                ? context.Say(", chưa trả lời", ", no answer yet")
+                : "";
+            yield return context.Say(
+                $"Đã đôn đốc {holder.Name} ngày {latest.Day:dd/MM}{waits}",
+                $"{holder.Name} was urged on {latest.Day:dd/MM}{waits}"
+            );
+            if (own.FirstOrDefault(urging => urging.IsAnswered) is { } answered)
+                yield return Answer(answered, context.Language);
+        }
+    }
+
+    internal static string Remark(IEnumerable<string> names, string asks, string message) =>
+        $"Đôn đốc {string.Join(", ", names)}: {message} ({Asks(asks).Vi})";
+
+    internal static string Answer(Urging urging, Language language)
+    {
+        var title = new Text("Trả lời đôn đốc:", "Answer:");
+        Text? promise = urging.PromisedDay is { } day
+            ? new($"Hẹn xong ngày {Written.Date(day)}.", $"To be done by {Written.Date(day)}.")
+            : null;
+        string?[] parts = [title.In(language), promise?.In(language), urging.Answer];
+        return string.Join(' ', parts.OfType<string>());
+    }
+
+    internal static MailContent Mail(UrgingMail mail, string name, MailAddresses addresses, Language language)
+    {
+        var urging = mail.Urging;
+        var lead = Say(
+            $"Đồng chí {urging.LeaderName} đôn đốc {mail.Count} việc quá hạn",
+            $"{urging.LeaderName} urges you about late work ({mail.Count})"
+        );
+        return new MailContent
+        {
+            Language = language,
+            Subject = lead,
+            Greeting = Say($"Kính gửi đồng chí {name},", $"Dear {name},"),
+            Lead = $"{lead}.",
+            Paragraphs = [urging.Message, $"{Asks(urging.Asks).In(language)}."],
+            Button = new(Say("Xem việc và trả lời", "See the work and answer"), addresses.Of("/urgings")),
+            Footer = Say(
+                "Lời đôn đốc và câu trả lời được ghi vào hồ sơ.",
+                "The urging and the answer are recorded in the cases."
+            ),
+        };
+
+        string Say(string vi, string en) => new Text(vi, en).In(language);
+    }
+}

@@ -1,0 +1,104 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Microsoft.Extensions.Options;
+using Procedures.Api.Storage.Mail;
+using StandardWebhooks;
+
+namespace Procedures.Api.Application.Mail.Gateway;
+
+/// <param name="Words">for the outbox. They never hold the gateway's own text, which may repeat a number</param>
+/// <param name="Pause">set when every other message would fare the same: all wait so long, and no try is counted</param>
+internal sealed record GatewayAnswer(MailVerdict Verdict, string Words, TimeSpan? Pause = null);
+
+/// <summary>Posts one message, signed as Standard Webhooks says.</summary>
+public sealed class GatewayClient(IOptions<GatewayOptions> options, MailAddresses addresses, TimeProvider time)
+    : IDisposable
+{
+    internal static readonly TimeSpan LongestPause = TimeSpan.FromHours(1);
+
+    private readonly GatewayOptions gateway = options.Value;
+
+    // a redirect would lead to an address that the operator has not set
+    private readonly HttpClient http = new(
+        new SocketsHttpHandler { AllowAutoRedirect = false, PooledConnectionLifetime = TimeSpan.FromMinutes(5) }
+    );
+
+    public bool IsConfigured => gateway.IsConfigured;
+
+    public void Dispose() => http.Dispose();
+
+    /// <summary>The same on every try, so that the gateway recognises a repetition.</summary>
+    internal static string IdOf(OutboxMail message)
+    {
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{message.Id}/{message.QueuedAt.Milliseconds}"));
+        return $"msg_{Convert.ToHexStringLower(hash)[..32]}";
+    }
+
+    internal async Task<GatewayAnswer> PostAsync(OutboxMail message, string phone)
+    {
+        using var request = RequestOf(message, phone);
+        using var patience = new CancellationTokenSource(gateway.Timeout);
+        try
+        {
+            using var response = await http.SendAsync(
+                request,
+                HttpCompletionOption.ResponseHeadersRead,
+                patience.Token
+            );
+            return AnswerOf(response);
+        }
+        catch (HttpRequestException)
+        {
+            return new(MailVerdict.Temporary, "Không nối được cổng tin nhắn", SendingRound.Pause);
+        }
+        catch (OperationCanceledException)
+        {
+            return new(MailVerdict.Temporary, "Cổng tin nhắn không trả lời kịp");
+        }
+    }
+
+    private HttpRequestMessage RequestOf(OutboxMail message, string phone)
+    {
+        var says = (ShortMessage)MailJson.Read(message.Kind, message.Model!)!;
+        var body = JsonSerializer.Serialize(
+            new
+            {
+                type = "work.waiting",
+                timestamp = message.QueuedAt.InVietnam,
+                data = new
+                {
+                    to = phone,
+                    count = says.Count,
+                    link = addresses.OfWork,
+                },
+            }
+        );
+        var id = IdOf(message);
+        var now = time.GetUtcNow();
+        var request = new HttpRequestMessage(HttpMethod.Post, gateway.Url)
+        {
+            Content = new StringContent(body, Encoding.UTF8, "application/json"),
+        };
+        request.Headers.Add("webhook-id", id);
+        request.Headers.Add("webhook-timestamp", $"{now.ToUnixTimeSeconds()}");
+        request.Headers.Add("webhook-signature", new StandardWebhook(gateway.Secret!).Sign(id, now, body));
+        return request;
+    }
+
+    private GatewayAnswer AnswerOf(HttpResponseMessage response)
+    {
+        var status = (int)response.StatusCode;
+        var words = $"HTTP {status}";
+        var retryAfter = response.Headers.RetryAfter;
+        var asked = retryAfter?.Delta ?? (retryAfter?.Date - time.GetUtcNow()) ?? TimeSpan.Zero;
+        var pause = TimeSpan.FromTicks(Math.Clamp(asked.Ticks, SendingRound.Pause.Ticks, LongestPause.Ticks));
+        return status switch
+        {
+            >= 200 and < 300 => new(MailVerdict.Accepted, words),
+            400 or 422 => new(MailVerdict.Permanent, words),
+            408 or 409 or 500 or 504 => new(MailVerdict.Temporary, words),
+            _ => new(MailVerdict.Temporary, words, pause),
+        };
+    }
+}

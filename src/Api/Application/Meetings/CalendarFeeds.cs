@@ -1,0 +1,80 @@
+using System.Security.Cryptography;
+using System.Text;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Meetings;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Meetings;
+
+/// <summary>A person's deadlines and meetings behind a secret address. Calendar services read it, so it names no person and nothing need-to-know.</summary>
+public sealed class CalendarFeeds(
+    CalendarFeedStore store,
+    MorningStore work,
+    DigestStore cases,
+    MailAddresses addresses,
+    ReferenceDataCache register,
+    CaseClock clock
+)
+{
+    private const int TokenLength = 32;
+    private const int MonthsOfInvitations = 6;
+
+    public Task<bool> HasAsync(Viewer viewer) => store.HasAsync(viewer.Person);
+
+    /// <summary>Ends the earlier address. Only a hash of the new one is stored.</summary>
+    public async Task<string> RenewAsync(Viewer viewer)
+    {
+        var token = RandomNumberGenerator.GetHexString(TokenLength, lowercase: true);
+        await store.SetAsync(viewer.UserName, HashOf(token));
+        return addresses.Of($"/calendar.ics?token={token}");
+    }
+
+    public Task RevokeAsync(Viewer viewer) => store.RevokeAsync(viewer.Person);
+
+    /// <summary>Null for a token that is unknown or revoked, or whose account is locked.</summary>
+    public async Task<string?> ReadAsync(string token) =>
+        await store.OwnerAsync(HashOf(token)) is { } person
+            ? MeetingCalendar.Feed([.. await DeadlinesAsync(person), .. await MeetingsAsync(person)])
+            : null;
+
+    private async Task<IEnumerable<CalendarMeeting>> DeadlinesAsync(PersonId person)
+    {
+        var tasks = (await work.OwnAsync(person)).FindAll(task => task is { Restricted: false, Due: not null });
+        var heads = await cases.HeadsAsync(tasks.Select(task => task.Case));
+        return from task in tasks
+            let head = heads[task.Case]
+            let step = register.Current.Definitions.Find(head.DefinitionVersion)!.Step(task.Step)
+            select new CalendarMeeting(
+                Id: addresses.MessageId($"work.{task.Case}.{task.Item}"),
+                Sequence: 0,
+                SentAt: clock.Now,
+                On: task.Due!.Value,
+                At: null,
+                Title: $"Hạn: {step.Label.Vi} ({head.Number})",
+                Place: null,
+                Agenda: addresses.OfWorkItem(task.Case, task.Item)
+            );
+    }
+
+    private async Task<IEnumerable<CalendarMeeting>> MeetingsAsync(PersonId person)
+    {
+        var meetings = await store.MeetingsAsync(person, Instant.StartOf(clock.Today.AddMonths(-MonthsOfInvitations)));
+        return meetings.Select(meeting => new CalendarMeeting(
+            Id: addresses.MessageId($"meeting.{meeting.Case}.{meeting.Called.Step}"),
+            Sequence: meeting.Entry,
+            SentAt: clock.Now,
+            On: meeting.Called.On,
+            At: TypedTime.Read(meeting.Called.Time),
+            Title: meeting.Title.Vi,
+            Place: meeting.Called.Place,
+            Agenda: null
+        ));
+    }
+
+    private static string HashOf(string token) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token)));
+}

@@ -1,0 +1,41 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Figures;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Host.Demo;
+
+/// <summary>Gives every committee of the demo a target for this year's admissions.</summary>
+internal sealed class DemoTargets(
+    MemberBookCache members,
+    ReferenceDataCache register,
+    IDatabase database,
+    CaseClock clock
+)
+{
+    private const int PercentOfMembers = 8;
+    private const string Source = "Nghị quyết mẫu về nhiệm vụ năm";
+
+    public async Task SetAsync(CancellationToken cancel)
+    {
+        var tree = register.Current.Directory;
+        var day = clock.FirstDay;
+        var year = FigurePeriod.Year(day.Year);
+        var secretary = tree.Holders(Roles.CommitteeSecretary, tree.Root, day)[0].Person;
+        var cells = (await members.CurrentAsync(cancel)).In(year).Cells;
+        var entries =
+            from cell in cells
+            from committee in tree.AncestorsAt(cell.Cell, day)
+            group cell.Members by committee into sizes
+            let target = Math.Max(1, sizes.Sum() * PercentOfMembers / 100)
+            select FigureEntryStore.Adding(
+                sizes.Key,
+                new(FigureEntry.Target, Figure.Admitted, year, target, Source),
+                clock.Now,
+                secretary
+            );
+        await database.WriteAsync([.. entries], cancel);
+    }
+}

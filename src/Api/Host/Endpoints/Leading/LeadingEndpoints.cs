@@ -1,0 +1,74 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Leading;
+using Procedures.Api.Host.Endpoints.Papers;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Leading;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Leading;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Host.Endpoints.Leading;
+
+/// <summary>What leaders read, over HTTP. Everybody may ask about their own units.</summary>
+internal static class LeadingEndpoints
+{
+    public static void MapLeading(this IEndpointRouteBuilder routes)
+    {
+        var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
+        api.MapGet("units/{id:int}", Unit)
+            .Describe("GetUnitOverview", "A unit's figures beside its parent's, over twelve months");
+        api.MapGet("late", Late).Describe("ListLateWork", "Late work with its holders and their answers");
+        api.MapGet("brief", Brief).Describe("GetBrief", "A leader's weekly brief as it stands now");
+        routes.MapGet("/brief/word", BriefAsWord).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+    }
+
+    private static async Task<Results<Ok<UnitPageView>, ProblemHttpResult>> Unit(
+        int id,
+        Asking asking,
+        UnitQueries units,
+        HttpContext http
+    ) =>
+        await units.PageAsync(asking.Viewer, id, asking.Language) is { } view
+            ? TypedResults.Ok(view)
+            : Problems.Of(Refusals.NotFound, http);
+
+    private static async Task<Results<Ok<LateListView>, ProblemHttpResult>> Late(
+        int? organisation,
+        int? holder,
+        string? cursor,
+        Asking asking,
+        LateQueries late,
+        HttpContext http
+    )
+    {
+        if (late.FilterFor(asking.Viewer, organisation) is not { } ofUnit)
+            return Problems.Of(Refusals.NotFound, http);
+        var filter = ofUnit with { Holder = holder is { } id ? new PersonId(id) : null };
+        return TypedResults.Ok(await late.ListAsync(asking.Viewer, filter, cursor, asking.Language));
+    }
+
+    private static async Task<Results<Ok<Brief>, ProblemHttpResult>> Brief(
+        Asking asking,
+        Briefs briefs,
+        HttpContext http
+    ) =>
+        await briefs.OfAsync(asking.Viewer, asking.Language) is { } brief
+            ? TypedResults.Ok(brief)
+            : Problems.Of(Refusals.NotFound, http);
+
+    private static async Task<Results<FileStreamHttpResult, NotFound>> BriefAsWord(
+        Asking asking,
+        Briefs briefs,
+        HttpContext http
+    )
+    {
+        if (await briefs.OfAsync(asking.Viewer, asking.Language) is not { } brief)
+            return TypedResults.NotFound();
+        return await WordAnswers.DownloadAsync<BriefPaper>(
+            http,
+            $"{brief.Unit} {brief.Week}",
+            new() { [nameof(BriefPaper.Brief)] = brief }
+        );
+    }
+}

@@ -1,0 +1,42 @@
+using Microsoft.AspNetCore.Components;
+using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Figures.Statistics;
+
+namespace Procedures.Api.Portal.Figures;
+
+/// <summary>A page about the times of the cases that its address names.</summary>
+public abstract class StatisticsPageBase : PortalPage
+{
+    [Inject]
+    internal StepStatistics Statistics { get; set; } = default!;
+
+    [Inject]
+    internal ProcedureQueries Drawings { get; set; } = default!;
+
+    [SupplyParameterFromQuery]
+    internal string? Procedure { get; set; }
+
+    [SupplyParameterFromQuery]
+    internal string? Version { get; set; }
+
+    [SupplyParameterFromQuery]
+    internal int? Organisation { get; set; }
+
+    [SupplyParameterFromQuery]
+    internal string? Period { get; set; }
+
+    private protected StatisticsQuery Query { get; private set; } = default!;
+
+    /// <summary>Without a procedure in the address, the first is meant.</summary>
+    private protected Task<StepStatisticsView?> ReadAsync()
+    {
+        var procedure = Procedure ?? Drawings.List(Viewer, Language).Select(drawing => drawing.Id).FirstOrDefault("");
+        Query = new(
+            procedure,
+            Version ?? StatisticsQuery.AllVersions,
+            Organisation,
+            string.IsNullOrEmpty(Period) ? null : Period
+        );
+        return Statistics.OfAsync(Viewer, Query, Language, Http.RequestAborted);
+    }
+}

@@ -1,0 +1,47 @@
+using Microsoft.AspNetCore.Components;
+using Procedures.Api.Application.Leading;
+
+namespace Procedures.Api.Portal.Leading;
+
+/// <summary>A page about the late work that its address names.</summary>
+public abstract class LatePageBase : PortalPage
+{
+    [Inject]
+    internal LateQueries Late { get; set; } = default!;
+
+    private protected LateFilter Filter { get; private set; } = default!;
+
+    [SupplyParameterFromQuery]
+    internal int? Organisation { get; set; }
+
+    [SupplyParameterFromQuery]
+    internal bool Itself { get; set; }
+
+    [SupplyParameterFromQuery]
+    internal int? Holder { get; set; }
+
+    [SupplyParameterFromQuery]
+    internal Guid? Case { get; set; }
+
+    [SupplyParameterFromQuery]
+    internal string? Step { get; set; }
+
+    protected sealed override async Task LoadAsync()
+    {
+        if (Late.FilterFor(Viewer, Organisation) is not { } filter)
+        {
+            NotThere();
+            return;
+        }
+        Filter = filter with
+        {
+            Itself = Itself,
+            Holder = Holder is { } person ? new PersonId(person) : null,
+            Case = Case is { } id ? new CaseId(id) : null,
+            Step = Step,
+        };
+        await LoadFilteredAsync();
+    }
+
+    protected abstract Task LoadFilteredAsync();
+}

@@ -1,0 +1,119 @@
+using System.Collections.Immutable;
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Secrecy;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Leading;
+
+/// <summary>Somebody who has a work item, and the post through which they have it.</summary>
+public sealed record LateHolder(PersonId Person, string Name, string Role, OrganisationId Organisation, int WorkItem);
+
+/// <summary>A deadline that has passed.</summary>
+/// <param name="Of">the step or the span</param>
+/// <param name="Holders">of a span: everybody who has ordinary work in the case</param>
+public sealed record LateItem(
+    CaseSummary Case,
+    int Deadline,
+    string Of,
+    DateOnly Due,
+    ImmutableArray<LateHolder> Holders
+)
+{
+    public required string Procedure { get; init; }
+
+    public required string UnitPath { get; init; }
+
+    /// <summary>The person whom the case is about.</summary>
+    public PersonId? Subject { get; init; }
+
+    /// <summary>The case of the campaign that opened it.</summary>
+    public CaseId? Parent { get; init; }
+
+    public bool IsHeldBy(PersonId person) => Holders.Any(holder => holder.Person == person);
+}
+
+/// <summary>Defines late work for every figure, list and mail of leaders. Need-to-know cases and steps are never among it.</summary>
+public sealed class LateWorkStore(IDatabase database, ReferenceDataCache register)
+{
+    private static readonly Statement ReadWithin = new(Select("d.unit_path >= $2 and d.unit_path < $3"), Day, Str, Str);
+
+    private static readonly Statement ReadUrged = new(
+        Select("(d.case_id, d.deadline) in (select case_id, deadline from urged_work where person = $2 and day = $3)"),
+        Day,
+        Int,
+        Day
+    );
+
+    private static readonly Statement CountPassed = new(
+        $"select count(*) from deadlines where due < $1 and not resting and {ByClass.Open}",
+        Day
+    );
+
+    /// <summary>What is late in the cases of a unit and below it, the oldest first.</summary>
+    public Task<List<LateItem>> WithinAsync(string path, DateOnly today, CancellationToken cancel = default) =>
+        ReadAsync(ReadWithin.With(today, path, SubCaseStore.EndOf(path)), cancel);
+
+    /// <summary>What an urging was about and is still late.</summary>
+    public Task<List<LateItem>> UrgedAsync(Urging urging, DateOnly today) =>
+        ReadAsync(ReadUrged.With(today, urging.Person, urging.Day), default);
+
+    /// <summary>A cheap number that changes when late work ends.</summary>
+    public Task<long> VersionAsync(DateOnly today) => database.SingleAsync(CountPassed.With(today), row => row.Long(0));
+
+    private static string Select(string condition) =>
+        $"""
+            select c.id, c.number, c.subject_name, c.definition_version, c.organisation,
+                c.procedure, d.unit_path, c.subject_person, c.parent,
+                d.deadline, d."of", d.due, d.is_span, a.person, a.role, a.organisation, a.item,
+                coalesce((select name from persons where id = a.person), '')
+            from deadlines d
+            join {CaseRows.ForAnybody} c on c.id = d.case_id
+            left join work_items w on w.case_id = d.case_id and w.state = 'open' and w.{ByClass.Open}
+                and (d.is_span or w.item = d.work_item)
+            left join work_item_assignees a on a.case_id = w.case_id and a.item = w.item and a.box in ('mine', 'queue')
+            where d.due < $1 and {condition}
+                and c.status = 'running' and not d.is_wait and not d.is_reminder and not d.resting and d.{ByClass.Open}
+            order by d.due, c.number, d.deadline, a.person
+            """;
+
+    private async Task<List<LateItem>> ReadAsync(Call call, CancellationToken cancel)
+    {
+        // a span that only watches, or that runs out by itself, is nobody's work
+        var unattended = register
+            .Current.Definitions.Published.SelectMany(definition => definition.Spans)
+            .Where(span => span.ComesByItself)
+            .Select(span => span.Id)
+            .ToHashSet();
+        var items = new List<LateItem>();
+        await database.ReadAsync(cancel, new Query(call, Add));
+        return items;
+
+        // a deadline has one row for each holder
+        void Add(Row row)
+        {
+            if (row.Flag(12) && unattended.Contains(row.Text(10)))
+                return;
+            if (items is not [.., var last] || last.Case.Id != row.Case(0) || last.Deadline != row.Int(9))
+                items.Add(ItemOf(row));
+            if (row.PersonOrNull(13) is not { } person)
+                return;
+            var holder = new LateHolder(person, row.Text(17), row.Text(14), row.Organisation(15), row.Int(16));
+            items[^1] = items[^1] with { Holders = items[^1].Holders.Add(holder) };
+        }
+    }
+
+    private static LateItem ItemOf(Row row)
+    {
+        var @case = new CaseSummary(row.Case(0), row.Text(1), row.Text(2), row.Text(3), row.Organisation(4));
+        return new(@case, row.Int(9), row.Text(10), row.Day(11), [])
+        {
+            Procedure = row.Text(5),
+            UnitPath = row.Text(6),
+            Subject = row.PersonOrNull(7),
+            Parent = row.CaseOrNull(8),
+        };
+    }
+}

@@ -1,0 +1,124 @@
+using Procedures.Api.Storage.Database;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Leading;
+
+/// <summary>What a leader wants to hear back.</summary>
+public static class UrgingAsks
+{
+    public const string Nothing = "nothing";
+    public const string Reason = "reason";
+    public const string NewDay = "new-day";
+}
+
+/// <param name="Person">who was urged</param>
+/// <param name="Asks">one of <see cref="UrgingAsks"/></param>
+public sealed record Urging(PersonId Person, DateOnly Day, string LeaderName, string Asks, string Message)
+{
+    public string? Answer { get; init; }
+
+    /// <summary>When the holder means to be done. The deadline stays as it is.</summary>
+    public DateOnly? PromisedDay { get; init; }
+
+    public bool IsAnswered => Answer is not null || PromisedDay is not null;
+}
+
+/// <summary>Who was urged about which deadlines, and what they answered.</summary>
+public sealed class UrgingStore(IDatabase database)
+{
+    private const string Columns = "u.person, u.day, u.leader_name, u.asks, u.message, u.answer, u.promised_day";
+    private const string WithWork = "urgings u join urged_work k on k.person = u.person and k.day = u.day";
+
+    private static readonly ManyStatement ReadOfCases = new(
+        $"select {Columns}, k.case_id, k.deadline from {WithWork} where k.case_id in ($keys) order by u.day desc, u.person",
+        Case
+    );
+
+    private static readonly Statement ReadOpen = new(
+        $"""
+        select distinct {Columns} from {WithWork}
+        where u.person = $1 and exists (select 1 from deadlines d where d.case_id = k.case_id and d.deadline = k.deadline)
+        order by u.day desc
+        """,
+        Int
+    );
+
+    private static readonly ManyStatement ReadUrged = new(
+        "select person from urgings where day = $1 and person in ($keys)",
+        Int,
+        Day
+    );
+
+    private static readonly Statement Insert = new(
+        "insert into urgings (person, day, leader_name, asks, message) values ($1, $2, $3, $4, $5)",
+        Int,
+        Day,
+        Str,
+        Str,
+        Str
+    );
+
+    private static readonly Statement InsertWork = new(
+        "insert into urged_work (person, day, case_id, deadline) values ($1, $2, $3, $4)",
+        Int,
+        Day,
+        Case,
+        Int
+    );
+
+    private static readonly Statement SetAnswer = new(
+        "update urgings set answer = $3, promised_day = $4 where person = $1 and day = $2",
+        Int,
+        Day,
+        Str,
+        Day
+    );
+
+    /// <summary>By case and deadline, the latest first.</summary>
+    public async Task<ILookup<(CaseId, int), Urging>> OfAsync(IEnumerable<LateItem> items)
+    {
+        var found = new List<((CaseId, int) Key, Urging Urging)>();
+        Query[] queries =
+        [
+            .. ReadOfCases.Of(items.Select(item => item.Case.Id), row =>
+                found.Add(((row.Case(7), row.Int(8)), Read(row)))
+            ),
+        ];
+        if (queries.Length > 0)
+            await database.ReadAsync(default, queries);
+        return found.ToLookup(pair => pair.Key, pair => pair.Urging);
+    }
+
+    /// <summary>A person's urgings whose deadlines have not all ended, the latest first.</summary>
+    public Task<List<Urging>> OpenAsync(PersonId person) => database.ListAsync(ReadOpen.With(person), Read);
+
+    /// <summary>Those of these people who were urged on the day.</summary>
+    public async Task<HashSet<PersonId>> UrgedOnAsync(
+        DateOnly day,
+        IEnumerable<PersonId> people,
+        ITransaction? transaction = null
+    )
+    {
+        var urged = new HashSet<PersonId>();
+        Query[] queries = [.. ReadUrged.Of(people, row => urged.Add(row.Person(0)), day)];
+        if (queries.Length > 0)
+            await (transaction?.ReadAsync(queries) ?? database.ReadAsync(default, queries));
+        return urged;
+    }
+
+    public static IEnumerable<Call> Adding(Urging urging, IEnumerable<LateItem> items) =>
+        [
+            Insert.With(urging.Person, urging.Day, urging.LeaderName, urging.Asks, urging.Message),
+            .. items.Select(item => InsertWork.With(urging.Person, urging.Day, item.Case.Id, item.Deadline)),
+        ];
+
+    public static Call Answering(Urging urging) =>
+        SetAnswer.With(urging.Person, urging.Day, urging.Answer, urging.PromisedDay);
+
+    private static Urging Read(Row row) =>
+        new(row.Person(0), row.Day(1), row.Text(2), row.Text(3), row.Text(4))
+        {
+            Answer = row.TextOrNull(5),
+            PromisedDay = row.DayOrNull(6),
+        };
+}

@@ -1,0 +1,36 @@
+using System.Text.Json;
+using Procedures.Api.Storage.Database;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Leading;
+
+public sealed record WeekFigures(DateOnly Day, IReadOnlyDictionary<string, long> Numbers);
+
+/// <summary>Keeps a unit's figures from one weekly brief to the next.</summary>
+public sealed class WeekFigureStore(IDatabase database)
+{
+    private static readonly Statement ReadBefore = new(
+        "select day, numbers from week_figures where organisation = $1 and day < $2 order by day desc limit 1",
+        Int,
+        Day
+    );
+
+    private static readonly Statement Insert = new(
+        "insert into week_figures (organisation, day, numbers) values ($1, $2, $3) on conflict (organisation, day) do nothing",
+        Int,
+        Day,
+        Str
+    );
+
+    /// <summary>The latest that were kept before a day.</summary>
+    public async Task<WeekFigures?> BeforeAsync(OrganisationId unit, DateOnly day) =>
+        (await database.ListAsync(ReadBefore.With(unit, day), Read)).SingleOrDefault();
+
+    public Task KeepAsync(IEnumerable<(OrganisationId Unit, WeekFigures Week)> units) =>
+        database.WriteAsync([
+            .. units.Select(kept => Insert.With(kept.Unit, kept.Week.Day, JsonSerializer.Serialize(kept.Week.Numbers))),
+        ]);
+
+    private static WeekFigures Read(Row row) =>
+        new(row.Day(0), JsonSerializer.Deserialize<Dictionary<string, long>>(row.Text(1))!);
+}

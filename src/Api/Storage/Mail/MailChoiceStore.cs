@@ -1,0 +1,39 @@
+using Procedures.Api.Storage.Database;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Mail;
+
+/// <param name="Rhythm">daily, weekly or urgent</param>
+/// <param name="Phone">"+84912345678"; null: the person gets no short messages</param>
+public sealed record MailChoice(string Rhythm, string? Phone)
+{
+    public const string Daily = "daily";
+    public const string Weekly = "weekly";
+    public const string UrgentOnly = "urgent";
+
+    public static readonly MailChoice Default = new(Daily, null);
+}
+
+public sealed class MailChoiceStore(IDatabase database)
+{
+    private static readonly Statement ReadAll = new("select rhythm, phone, person from mail_choices");
+    private static readonly Statement ReadOne = new("select rhythm, phone from mail_choices where person = $1", Int);
+
+    private static readonly Statement Put = new(
+        "insert into mail_choices (person, rhythm, phone) values ($1, $2, $3) on conflict (person) do update set rhythm = $2, phone = $3",
+        Int,
+        Str,
+        Str
+    );
+
+    public async Task<Dictionary<PersonId, MailChoice>> AllAsync(CancellationToken cancel) =>
+        (await database.ListAsync(ReadAll.With(), row => (row.Person(2), Read(row)), cancel)).ToDictionary();
+
+    public async Task<MailChoice> OfAsync(PersonId person) =>
+        (await database.ListAsync(ReadOne.With(person), Read)).SingleOrDefault(MailChoice.Default);
+
+    public Task SetAsync(PersonId person, MailChoice choice) =>
+        database.WriteAsync([Put.With(person, choice.Rhythm, choice.Phone)]);
+
+    private static MailChoice Read(Row row) => new(row.Text(0), row.TextOrNull(1));
+}

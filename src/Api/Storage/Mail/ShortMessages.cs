@@ -1,0 +1,33 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Definitions;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Mail;
+
+/// <summary>All that a phone is told: how many things wait.</summary>
+public sealed record ShortMessage(int Count) : MailModel;
+
+/// <summary>Rows of the outbox that go to the office's gateway, each beside a mail.</summary>
+public static class ShortMessages
+{
+    private static readonly Statement OutdateEarlier = new(
+        $"update outbox set state = 'outdated' where state = 'queued' and kind = '{MailKinds.Message}' and person = $1 and class = $2",
+        Int,
+        Int
+    );
+
+    private static readonly Statement Insert = new(
+        $"""
+        insert into outbox (key, kind, class, person, name, address, model, queued_at, due_at, attempts, state)
+        select 'message/' || o.key, '{MailKinds.Message}', o.class, o.person, o.name, c.phone, $2, o.queued_at, o.due_at, 0, 'queued'
+        from outbox o join mail_choices c on c.person = o.person
+        where o.key = $1 and c.phone is not null
+        """,
+        Str,
+        Str
+    );
+
+    /// <summary>Follows the mail's own row in the same commit. It replaces a message that still waits. A person without a phone gets none.</summary>
+    public static IEnumerable<Call> Beside(string mailKey, PersonId person, Confidentiality @class, int count) =>
+        [OutdateEarlier.With(person, @class), Insert.With(mailKey, MailJson.Write(new ShortMessage(count)))];
+}

@@ -1,0 +1,91 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Steps;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Meetings;
+
+/// <summary>The latest news of a meeting.</summary>
+/// <param name="Entry">the entry of the case that gave it</param>
+public sealed record CalledMeeting(CaseId Case, Text Title, int Entry, MeetingCalled Called);
+
+/// <summary>The tokens of calendar feeds, and the meetings that a feed shows.</summary>
+public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache register)
+{
+    private const string Working =
+        "calendar_feeds f join accounts a on a.person = f.person and coalesce(a.stamp, '') = f.stamp and a.enabled";
+
+    private static readonly Statement ReadOwner = new($"select f.person from {Working} where f.token_hash = $1", Str);
+    private static readonly Statement ReadOwn = new($"select 1 from {Working} where f.person = $1", Int);
+    private static readonly Statement Delete = new("delete from calendar_feeds where person = $1", Int);
+
+    private static readonly Statement Put = new(
+        """
+        insert into calendar_feeds (person, token_hash, stamp)
+        select person, $2, coalesce(stamp, '') from accounts where user_name = $1
+        on conflict (person) do update set token_hash = excluded.token_hash, stamp = excluded.stamp
+        """,
+        Str,
+        Str
+    );
+
+    // the person was invited, or holds a later part of a step, such as a meeting that is convened
+    private static readonly Statement ReadCases = new(
+        $"""
+        select c.id, c.definition_version from {CaseRows.ForAnybody} c
+        where c.status <> 'withdrawn' and c.id in (
+            select case_id from outbox where kind = 'invitation' and person = $1 and queued_at >= $2
+            union
+            select w.case_id from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item
+            where a.person = $1 and a.box in ('mine', 'queue') and w.part is not null and w.{ByClass.Open})
+        """,
+        Int,
+        Long
+    );
+
+    public Task<bool> HasAsync(PersonId person) => database.AnyAsync(ReadOwn.With(person));
+
+    public async Task<PersonId?> OwnerAsync(string tokenHash) =>
+        (await database.ListAsync(ReadOwner.With(tokenHash), row => row.PersonOrNull(0))).FirstOrDefault();
+
+    public Task SetAsync(string userName, string tokenHash) => database.WriteAsync([Put.With(userName, tokenHash)]);
+
+    public Task RevokeAsync(PersonId person) => database.WriteAsync([Delete.With(person)]);
+
+    /// <summary>The ordinary meetings that a person was invited to or has convened.</summary>
+    public async Task<List<CalledMeeting>> MeetingsAsync(PersonId person, Instant invitedSince)
+    {
+        var meetings = new List<CalledMeeting>();
+        foreach (
+            var (id, version) in await database.ListAsync(ReadCases.With(person, invitedSince), row =>
+                (row.Case(0), row.Text(1))
+            )
+        )
+        {
+            if (register.Current.Definitions.Find(version) is not { } drawing)
+                continue;
+            var entries = await database.ListAsync(StoredCases.ReadEntries.With(id, int.MaxValue), row =>
+                Entries.Read(row)
+            );
+            var news = entries.SelectMany(entry =>
+                entry.Events.OfType<MeetingCalled>().Select(called => (Entry: entry, Called: called))
+            );
+            foreach (var ofStep in news.GroupBy(told => told.Called.Step))
+            {
+                var (entry, called) = ofStep.Last();
+                var isOwn =
+                    called.To.Any(invited => invited.Person == person)
+                    || ofStep.Any(told => told.Entry.Person == person);
+                var isOrdinary =
+                    drawing.Nodes.GetValueOrDefault(ofStep.Key) is HumanStep step && !step.Class.IsNeedToKnow();
+                if (isOwn && isOrdinary && called.News != MeetingNews.CalledOff)
+                    meetings.Add(new(id, drawing.Name, entry.Number, called));
+            }
+        }
+        return meetings;
+    }
+}

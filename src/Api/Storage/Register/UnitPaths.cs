@@ -1,0 +1,33 @@
+using System.Globalization;
+
+namespace Procedures.Api.Storage.Register;
+
+/// <summary>Reads ways through the tree, such as "/1/12/4/".</summary>
+public static class UnitPaths
+{
+    public static OrganisationId Last(string path)
+    {
+        var number = path.AsSpan(path.LastIndexOf('/', path.Length - 2) + 1).TrimEnd('/');
+        return new(int.Parse(number, CultureInfo.InvariantCulture));
+    }
+
+    /// <summary>The way of the unit directly below <paramref name="top"/> through which a way leads. The top's own way stays.</summary>
+    public static string StepBelow(string top, string path) =>
+        path.Length > top.Length ? path[..(path.IndexOf('/', top.Length) + 1)] : top;
+
+    /// <summary>Files each row under its own way and under every way above it.</summary>
+    public static ILookup<string, T> RollUp<T>(IEnumerable<T> rows, Func<T, string> pathOf) =>
+        (
+            from ofPath in rows.GroupBy(pathOf)
+            from above in WithAncestors(ofPath.Key)
+            from row in ofPath
+            select (above, row)
+        ).ToLookup(pair => pair.above, pair => pair.row);
+
+    private static IEnumerable<string> WithAncestors(string path)
+    {
+        for (var end = 1; end < path.Length; end++)
+            if (path[end] == '/')
+                yield return path[..(end + 1)];
+    }
+}

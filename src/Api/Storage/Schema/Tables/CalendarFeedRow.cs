@@ -1,0 +1,25 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata.Builders;
+
+namespace Procedures.Api.Storage.Schema.Tables;
+
+/// <summary>The secret address of a person's calendar.</summary>
+internal sealed class CalendarFeedRow
+{
+    public PersonId Person { get; init; }
+
+    public required string TokenHash { get; init; }
+
+    /// <summary>The stamp that the account had then. Whatever ends all its sessions ends the feed too.</summary>
+    public required string Stamp { get; init; }
+
+    internal sealed class Table : IEntityTypeConfiguration<CalendarFeedRow>
+    {
+        public void Configure(EntityTypeBuilder<CalendarFeedRow> builder)
+        {
+            builder.ToTable("calendar_feeds").HasKey(row => row.Person);
+            builder.Property(row => row.Person).ValueGeneratedNever();
+            builder.HasIndex(row => row.TokenHash).IsUnique();
+        }
+    }
+}

@@ -1,0 +1,58 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata.Builders;
+
+namespace Procedures.Api.Storage.Schema.Tables;
+
+/// <summary>A leader has urged a holder of late work. The key allows it once for a holder and a day.</summary>
+internal sealed class UrgingRow
+{
+    public PersonId Person { get; init; }
+
+    public DateOnly Day { get; init; }
+
+    public required string LeaderName { get; init; }
+
+    /// <summary>One of <see cref="Leading.UrgingAsks"/>.</summary>
+    public required string Asks { get; init; }
+
+    public required string Message { get; init; }
+
+    public string? Answer { get; init; }
+
+    public DateOnly? PromisedDay { get; init; }
+
+    internal sealed class Table : IEntityTypeConfiguration<UrgingRow>
+    {
+        public void Configure(EntityTypeBuilder<UrgingRow> builder) =>
+            builder.ToTable("urgings").HasKey(row => new { row.Person, row.Day });
+    }
+}
+
+/// <summary>A late deadline that an urging was about.</summary>
+internal sealed class UrgedWorkRow
+{
+    public PersonId Person { get; init; }
+
+    public DateOnly Day { get; init; }
+
+    public CaseId CaseId { get; init; }
+
+    public int Deadline { get; init; }
+
+    internal sealed class Table : IEntityTypeConfiguration<UrgedWorkRow>
+    {
+        public void Configure(EntityTypeBuilder<UrgedWorkRow> builder)
+        {
+            builder
+                .ToTable("urged_work")
+                .HasKey(row => new
+                {
+                    row.Person,
+                    row.Day,
+                    row.CaseId,
+                    row.Deadline,
+                });
+            builder.HasIndex(row => row.CaseId);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Portal;
+using Procedures.Api.Tests.Records;
+using Procedures.Api.Tests.Seeds;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Leading;
+
+public sealed class SqliteCalendarFeedTests(LivedInHost host) : CalendarFeedTests(host), IClassFixture<LivedInHost>;
+
+[Trait("needs", "postgres")]
+public sealed class PostgresCalendarFeedTests(LivedInPostgresHost host)
+    : CalendarFeedTests(host),
+        IClassFixture<LivedInPostgresHost>;
+
+public abstract class CalendarFeedTests(AHost host)
+{
+    [Fact]
+    public async Task A_calendar_program_reads_deadlines_and_meetings_until_the_feed_is_revoked()
+    {
+        var secretary = TheRecords.SecretaryOf(12);
+        var page = await Visitor.AtAsync(host, secretary, "/digest");
+        await page.PostAsync("feed", ("act", "renew"));
+        var replaced = new Uri(page.Values("#f-feed").Single()).PathAndQuery;
+        await page.PostAsync("feed", ("act", "renew"));
+        var feed = new Uri(page.Values("#f-feed").Single()).PathAndQuery;
+
+        var events = await EventsAsync(await host.Anonymous.GetStringAsync(feed));
+        events.ShouldContain(line => Regex.IsMatch(line, @"^2026-\d\d-\d\d \| Hạn: "));
+        events.ShouldContain(line => Regex.IsMatch(line, @"^202\d-\S+ \| Sinh hoạt"));
+
+        await page.PostAsync("feed", ("act", "revoke"));
+        foreach (var address in new[] { replaced, feed, "/calendar.ics" })
+            (await host.Anonymous.GetAsync(address)).StatusCode.ShouldBe(HttpStatusCode.NotFound);
+    }
+
+    private static async Task<IReadOnlyList<string>> EventsAsync(string calendar)
+    {
+        using var folder = new TemporaryFolder();
+        await File.WriteAllTextAsync(folder.File("feed.ics"), calendar);
+        await using var reader = ChildProcess.Start(
+            "node",
+            [Path.Combine(Repository.Peers, "calendar.mjs"), folder.File("feed.ics")]
+        );
+        await reader.EndAsync();
+        reader.ExitCode.ShouldBe(0, string.Join('\n', reader.Lines));
+        return reader.Lines;
+    }
+}

@@ -1,0 +1,148 @@
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mail.Gateway;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Timers;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Leading;
+
+/// <summary>The cell's secretary has a phone and no mail address. His first reminder is due on 30-1-2026.</summary>
+public sealed class GatewayTests(PostgresServer postgres)
+{
+    private readonly int port = Repository.FreePort();
+
+    [Fact]
+    public Task A_message_is_signed_says_only_a_count_and_leaves_once() => SendsOnceAsync(null);
+
+    [Fact, Trait("needs", "postgres")]
+    public async Task So_it_does_on_PostgreSQL() => await SendsOnceAsync(await postgres.NewDatabaseAsync());
+
+    [Fact]
+    public async Task A_gateway_that_was_away_for_a_week_gets_only_the_latest_message()
+    {
+        await using var host = await StartAsync();
+        (await SendAsync(host)).ShouldBe(("queued", 0));
+        await host.MoveToAsync("2026-02-06T08:00");
+        await using var gateway = await GatewayPeer.StartAsync(port);
+
+        (await SendAsync(host, afterSeconds: 61)).ShouldBe(("accepted", 1));
+
+        (await gateway.RequestsAsync(1))
+            .ShouldHaveSingleItem()
+            .GetProperty("payload")
+            .Text("timestamp")
+            .ShouldStartWith("2026-02-06");
+    }
+
+    [Theory]
+    [InlineData("429", 120, 0)]
+    [InlineData("307", 120, 0)]
+    [InlineData("500", 60, 1)]
+    [InlineData("slow", 60, 1)]
+    public async Task A_message_that_is_not_taken_comes_again_after_a_pause_with_the_same_id(
+        string answer,
+        int pause,
+        int countedTries
+    )
+    {
+        await using var gateway = await GatewayPeer.StartAsync(port);
+        await using var host = await StartAsync();
+        await gateway.AnswerAsync(answer);
+        (await SendAsync(host)).ShouldBe(("queued", countedTries));
+        await gateway.AnswerAsync("204");
+
+        (await SendAsync(host, afterSeconds: pause - 1)).State.ShouldBe("queued");
+        (await SendAsync(host, afterSeconds: 2)).State.ShouldBe("accepted");
+
+        (await gateway.RequestsAsync(2))
+            .CountBy(request => request.Text("id"))
+            .ShouldHaveSingleItem()
+            .Value.ShouldBe(2);
+    }
+
+    [Fact]
+    public async Task A_number_that_the_gateway_refuses_fails()
+    {
+        await using var gateway = await GatewayPeer.StartAsync(port);
+        await using var host = await StartAsync();
+        await gateway.AnswerAsync("422");
+
+        (await SendAsync(host)).ShouldBe(("bounced", 1));
+    }
+
+    [Fact]
+    public void Settings_that_cannot_work_are_named()
+    {
+        var options = new GatewayOptions
+        {
+            Url = "http://sms.example",
+            Secret = "whsec_c2hvcnQ=",
+            Timeout = TimeSpan.Zero,
+        };
+
+        options
+            .Problems()
+            .Select(problem => problem.Split(' ')[0])
+            .ShouldBe(["Gateway:Url", "Gateway:Secret", "Gateway:Timeout"]);
+    }
+
+    [Fact]
+    public void A_mobile_number_is_read_however_it_is_spaced_and_one_with_a_missing_digit_is_not()
+    {
+        var chance = new Random(34);
+        string Any(params string[] choices) => choices[chance.Next(choices.Length)];
+        for (var round = 0; round < 1_000; round++)
+        {
+            var digits = $"{Any("3", "5", "7", "8", "9")}{chance.Next(100_000_000):D8}";
+            var typed =
+                Any("0", "+84", "84", "0084", "(+84) 0")
+                + string.Concat(digits.Select(digit => Any("", "", " ", ".", "-", "\u00a0") + digit));
+            MailChoices.ReadPhone(typed).ShouldBe($"+84{digits}", typed);
+            MailChoices.ReadPhone(typed[..^1]).ShouldBeNull(typed);
+        }
+    }
+
+    private async Task SendsOnceAsync(string? database)
+    {
+        await using var gateway = await GatewayPeer.StartAsync(port);
+        await using var host = await StartAsync(database);
+
+        await Task.WhenAll(SendAsync(host), SendAsync(host));
+
+        (await SendAsync(host)).ShouldBe(("accepted", 1));
+        (await gateway.RequestsAsync(1))
+            .ShouldHaveSingleItem()
+            .GetProperty("payload")
+            .GetRawText()
+            .ShouldBe(
+                """{"type":"work.waiting","timestamp":"2026-01-30T07:45:00+07:00","data":{"to":"+84900000001","count":1,"link":"https://quytrinh.example/work"}}"""
+            );
+    }
+
+    private async Task<TimersHost> StartAsync(string? database = null)
+    {
+        // the gateway refuses a signature that is not of its own time
+        var host = await TimersHost.StartAsync(
+            smtp: GatewayPeer.Settings(port),
+            postgres: database,
+            realTime: TimeProvider.System.GetUtcNow()
+        );
+        var secretary = host.ViewerOf(TimersHost.Secretary);
+        await host.Get<IDatabase>()
+            .WriteAsync([new Statement($"update persons set email = null where id = {secretary.Person}").With()]);
+        (await host.Get<MailChoices>().SetAsync(secretary, MailChoice.Daily, "0900 000 001")).ShouldBeNull();
+        await host.ReceivedAsync(new(2026, 1, 5));
+        await host.MoveToAsync("2026-01-30T08:00");
+        return host;
+    }
+
+    private static async Task<(string State, int Tries)> SendAsync(TimersHost host, int afterSeconds = 0)
+    {
+        host.Time.Pass(TimeSpan.FromSeconds(afterSeconds));
+        await host.Get<MessageSender>().SendDueAsync();
+        var latest = (await host.EnvelopesAsync()).Last(row => row.Kind == MailKinds.Message);
+        return (latest.State, latest.Attempts);
+    }
+}

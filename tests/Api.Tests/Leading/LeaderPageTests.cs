@@ -1,0 +1,180 @@
+using System.Net;
+using System.Text.Json;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Own;
+using Procedures.Api.Tests.Portal;
+using Procedures.Api.Tests.Records;
+using Procedures.Api.Tests.Seeds;
+
+namespace Procedures.Api.Tests.Leading;
+
+public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHost>
+{
+    [Theory]
+    [InlineData(null, "Chưa ghi chỉ tiêu", false)]
+    [InlineData(0, "Chỉ tiêu năm nay là 0", false)]
+    [InlineData(12, "Đúng tiến độ", true)]
+    [InlineData(365, "Chậm 5 người so với tiến độ", true)]
+    public async Task In_the_first_week_the_pace_comes_from_last_year_whatever_the_target(
+        int? target,
+        string verdict,
+        bool hasPlan
+    )
+    {
+        var entry = new
+        {
+            unit = 2,
+            kind = "target",
+            figure = "admitted",
+            period = "2026",
+            number = target,
+            source = "Nghị quyết 05",
+        };
+        (await host.TryAsync("tochuc.xa01", "/api/figures/entries", entry)).EnsureSuccessStatusCode();
+
+        var card = (await Visitor.AtAsync(host, "bithu.xa01", "/")).Texts(".target").Single();
+
+        card.ShouldContain(verdict);
+        card.Contains("Kế hoạch đến hôm nay").ShouldBe(hasPlan);
+        card.ShouldContain("bình quân từ 08/10/2025");
+    }
+
+    [Fact]
+    public async Task The_demo_opens_with_a_target_a_campaign_and_units_that_need_attention()
+    {
+        var overview = (await host.GetAsync("bithu.tinh", "/api/home")).GetProperty("overview");
+
+        overview.Items("targets").Single().GetProperty("now").GetProperty("of").GetInt32().ShouldBePositive();
+        overview.Items("campaigns").ShouldNotBeEmpty();
+        overview.Items("attention").ShouldNotBeEmpty();
+    }
+
+    [Fact]
+    public async Task Board_and_form_agree_on_what_a_register_that_began_in_mid_year_cannot_know()
+    {
+        var board = await Visitor.AtAsync(host, "tochuc.xa01", "/figures?period=2025");
+        var form = await Visitor.AtAsync(host, "tochuc.xa01", "/figures/forms?period=2025");
+
+        foreach (var page in new[] { board, form })
+        {
+            page.Text.ShouldContain("chưa đủ: sổ đảng viên có từ 01/07/2025");
+            page.Page.QuerySelectorAll("tbody tr")
+                .First(row => row.TextContent.Contains("Xóa tên"))
+                .QuerySelector("td")!
+                .TextContent.Trim()
+                .ShouldBe("chưa có");
+        }
+    }
+
+    [Fact]
+    public async Task A_unit_is_compared_with_its_sisters_only_for_who_sees_them()
+    {
+        (await host.GetAsync("bithu.tinh", "/api/units/2")).Items("figures")[0].Text("rank").ShouldNotBeNull();
+        var own = (await host.GetAsync("bithu.xa01", "/api/units/2")).Items("figures")[0];
+        (own.Text("rank"), own.GetProperty("above").ValueKind).ShouldBe((null, JsonValueKind.Null));
+        foreach (
+            var address in new[]
+            {
+                "/units/1",
+                "/units/1/below",
+                "/units/1/lists/paused",
+                "/late?organisation=1",
+                "/statistics?organisation=1",
+            }
+        )
+            (await Visitor.AtAsync(host, "bithu.xa01", address)).Status.ShouldBe(HttpStatusCode.NotFound, address);
+    }
+
+    [Fact]
+    public async Task A_return_stands_in_the_statistics_with_its_reason_and_each_step_of_the_drawing_opens_its_cases()
+    {
+        var page = await Visitor.AtAsync(host, "bithu.tinh", "/statistics?procedure=admission");
+        page.Values(".chart a", "href")
+            .ShouldBe(page.Values(".time-bars th a[href*='by=step']", "href"), ignoreOrder: true);
+
+        await page.OpenAsync(page.Values("a[href$='only=returned']", "href")[0]);
+
+        var reasons = DemoCase.All.Select(story => $"Trả lại: {story.Turn?.Reason}");
+        reasons.ShouldContain(page.Texts(".rows .urged")[0]);
+    }
+
+    [Fact]
+    public async Task A_year_of_which_few_are_rated_is_not_compared_with_the_last()
+    {
+        var rating = JsonSerializer.Serialize(
+            new
+            {
+                year = 2026,
+                @object = "member",
+                grade = "good",
+            }
+        );
+        var now = host.Get<CaseClock>().Now;
+        await host.Get<IDatabase>()
+            .WriteAsync([
+                StepStatements.AddRecord.With(
+                    "rating",
+                    16,
+                    null,
+                    "/1/2/3/4/",
+                    now.Day,
+                    null,
+                    now,
+                    "import",
+                    null,
+                    null,
+                    rating
+                ),
+            ]);
+
+        var partial = await Visitor.AtAsync(host, "bithu.tinh", "/ratings?year=2026");
+        var whole = await Visitor.AtAsync(host, "bithu.tinh", "/ratings?year=2025");
+
+        partial.Text.ShouldContain("chưa đủ");
+        partial.Texts(".shares").Single().ShouldNotContain("năm trước");
+        whole.Texts(".shares").Single().ShouldContain("năm trước");
+    }
+
+    [Fact]
+    public async Task A_rhythm_that_the_office_stops_allowing_is_neither_offered_nor_kept()
+    {
+        var page = await Visitor.AtAsync(host, "bithu.thon1", "/digest");
+        await page.PostAsync("choose", ("rhythm", "weekly"));
+        page.Values("[name=rhythm][checked]").ShouldBe(["weekly"]);
+        var keeper = await host.AsAsync("quantri");
+        const string Rule = "rule/digest.allow-weekly";
+        await keeper.EnteredAsync(
+            Rule,
+            await keeper.AskedAsync(
+                Rule,
+                "2026-01-05",
+                ("on", false),
+                ("sentence", "Không được chọn nhận thư hằng tuần")
+            )
+        );
+
+        await page.PostAsync("choose", ("rhythm", "weekly"));
+
+        page.Texts(".errors").ShouldNotBeEmpty();
+        await page.OpenAsync("/digest");
+        page.Values("[name=rhythm]").ShouldBe(["daily", "urgent"]);
+        page.Values("[name=rhythm][checked]").ShouldBe(["daily"]);
+    }
+
+    [Fact]
+    public async Task The_outbox_is_searched_by_person_kind_and_day()
+    {
+        var name = (await host.GetAsync("bithu.tinh", "/api/me")).Text("name");
+        var page = await Visitor.AtAsync(host, "quantri", "/administration/outbox");
+        await page.PostAsync("search", ("q", name), ("kind", "brief"), ("day", "32/12/2025"));
+        page.Texts(".errors").ShouldNotBeEmpty();
+        page.Values("#q").ShouldBe([name]);
+
+        await page.PostAsync("search", ("q", Folded.Of(name)), ("kind", "brief"), ("day", "29/12/2025"));
+
+        page.Texts("tbody tr").ShouldHaveSingleItem().ShouldMatch($"29/12/2025.*{name}.*Bản tin tuần");
+    }
+}

@@ -1,0 +1,127 @@
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Portal;
+using Procedures.Api.Tests.Records;
+using Procedures.Api.Tests.Seeds;
+
+namespace Procedures.Api.Tests.Leading;
+
+public sealed class SqliteUrgingTests(LivedInHost host) : UrgingTests(host), IClassFixture<LivedInHost>;
+
+[Trait("needs", "postgres")]
+public sealed class PostgresUrgingTests(LivedInPostgresHost host)
+    : UrgingTests(host),
+        IClassFixture<LivedInPostgresHost>;
+
+/// <summary>Each test acts on another holder of the demo's late work.</summary>
+public abstract class UrgingTests(AHost host)
+{
+    private const string Leader = "bithu.tinh";
+    private const string Message = "Đề nghị xong <b>trước</b> thứ Sáu.";
+
+    [Fact]
+    public async Task The_holder_answers_and_the_leader_reads_it_in_the_list_and_in_the_case()
+    {
+        var person = await PersonAsync("bithu.thon1");
+        var leader = await Visitor.AtAsync(host, Leader, $"/late/urge?holder={person}");
+        await UrgeAsync(leader, person);
+        leader.Text.ShouldContain("chưa trả lời");
+
+        var holder = await Visitor.AtAsync(host, "bithu.thon1", "/my-cell");
+        await holder.FollowAsync("đôn đốc");
+        holder.Text.ShouldContain(Message);
+        await holder.PostAsync("answer", ("urged-on", "2026-01-05"), ("answer", "Chờ xác minh"), ("day", "2/1/2026"));
+        holder.Text.ShouldContain("từ hôm nay trở đi");
+        holder.Texts("textarea").ShouldBe(["Chờ xác minh"]);
+        await holder.PostAsync("answer", ("urged-on", "2026-01-05"), ("answer", "Chờ xác minh"), ("day", "9/1/2026"));
+
+        await leader.OpenAsync($"/late?holder={person}");
+        leader.Text.ShouldContain("Hẹn xong ngày 09/01/2026. Chờ xác minh");
+        await leader.OpenAsync($"{leader.Values(".rows .text a", "href")[0]}?tab=history");
+        leader.Text.ShouldContain(Message);
+        leader.Text.ShouldContain("Chờ xác minh");
+        await host.Get<OutboxSender>().SendDueAsync();
+        (await host.MailsSinceAsync(DemoProvince.Start)).To("bithu.thon1")[^1].Text.ShouldContain(Message);
+        await host.ShouldVerifyAsync();
+    }
+
+    [Fact]
+    public async Task Two_leaders_at_once_urge_a_holder_once()
+    {
+        var person = await PersonAsync("tochuc.xa01");
+        Visitor[] leaders =
+        [
+            await Visitor.AtAsync(host, Leader, "/late/urge"),
+            await Visitor.AtAsync(host, "bithu.xa01", "/late/urge"),
+        ];
+
+        await Task.WhenAll(leaders.Select(leader => UrgeAsync(leader, person)));
+
+        leaders.Count(leader => leader.Text.Contains("Đã đôn đốc 1 người")).ShouldBe(1);
+        leaders.Single(leader => leader.Text.Contains("Chưa gửi")).Texts("textarea").ShouldBe([Message]);
+        (await MailsToAsync(person)).ShouldBe(1);
+    }
+
+    [Fact]
+    public async Task Who_left_the_post_after_the_preview_is_not_urged_and_the_others_are()
+    {
+        var leaver = await PersonAsync("vanthu.xa01");
+        var other = await PersonAsync("truongban.trungtam");
+        var leader = await Visitor.AtAsync(host, Leader, "/late/urge");
+        leader.Values("[name=people]").ShouldContain($"{leaver}");
+        await host.DoAsync(
+            TheRecords.Province,
+            $"/api/members/{leaver}/end",
+            new { state = "deceased", from = "2026-01-02" }
+        );
+
+        await UrgeAsync(leader, leaver, other);
+
+        leader.Text.ShouldMatch("Đã đôn đốc 1 người.*Không gửi 1 người");
+        (await MailsToAsync(leaver), await MailsToAsync(other)).ShouldBe((0, 1));
+    }
+
+    [Theory]
+    [InlineData("bithu.trungtam")]
+    [InlineData("kiemphieu.xa01")]
+    public async Task Nobody_urges_or_relieves_somebody_whom_they_do_not_lead(string user)
+    {
+        var person = await PersonAsync("thuongtruc.xa01");
+        var page = await Visitor.AtAsync(host, user, "/late/urge");
+        await UrgeAsync(page, person);
+        (await MailsToAsync(person)).ShouldBe(0);
+
+        await page.OpenAsync($"/late/hand-over?holder={person}");
+        await page.PostAsync("hand-over", ("to", $"{await PersonAsync("tochuc.xa01")}"), ("reason", "Thử"));
+        page.Texts(".errors").ShouldNotBeEmpty();
+    }
+
+    [Fact]
+    public async Task A_leader_hands_all_late_work_of_a_holder_to_a_colleague()
+    {
+        var person = await PersonAsync("bithu.trungtam");
+        var leader = await Visitor.AtAsync(host, Leader, $"/late/hand-over?organisation=4&holder={person}");
+        var cases = leader.Values(".late-lines a", "href");
+        cases.ShouldNotBeEmpty();
+        var receiver = ("to", $"{await PersonAsync("thuongtruc.trungtam")}");
+        await leader.PostAsync("hand-over", receiver, ("reason", ""));
+        leader.Texts(".errors").ShouldNotBeEmpty();
+
+        await leader.PostAsync("hand-over", receiver, ("reason", "Bí thư đi học"));
+
+        cases.ShouldBeSubsetOf(leader.Values(".rows .text a", "href"));
+        (await host.GetAsync(Leader, $"/api/late?organisation=4&holder={person}")).Items().ShouldBeEmpty();
+    }
+
+    private async Task<int> PersonAsync(string user) => (await host.GetAsync(user, "/api/me")).Id("person");
+
+    private Task<long> MailsToAsync(int person) =>
+        host.CountAsync($"select count(*) from outbox where kind = 'urging' and person = {person}");
+
+    private static Task UrgeAsync(Visitor leader, params int[] people) =>
+        leader.PostAsync(
+            "urge",
+            [("message", Message), ("asks", "new-day"), .. people.Select(person => ("people", $"{person}"))]
+        );
+}

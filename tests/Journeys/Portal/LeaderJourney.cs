@@ -1,0 +1,76 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
+
+namespace Procedures.Journeys.Portal;
+
+[Trait("needs", "browser")]
+public sealed class LeaderJourney(Browser browser)
+{
+    [Theory, InlineData(360), InlineData(1280)]
+    public async Task From_the_brief_the_holder_of_a_late_cell_is_urged_in_three_taps_and_answers(int width)
+    {
+        await using var demo = await StartAsync();
+        var leader = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync("bithu.tinh");
+        var page = leader.Page;
+        await page.GotoAsync("/brief");
+
+        await TapAsync(page.Locator(".brief-lines li", new() { HasText = "xã Mẫu 01" }), "Đôn đốc");
+        await TapAsync(
+            page.Locator(".late-work > li", new() { HasTextRegex = new("Mẫu 0001, bí thư chi bộ") }).First,
+            "Đôn đốc"
+        );
+        await page.ShouldSuitBothWidthsAsync();
+        await leader.PressAsync("Gửi đôn đốc");
+        await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã đôn đốc");
+
+        var holder = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Accounts.CellSecretary);
+        await TapAsync(holder.Page.Locator("main"), "đôn đốc");
+        await holder.Page.GetByLabel("Lý do chậm").FillAsync("Chờ xác minh");
+        await holder.Page.GetByLabel("Hẹn xong ngày").FillAsync("32/1/2026");
+        await holder.PressAsync("Gửi trả lời");
+        await holder.Page.ShouldSuitBothWidthsAsync();
+        await holder.Page.GetByLabel("Hẹn xong ngày").FillAsync("9/1/2026");
+        await holder.PressAsync("Gửi trả lời");
+
+        await page.ReloadAsync();
+        await Assertions.Expect(page.Locator(".late-work")).ToContainTextAsync("09/01/2026. Chờ xác minh");
+    }
+
+    [Fact]
+    public async Task The_pages_of_a_leader_suit_both_widths_and_a_unit_prints_on_one_sheet()
+    {
+        await using var demo = await StartAsync();
+        var page = (await (await Official.AtAsync(browser, demo.Url, 1280)).SignInAsync("bithu.tinh")).Page;
+        string[] addresses =
+        [
+            "/",
+            "/units/2/below",
+            "/units/2/lists/met?month=2025-11",
+            "/late/urge",
+            "/late/hand-over?holder=1",
+            "/statistics?procedure=admission",
+            "/statistics/cases?procedure=admission",
+            "/units/2",
+        ];
+        foreach (var address in addresses)
+        {
+            (await page.GotoAsync(address))!.Status.ShouldBe(200, address);
+            await page.ShouldSuitBothWidthsAsync();
+        }
+
+        var printed = Encoding.Latin1.GetString(await page.PdfAsync(new() { Format = "A4" }));
+
+        Regex.Count(printed, @"/Type\s*/Page\b").ShouldBe(1);
+    }
+
+    private static Task<AppHost> StartAsync() =>
+        AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Demo:LivedIn"] = "true" });
+
+    private static async Task TapAsync(ILocator within, string link)
+    {
+        await within.Page.ShouldSuitBothWidthsAsync();
+        await within.GetByRole(AriaRole.Link, new() { Name = link }).ClickAsync();
+        await within.Page.LoadedAsync();
+    }
+}

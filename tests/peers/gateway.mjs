@@ -1,0 +1,34 @@
+// An SMS gateway that verifies every webhook with the package standardwebhooks.
+// node gateway.mjs PORT SECRET. Each line of its input sets the next answers: an HTTP status, or "slow".
+import { createServer } from 'node:http';
+import process from 'node:process';
+import { createInterface } from 'node:readline';
+import { text } from 'node:stream/consumers';
+import { Webhook } from 'standardwebhooks';
+
+const [port, secret] = process.argv.slice(2);
+const say = (line) => process.stdout.write(`${line}\n`);
+let answer = '204';
+
+function verified(body, headers) {
+  try {
+    return new Webhook(secret).verify(body, headers);
+  } catch {
+    return null;
+  }
+}
+
+const server = createServer(async (request, response) => {
+  const payload = verified(await text(request), request.headers);
+  say(JSON.stringify({ id: request.headers['webhook-id'], payload }));
+  if (answer === 'slow') return;
+  response.writeHead(payload ? Number(answer) : 401, { 'retry-after': '120', location: '/elsewhere' }).end();
+});
+server.listen(Number(port), '127.0.0.1', () => say('ready'));
+
+createInterface({ input: process.stdin })
+  .on('line', (line) => {
+    answer = line;
+    say('heard');
+  })
+  .on('close', () => process.exit());
