@@ -27,7 +27,8 @@ public sealed class CampaignQueries(
 {
     private const int UnitsOnPage = 50;
 
-    private static readonly DirectoryCache<OrganisationId, OrganisationId[]> EverWithin = new(
+    /// <summary>A unit and all below it, dissolved ones too.</summary>
+    internal static readonly DirectoryCache<OrganisationId, OrganisationId[]> EverWithin = new(
         (directory, day, unit) =>
             [.. directory.All.Select(organisation => organisation.Id).Where(id => directory.IsWithin(id, unit, day))]
     );

@@ -16,7 +16,8 @@ internal sealed record HeldWork(LateHolder Holder, IReadOnlyList<LateItem> Items
             from holder in item.Holders.DistinctBy(holder => holder.Person)
             group (holder, item) by holder.Person into held
             orderby held.Count() descending
-            select new HeldWork(held.First().holder, [.. held.Select(pair => pair.item)]),
+            let mainPost = held.GroupBy(pair => pair.holder.Role).MaxBy(ofRole => ofRole.Count())!
+            select new HeldWork(mainPost.First().holder, [.. held.Select(pair => pair.item)]),
         ];
 }
 

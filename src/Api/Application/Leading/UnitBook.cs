@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using Procedures.Api.Application.Figures;
 using Procedures.Api.Storage.Figures;
 using Procedures.Figures;
@@ -9,11 +10,12 @@ namespace Procedures.Api.Application.Leading;
 /// <summary>What the register and the cases say of a unit and of each unit below it. It does not depend on who asks.</summary>
 internal sealed class UnitBook(RegisterFigures register, DateOnly today)
 {
-    private readonly ConcurrentDictionary<OrganisationId, UnitFigure[]> figures = [];
-    private readonly ConcurrentDictionary<FigurePeriod, ILookup<OrganisationId, DateOnly>> admissions = [];
-    private readonly ConcurrentDictionary<OrganisationId, DateOnly?> beginnings = [];
+    /// <summary>All books share these, as long as the register keeps the period and the tree stays the same.</summary>
+    private static readonly ConditionalWeakTable<PeriodMembers, Ceremonies> Kept = [];
 
-    public required OrganisationId Top { get; init; }
+    private readonly ConcurrentDictionary<OrganisationId, UnitFigure[]> figures = [];
+
+    private readonly ConcurrentDictionary<OrganisationId, DateOnly?> beginnings = [];
 
     /// <summary>When it was counted.</summary>
     public required Instant At { get; init; }
@@ -40,8 +42,7 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
     public IReadOnlyList<UnitFigure> Of(OrganisationId unit) => figures.GetOrAdd(unit, CountAll);
 
     /// <summary>The days of the ceremonies. A cell counts where it belonged on that day.</summary>
-    public IEnumerable<DateOnly> Admissions(OrganisationId unit, FigurePeriod period) =>
-        admissions.GetOrAdd(period, AdmissionsByUnit)[unit];
+    public IEnumerable<DateOnly> Admissions(OrganisationId unit, FigurePeriod period) => AdmissionsByUnit(period)[unit];
 
     /// <param name="count">where the caller has counted them already</param>
     public UnitFigure Admitted(OrganisationId unit, FigurePeriod period, int? count = null)
@@ -126,16 +127,19 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
 
     private ILookup<OrganisationId, DateOnly> AdmissionsByUnit(FigurePeriod period)
     {
-        // a unit that has moved here brings along what it did elsewhere
-        var moves = register
-            .Members.In(period)
+        var members = register.Members.In(period);
+        if (Kept.TryGetValue(members, out var kept) && kept.Tree == Tree)
+            return kept.Days;
+        var days = members
             .Moves.Where(move => move.Kind == MemberMoves.Admitted && Tree.Find(move.Cell) is not null)
-            .Where(move => Tree.IsWithin(move.Cell, Top, today) || Tree.IsWithin(move.Cell, Top, move.Day));
-        return moves
             .SelectMany(
                 move => Tree.AncestorsAt(move.Cell, move.Day).Prepend(move.Cell),
                 (move, unit) => (unit, move.Day)
             )
             .ToLookup(pair => pair.unit, pair => pair.Day);
+        Kept.AddOrUpdate(members, new(Tree, days));
+        return days;
     }
+
+    private sealed record Ceremonies(OrganisationDirectory Tree, ILookup<OrganisationId, DateOnly> Days);
 }

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Ratings;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Ratings;
@@ -41,7 +42,6 @@ public sealed class UnitBooks(
         var unanswered = proposals[Figure.Proposals].Where(proposal => proposal.Counts.N == 0);
         return new(new(await members.CurrentAsync(), tree, said.Profiles) { Seats = said.Seats }, today)
         {
-            Top = top,
             At = clock.Now,
             Meetings = new(await figures.OwedAsync(path, months), months, current, today),
             Targets = await entries.TargetsAsync(Figure.Admitted, year),
@@ -66,8 +66,16 @@ public sealed class UnitBooks(
     private async Task<UnitRatings> RatingsAsync(OrganisationId top, ReferenceData current, DateOnly today)
     {
         var tree = current.Directory;
-        var year = (await ratings.OfAsync(today.Year)).IsEmpty ? today.Year - 1 : today.Year;
+        // a campaign notes who is not rated long before anybody has a grade
+        var noted = (await ratings.OfAsync(today.Year))
+            .Where(row => row.Count.Object == RatingQuery.Member)
+            .Select(row => row.Count.Grade)
+            .ToHashSet();
+        var hasGrades =
+            RatingFigures.RuleOf(today.Year, current.Rules)?.Grades.Any(grade => noted.Contains(grade.Id)) == true;
+        var year = hasGrades ? today.Year : today.Year - 1;
         var grades = RatingFigures.RuleOf(year, current.Rules)?.Grades ?? [];
+        var within = CampaignQueries.EverWithin.Get(tree, today, top).ToHashSet();
         var comparable = current.Rules.At(RatingFigures.ComparablePercent, today).Count;
         return new(
             year,
@@ -81,11 +89,7 @@ public sealed class UnitBooks(
         {
             var counts = (await ratings.OfAsync(ratingYear))
                 .Select(row => row.Count)
-                .Where(count =>
-                    count.Object == RatingQuery.Member
-                    && tree.Find(count.Place) is not null
-                    && tree.IsWithin(count.Place, top, today)
-                );
+                .Where(count => count.Object == RatingQuery.Member && within.Contains(count.Place));
             return UnitPaths.RollUp(counts, count => tree.PathAt(count.Place, today));
         }
     }
