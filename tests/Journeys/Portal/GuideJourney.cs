@@ -62,6 +62,9 @@ public sealed partial class GuideJourney(Browser browser)
         await PressAsync(page, "Cấp ủy cơ sở chứng nhận lý lịch");
         await PictureAsync(page, "leader-question", from: "main h1", to: ".opinions li");
         await SeeAsync(page, "/account");
+        await SeeAsync(page, "/brief");
+        await PressAsync(page, "Đôn đốc");
+        await PressAsync(page, "Đôn đốc");
         await ReadAsync(page, "Lãnh đạo cấp ủy");
 
         await official.SignInAsync("vanthu.xa01");
