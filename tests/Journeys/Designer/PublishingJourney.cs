@@ -168,7 +168,8 @@ public sealed class PublishingJourney(Browser browser)
             .ClickAsync();
         await Assertions.Expect(drawer.Page.Locator("main")).ToContainTextAsync("Tính trên 2 hồ sơ");
         var row = drawer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Giấy giới thiệu của đảng viên" });
-        await Assertions.Expect(row).ToContainTextAsync("50 % trễ");
+        await Assertions.Expect(row.Locator("a.counted")).ToHaveTextAsync(["2", "1"]);
+        await Assertions.Expect(drawer.Page.Locator(".chart .often").First).ToContainTextAsync("50 % trễ");
         await Assertions.Expect(drawer.Page.Locator(".chart .often .name").First).ToBeVisibleAsync();
         await LookAsync(drawer, "statistics");
     }
