@@ -86,7 +86,7 @@ try
     app.MapFiles();
     app.MapOverrides();
     app.MapTemplates();
-    app.MapWordFiles();
+    app.MapPaperFiles();
     app.MapPaperWays();
     app.MapOrganisations();
     app.MapSampleFiles();

@@ -65,6 +65,52 @@ public sealed class PaperWayTests(PaperWayTests.AVotedCase host) : IClassFixture
     }
 
     [Fact]
+    public async Task A_paper_is_taken_as_a_PDF_file_with_its_code()
+    {
+        var (@case, _, userName) = await host.VotedAsync();
+
+        var answer = await (await host.AsAsync(userName)).GetAsync($"/api/cases/{@case}/papers/{Minutes}/pdf");
+
+        answer.StatusCode.ShouldBe(HttpStatusCode.OK);
+        answer.Content.Headers.ContentDisposition!.FileName.ShouldBe("bien-ban-hop-kiem-phieu-cua-chi-bo.pdf");
+        var file = await answer.Content.ReadAsByteArrayAsync();
+        (await Poppler.TextAsync(file)).ShouldContain("ĐẢNG CỘNG SẢN VIỆT NAM");
+        (await Poppler.RunAsync(file, "pdfimages", "-list", "-")).ShouldContain(" image ");
+    }
+
+    [Fact]
+    public async Task The_case_file_has_every_paper_on_the_page_that_its_contents_name()
+    {
+        var (@case, _, userName) = await host.VotedAsync();
+        var client = await host.AsAsync(userName);
+        var papers = (await client.GetAsync($"/api/cases/{@case}").JsonAsync()).Items("papers").ToList();
+
+        var pages = await Poppler.PagesAsync(await client.GetByteArrayAsync($"/api/cases/{@case}/pdf"));
+
+        papers.Count.ShouldBeGreaterThan(1);
+        var next = 1;
+        foreach (var paper in papers)
+        {
+            pages[0].ShouldContain($"{paper.Text("name")} {paper.Text("issuer")} {next + 1}");
+            var alone = await client.GetByteArrayAsync($"/api/cases/{@case}/papers/{paper.Text("id")}/pdf");
+            foreach (var page in await Poppler.PagesAsync(alone))
+                pages[next++].ShouldStartWith(page);
+        }
+        next.ShouldBe(pages.Length);
+    }
+
+    [Theory]
+    [InlineData("pdf")]
+    [InlineData($"papers/{Minutes}/pdf")]
+    public async Task Another_cell_gets_no_PDF_file(string file)
+    {
+        var (@case, _, _) = await host.VotedAsync();
+        var stranger = await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell));
+
+        await stranger.GetAsync($"/api/cases/{@case}/{file}").ProblemAsync(404, "not-found");
+    }
+
+    [Fact]
     public async Task A_photo_of_the_signed_sheet_lies_on_the_papers_own_line()
     {
         var (@case, _, userName) = await host.VotedAsync();

@@ -43,6 +43,8 @@ public sealed class InstalledTests : IDisposable
                 "@xyflow/react",
                 "Elsa Studio",
                 "Apache License",
+                "PDFsharp",
+                "SIL OPEN FONT LICENSE",
             }
         )
             notices.ShouldContain(part);

@@ -4,7 +4,9 @@ using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
 using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Api.OfficeFiles.Pdf;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Tests.Documents;
 
 namespace Procedures.Api.Tests.Secrecy;
 
@@ -49,6 +51,7 @@ internal sealed partial record Answer(int Status, string Text, string Told)
         var type = answer.Content.Headers.ContentType?.MediaType ?? "";
         var text =
             type == SheetWriter.ContentType ? await SheetOf(answer)
+            : type == PdfFile.ContentType ? await Poppler.TextAsync(await answer.Content.ReadAsByteArrayAsync())
             : type == FileTypes.Docx ? await PartOf(answer, "word/document.xml")
             : type.Contains("text", StringComparison.Ordinal) || type.Contains("json", StringComparison.Ordinal)
                 ? await answer.Content.ReadAsStringAsync()

@@ -76,6 +76,8 @@ internal sealed partial class Walk
         "/work-items/{id}/pack",
         "/work-items/{id}/pack/word",
         "/work-items/{id}/preview/word",
+        "/work-items/{id}/pack/pdf",
+        "/work-items/{id}/preview/pdf",
         "/work-items/{id}/check",
         "/work-items/{id}/pick",
         "/work-items/{id}/preview",

@@ -10,15 +10,17 @@ namespace Procedures.Api.Application.Papers;
 public sealed class PaperCodes(MailAddresses addresses)
 {
     private const int DotsPerSquare = 8;
+    private static readonly byte[] Black = [0, 0, 0];
+    private static readonly byte[] White = [255, 255, 255];
 
     /// <summary>Null for a ballot: what nobody signs has no way back, and tells nobody whose it is.</summary>
-    public byte[]? Of(CaseId @case, string paper, string html) =>
-        html.Contains("class=\"sign\"", StringComparison.Ordinal)
-            ? PngByteQRCodeHelper.GetQRCode(
-                addresses.OfPaper(@case, paper),
-                QRCodeGenerator.ECCLevel.L,
-                DotsPerSquare,
-                drawQuietZones: false
-            )
-            : null;
+    public byte[]? Of(CaseId @case, string paper, string html)
+    {
+        if (!html.Contains("class=\"sign\"", StringComparison.Ordinal))
+            return null;
+        using var squares = QRCodeGenerator.GenerateQrCode(addresses.OfPaper(@case, paper), QRCodeGenerator.ECCLevel.L);
+        using var picture = new PngByteQRCode(squares);
+        // with named colours the picture has a palette; PDFsharp cannot read the plain black and white one
+        return picture.GetGraphic(DotsPerSquare, Black, White, drawQuietZones: false);
+    }
 }

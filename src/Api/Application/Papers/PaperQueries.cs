@@ -4,6 +4,7 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Api.OfficeFiles.Word;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Running;
@@ -44,6 +45,9 @@ public sealed record PrintedPaperView(
     /// <summary>The sheet as it comes out of the printer: one that has lapsed says so on top.</summary>
     public string Sheet =>
         Paper.LapsedOn is { } day ? $"<p class=\"void\">Hết hiệu lực từ ngày {Written.Date(day)}</p>{Html}" : Html;
+
+    /// <summary>The sheet with its code, for a Word or PDF file.</summary>
+    public WordPaper ForFile() => new(Sheet, Code);
 }
 
 /// <param name="Rule">leads to the rule's page; null for the competence table</param>
@@ -114,6 +118,18 @@ public sealed class PaperQueries(
             Scans = ScannedPapers.In(found.Entries).On(new(one.Drawn.Code, one.Id)),
             MayScan = CaseActsViews.Of(found.State, definition, context).Scan,
         };
+    }
+
+    /// <summary>Every paper of a case that the viewer may know, in the order in which they came about.</summary>
+    public async Task<IReadOnlyList<PrintedPaperView>> AllAsync(Viewer viewer, CaseId id, Language language)
+    {
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return [];
+        var context = views.Context(viewer, language);
+        var papers = new List<PrintedPaperView>();
+        foreach (var paper in CasePapers.Of(found.Entries, found.Drawing, context))
+            papers.Add(View(paper, await frozen.ReadAsync(paper, found, viewer), found, context));
+        return papers;
     }
 
     /// <summary>Prints what the step's form would issue. Nothing is written; a number may have gone to another paper by the time it is sent.</summary>

@@ -17,6 +17,7 @@ public static class PapersRegistration
             .AddSingleton<PaperPrinter>()
             .AddSingleton<FrozenPapers>()
             .AddSingleton<PaperQueries>()
+            .AddSingleton<PaperPdfs>()
             .AddSingleton<SimulatedPapers>()
             .AddSingleton<TemplateTrials>()
             .AddSingleton<PaperSummaries>()

@@ -21,6 +21,33 @@ internal readonly record struct Block(OpenXmlElement Element, IEnumerable<W.Tabl
         file.WriteEndElement();
     }
 
+    /// <summary>The same block, whose end stands on one page with what follows.</summary>
+    public Block KeptWithNext()
+    {
+        if (Rows is not null)
+            return this with { Rows = WithLastKept(Rows) };
+        Keep((W.Paragraph)Element);
+        return this;
+    }
+
+    private static IEnumerable<W.TableRow> WithLastKept(IEnumerable<W.TableRow> rows)
+    {
+        W.TableRow? last = null;
+        foreach (var row in rows)
+        {
+            if (last is not null)
+                yield return last;
+            last = row;
+        }
+        if (last is null)
+            yield break;
+        foreach (var paragraph in last.Descendants<W.Paragraph>())
+            Keep(paragraph);
+        yield return last;
+    }
+
+    private static void Keep(W.Paragraph paragraph) => paragraph.ParagraphProperties!.KeepNext = new();
+
     /// <summary>To stand within a cell.</summary>
     public OpenXmlElement Whole()
     {

@@ -28,8 +28,9 @@ internal sealed class WordBlocks(WordLists lists, int across)
     public int Across => across;
 
     /// <param name="style">of paragraphs that have none of their own</param>
-    public IEnumerable<Block> In(INode place, string style)
+    public List<Block> In(INode place, string style)
     {
+        var blocks = new List<Block>();
         var loose = new WordLine();
         foreach (var node in place.ChildNodes)
         {
@@ -39,13 +40,23 @@ internal sealed class WordBlocks(WordLists lists, int across)
                 continue;
             }
             if (loose.InStyle(style) is { } before)
-                yield return new(before);
+                blocks.Add(new(before));
             loose = new();
-            foreach (var block in Of(element, style))
-                yield return block;
+            if (element.ClassList.Contains("ends"))
+                KeepEndWithNext(blocks);
+            blocks.AddRange(Of(element, style));
         }
         if (loose.InStyle(style) is { } last)
-            yield return new(last);
+            blocks.Add(new(last));
+        return blocks;
+    }
+
+    /// <summary>A signature never stands alone on a page: the last words before it go with it.</summary>
+    private static void KeepEndWithNext(List<Block> blocks)
+    {
+        var lastWords = blocks.FindLastIndex(block => block.Rows is not null || block.Element.InnerText.Length > 0);
+        for (var at = Math.Max(lastWords, 0); at < blocks.Count; at++)
+            blocks[at] = blocks[at].KeptWithNext();
     }
 
     private IEnumerable<Block> Of(IElement element, string style)
@@ -58,7 +69,12 @@ internal sealed class WordBlocks(WordLists lists, int across)
             case var _ when classes.Contains("heads"):
                 return [Beside(element, [SheetLayout.Head, across - SheetLayout.Head], WordStyles.Head), Apart];
             case var _ when classes.Contains("ends"):
-                return [Apart, Beside(element, Parts(classes.Contains("three") ? 3 : 2), WordStyles.Sign), Apart];
+                return
+                [
+                    Apart.KeptWithNext(),
+                    Beside(element, Parts(classes.Contains("three") ? 3 : 2), WordStyles.Sign),
+                    Apart,
+                ];
             // a letter has no name of its kind: what it is about stands below its number
             case var _ when classes.Contains("letter"):
                 return Lines(element.Children.Where(line => line.LocalName != "h1"), _ => WordStyles.Letter);
@@ -160,7 +176,11 @@ internal sealed class WordBlocks(WordLists lists, int across)
         about.TableCellWidth = new W.TableCellWidth { Width = $"{width}", Type = W.TableWidthUnitValues.Dxa };
         var cell = new W.TableCell(about);
         if (content is not null)
-            cell.Append(Standing(content, style).Select(block => block.Whole()));
+            cell.Append(
+                new WordBlocks(lists, width - 2 * SheetLayout.Padding)
+                    .Standing(content, style)
+                    .Select(block => block.Whole())
+            );
         if (cell.LastChild is not W.Paragraph)
             cell.Append(WordLine.Empty(style));
         return cell;

@@ -8,7 +8,7 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// <summary>One paper of a file.</summary>
 /// <param name="Html">as its template printed it</param>
 /// <param name="Code">the picture of the code that leads to its step; null: it has none</param>
-/// <param name="IsAcross">the sheet lies across</param>
+/// <param name="IsAcross">the sheet lies across; a paper with a wide table does so anyway</param>
 public readonly record struct WordPaper(string Html, byte[]? Code = null, bool IsAcross = false)
 {
     /// <summary>The papers of a page, each an article of the class <c>paper</c>; a <c>register</c> lies across.</summary>
@@ -43,14 +43,10 @@ public static class WordFile
             body.WriteStartElement(new W.Body());
             foreach (var (at, paper) in papers.Index())
             {
-                foreach (
-                    var block in new WordBlocks(
-                        lists,
-                        paper.IsAcross ? SheetLayout.AcrossBooks : SheetLayout.Across
-                    ).In(new HtmlParser().ParseDocument(paper.Html).Body!, WordStyles.Body)
-                )
+                var sheet = new ParsedPaper(paper);
+                foreach (var block in sheet.Blocks(lists))
                     block.WriteTo(body);
-                var section = margins.Of(paper);
+                var section = margins.Of(paper with { IsAcross = sheet.IsAcross });
                 // all papers but the last end with a paragraph that says how their pages are
                 if (at == papers.Count - 1)
                     body.WriteElement(section);

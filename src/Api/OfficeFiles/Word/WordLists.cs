@@ -6,6 +6,8 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// <summary>Lists of a paper; each counts from 1.</summary>
 internal sealed class WordLists
 {
+    private const string Bullet = "–";
+
     private readonly List<bool> counted = [];
 
     /// <returns>by what its items name it</returns>
@@ -15,12 +17,15 @@ internal sealed class WordLists
         return counted.Count;
     }
 
+    /// <summary>What Word prints before an item.</summary>
+    public string MarkOf(int list, int item) => counted[list - 1] ? $"{item}." : Bullet;
+
     public void WriteTo(MainDocumentPart document)
     {
         if (counted.Count == 0)
             return;
         document.AddNewPart<NumberingDefinitionsPart>("lists").Numbering = new W.Numbering([
-            Marks(0, W.NumberFormatValues.Bullet, "–"),
+            Marks(0, W.NumberFormatValues.Bullet, Bullet),
             Marks(1, W.NumberFormatValues.Decimal, "%1."),
             .. counted.Select(
                 (isCounted, at) =>

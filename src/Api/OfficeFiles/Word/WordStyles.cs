@@ -38,7 +38,7 @@ internal static class WordStyles
 
     private const string Typeface = "Times New Roman";
 
-    private sealed record Look(string Id, string Name)
+    public sealed record Look(string Id, string Name)
     {
         public int Size { get; init; } = Letters;
         public bool Bold { get; init; }
@@ -47,6 +47,7 @@ internal static class WordStyles
         public bool Underlined { get; init; }
         public W.JustificationValues Stands { get; init; } = W.JustificationValues.Both;
         public int FirstLine { get; init; }
+        public int Left { get; init; }
         public int Right { get; init; }
         public int Before { get; init; }
         public int After { get; init; }
@@ -140,7 +141,7 @@ internal static class WordStyles
             FirstLine = Indent,
             After = Signing,
         },
-        new(Item, "Danh sách") { After = SheetLayout.Between },
+        new(Item, "Danh sách") { Left = 2 * Indent, After = SheetLayout.Between },
         new(Rule, "Đường kẻ") { Height = 120, After = 240 },
         new(WordStyles.Between, "Khoảng cách sau bảng") { Size = 2, Height = 120 },
         new(Cell, "Ô của bảng") { Stands = W.JustificationValues.Left },
@@ -161,6 +162,8 @@ internal static class WordStyles
     ];
 
     private static W.JustificationValues Middle => W.JustificationValues.Center;
+
+    public static Look LookOf(string style) => Paragraphs.First(look => look.Id == style);
 
     public static W.Styles All()
     {
@@ -260,6 +263,7 @@ internal static class WordStyles
         var stands = new W.StyleParagraphProperties();
         if (look.StaysWithNext)
             stands.Append(new W.KeepNext());
+        stands.Append(new W.WidowControl());
         if (look.Id is Void or Rule)
             stands.Append(Border(look.Id));
         stands.Append(
@@ -271,7 +275,7 @@ internal static class WordStyles
                 LineRule = W.LineSpacingRuleValues.Exact,
             },
             look.Id == Item
-                ? new W.Indentation { Left = $"{2 * Indent}", Hanging = $"{Indent / 2}" }
+                ? new W.Indentation { Left = $"{look.Left}", Hanging = $"{Indent / 2}" }
                 : new W.Indentation { FirstLine = $"{look.FirstLine}", Right = $"{look.Right}" },
             new W.Justification { Val = look.Stands }
         );

@@ -3,7 +3,7 @@ using W = DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Procedures.Api.OfficeFiles.Word;
 
-/// <summary>A table of a paper. Its head stands on every page that it comes to, and no row is torn.</summary>
+/// <summary>A table of a paper. Its head stands on every page that it comes to, and only a row with a long text is torn.</summary>
 internal sealed class WordTable
 {
     /// <summary>Word opens no table with more.</summary>
@@ -11,6 +11,9 @@ internal sealed class WordTable
 
     /// <summary>From here on letters are smaller, on the printed page too.</summary>
     private const int Many = 7;
+
+    /// <summary>A cell with so many letters may be taller than a page. Word would cut it off if its row had to stay whole.</summary>
+    private const int LongText = 500;
 
     /// <param name="Down">how many rows it reaches, itself included</param>
     private readonly record struct Placed(IHtmlTableCellElement Cell, int Column, int Across, int Down);
@@ -50,7 +53,9 @@ internal sealed class WordTable
         var reaching = new Dictionary<int, (int Across, int Rows)>();
         foreach (var (isHead, cells) in Rows(table))
         {
-            var about = new W.TableRowProperties(new W.CantSplit());
+            var about = new W.TableRowProperties();
+            if (cells.All(cell => cell.Cell.TextContent.Length < LongText))
+                about.Append(new W.CantSplit());
             if (isHead)
                 about.Append(new W.TableHeader());
             var row = new W.TableRow(about);
@@ -120,6 +125,7 @@ internal sealed class WordTable
     private static IEnumerable<(bool IsHead, IReadOnlyList<Placed> Cells)> Rows(IHtmlTableElement table)
     {
         var taken = new int[MostColumns];
+        var isHead = true;
         foreach (
             var row in table
                 .Children.SelectMany(part => part is IHtmlTableRowElement ? Enumerable.Repeat(part, 1) : part.Children)
@@ -141,8 +147,12 @@ internal sealed class WordTable
             }
             for (var at = 0; at < MostColumns; at++)
                 taken[at] = Math.Max(taken[at] - 1, 0);
+            // leading rows of headings are the head, also where a template has no <thead>
+            isHead &=
+                row.ParentElement is { LocalName: "thead" }
+                || cells.TrueForAll(placed => placed.Cell.LocalName == "th");
             if (cells.Count > 0)
-                yield return (row.ParentElement is { LocalName: "thead" }, cells);
+                yield return (isHead, cells);
         }
     }
 }

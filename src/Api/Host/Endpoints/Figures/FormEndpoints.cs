@@ -20,7 +20,11 @@ internal static class FormEndpoints
         var forms = routes.MapGroup("/api/figures/forms").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
         forms.MapGet("", One).Describe("GetReportForms", "The report forms of a period");
         forms.MapPost("excel", ExcelOfApi).Describe("ExportReportForms", "The report forms as a workbook");
-        forms.MapGet("word", Word).Describe("DownloadHalfYearReport", "The figures of a half-year as a Word file");
+        forms.MapGet("word", Report).Describe("DownloadHalfYearReport", "The figures of a half-year as a Word file");
+        forms
+            .MapGet("pdf", Report)
+            .WithMetadata(PaperFormat.Pdf)
+            .Describe("DownloadHalfYearReportAsPdf", "The figures of a half-year as a PDF file");
         forms.MapPost("lock", Lock).Describe("LockFigures", "Lock the figures of a period");
         forms.MapPost("reopen", Reopen).Describe("ReopenFigures", "Reopen locked figures");
         // whoever takes it is noted: a link that a browser follows by itself takes nothing
@@ -28,7 +32,12 @@ internal static class FormEndpoints
             .MapPost("/figures/forms/file", ExcelOfPage)
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
-        routes.MapGet("/figures/half-year/file", Word).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+        var halfYear = routes
+            .MapGroup("/figures/half-year")
+            .RequireAuthorization(Policies.SignedIn)
+            .ExcludeFromDescription();
+        halfYear.MapGet("file", Report);
+        halfYear.MapGet("pdf", Report).WithMetadata(PaperFormat.Pdf);
     }
 
     /// <param name="Unit">an organisation; none: one's own</param>
@@ -90,7 +99,7 @@ internal static class FormEndpoints
         return file is not null ? file : Problems.Of(refusal!, http);
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Word(
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Report(
         int? unit,
         string? period,
         Asking asking,
@@ -100,7 +109,7 @@ internal static class FormEndpoints
     ) =>
         Asked(unit, period, asking, forms) is var (at, of)
         && await papers.PrintAsync(asking.Viewer, at, of, http.RequestAborted) is { } html
-            ? WordAnswers.Download(http, $"Số liệu {of.Name.Vi}", [new(html)])
+            ? PaperFiles.Download(http, $"Số liệu {of.Name.Vi}", [new(html)])
             : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<LockAnswer>, ProblemHttpResult>> Lock(

@@ -20,7 +20,9 @@ internal static class LeadingEndpoints
             .Describe("GetUnitOverview", "A unit's figures beside its parent's, over twelve months");
         api.MapGet("late", Late).Describe("ListLateWork", "Late work with its holders and their answers");
         api.MapGet("brief", Brief).Describe("GetBrief", "A leader's weekly brief as it stands now");
-        routes.MapGet("/brief/word", BriefAsWord).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+        var files = routes.MapGroup("/brief").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+        files.MapGet("word", BriefAsFile);
+        files.MapGet("pdf", BriefAsFile).WithMetadata(PaperFormat.Pdf);
     }
 
     private static async Task<Results<Ok<UnitPageView>, ProblemHttpResult>> Unit(
@@ -57,7 +59,7 @@ internal static class LeadingEndpoints
             ? TypedResults.Ok(brief)
             : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<FileStreamHttpResult, NotFound>> BriefAsWord(
+    private static async Task<Results<FileStreamHttpResult, NotFound>> BriefAsFile(
         Asking asking,
         Briefs briefs,
         HttpContext http
@@ -65,7 +67,7 @@ internal static class LeadingEndpoints
     {
         if (await briefs.OfAsync(asking.Viewer, asking.Language) is not { } brief)
             return TypedResults.NotFound();
-        return await WordAnswers.DownloadAsync<BriefPaper>(
+        return await PaperFiles.DownloadAsync<BriefPaper>(
             http,
             $"{brief.Unit} {brief.Week}",
             new() { [nameof(BriefPaper.Brief)] = brief }

@@ -166,7 +166,9 @@ internal static class PaperRegisterEndpoints
             .Describe("AttachPaperScan", "Attach the scan of a paper from elsewhere");
         papers.MapGet("scan", Scan).Describe("DownloadPaperScan", "The scan of a paper from elsewhere");
         routes.MapGet("/papers/scan", Scan).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
-        routes.MapGet("/papers/print/word", Printed).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+        var files = routes.MapGroup("/papers/print").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+        files.MapGet("word", Printed);
+        files.MapGet("pdf", Printed).WithMetadata(PaperFormat.Pdf);
         papers
             .MapPost("close", (CloseRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
                 AnswerAsync(
@@ -261,7 +263,7 @@ internal static class PaperRegisterEndpoints
                 http.RequestAborted
             )
             .ToListAsync(http.RequestAborted);
-        return await WordAnswers.DownloadAsync<PrintedBook>(
+        return await PaperFiles.DownloadAsync<PrintedBook>(
             http,
             $"Sổ văn bản đi {found.Book.Name}",
             new()

@@ -2,14 +2,22 @@ using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.OfficeFiles.Word;
 using Procedures.Api.Storage.Cases;
+using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Papers;
 
 /// <summary>Papers as answers of the host.</summary>
-internal static partial class WordAnswers
+internal static partial class PaperFiles
 {
+    public static FileContentHttpResult Download(HttpContext http, PaperPdf pdf)
+    {
+        http.Response.Headers.CacheControl = "private, no-store";
+        return TypedResults.File(pdf.Bytes, PaperFormat.Pdf.ContentType, $"{NameOf(pdf.Title)}.pdf");
+    }
+
     /// <summary>The papers that a component of the pages shows, as a file.</summary>
     public static async Task<FileStreamHttpResult> DownloadAsync<T>(
         HttpContext http,
@@ -43,9 +51,10 @@ internal static partial class WordAnswers
         );
         try
         {
-            WordFile.Write(file, papers, title);
+            var format = PaperFormat.Of(http);
+            format.Write(file, papers, title);
             file.Position = 0;
-            return TypedResults.File(file, FileTypes.Docx, $"{NameOf(title)}.docx");
+            return TypedResults.File(file, format.ContentType, $"{NameOf(title)}.{format.Extension}");
         }
         catch
         {

@@ -14,21 +14,31 @@ using Procedures.Papers;
 
 namespace Procedures.Api.Host.Endpoints.Papers;
 
-/// <summary>Every paper that a page shows, as a Word file: who sees the one may have the other.</summary>
-internal static class WordEndpoints
+/// <summary>Every paper that a page shows, as a Word or PDF file: who sees the one may have the other.</summary>
+internal static class PaperFileEndpoints
 {
-    public static void MapWordFiles(this IEndpointRouteBuilder routes)
+    public static void MapPaperFiles(this IEndpointRouteBuilder routes)
     {
-        routes
-            .MapGet("/api/cases/{id}/papers/{paper}/word", OfCase)
-            .Describe("DownloadPaperAsWord", "A paper of a case as a Word file")
-            .RequireAuthorization(Policies.SignedIn)
-            .WithTags("Cases");
+        var api = routes.MapGroup("/api/cases/{id}").RequireAuthorization(Policies.SignedIn).WithTags("Cases");
+        api.MapGet("papers/{paper}/word", OfCase).Describe("DownloadPaperAsWord", "A paper of a case as a Word file");
+        api.MapGet("papers/{paper}/pdf", OfCase)
+            .WithMetadata(PaperFormat.Pdf)
+            .Describe("DownloadPaperAsPdf", "A paper of a case as a PDF file");
+        api.MapGet("pdf", CaseFile)
+            .Describe("DownloadCaseFile", "All papers of a case with their table of contents, as a PDF file");
+
         var pages = routes.MapGroup("").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+        pages.MapGet("/cases/{id}/pdf", CaseFile);
         pages.MapGet("/cases/{id}/papers/{paper}/word", OfCase);
+        pages.MapGet("/cases/{id}/papers/{paper}/pdf", OfCase).WithMetadata(PaperFormat.Pdf);
         pages.MapGet("/work-items/{id}/preview/word", OfDraft);
+        pages.MapGet("/work-items/{id}/preview/pdf", OfDraft).WithMetadata(PaperFormat.Pdf);
         pages.MapGet("/work-items/{id}/pack/word", OfMeeting);
-        pages.MapPost("/rules/template/word", OfTemplate).RequireAuthorization(Policies.Rules);
+        pages.MapGet("/work-items/{id}/pack/pdf", OfMeeting).WithMetadata(PaperFormat.Pdf);
+
+        var templates = pages.MapGroup("/rules/template").RequireAuthorization(Policies.Rules);
+        templates.MapPost("word", OfTemplate);
+        templates.MapPost("pdf", OfTemplate).WithMetadata(PaperFormat.Pdf);
     }
 
     private static async Task<IResult> OfCase(
@@ -40,9 +50,16 @@ internal static class WordEndpoints
     ) =>
         CaseEndpoints.Id(id) is { } @case
         && await papers.OneAsync(asking.Viewer, @case, paper, asking.Language) is { } printed
-            ? WordAnswers.Download(http, printed.FileName, [new(printed.Sheet, printed.Code)])
-        : http.IsApi() ? Problems.Of(Refusals.NotFound, http)
-        : TypedResults.NotFound();
+            ? PaperFiles.Download(http, printed.FileName, [printed.ForFile()])
+            : NotFound(http);
+
+    private static async Task<IResult> CaseFile(string id, Asking asking, PaperPdfs pdfs, HttpContext http) =>
+        CaseEndpoints.Id(id) is { } @case && await pdfs.CaseFileAsync(asking.Viewer, @case) is { } file
+            ? PaperFiles.Download(http, file)
+            : NotFound(http);
+
+    private static IResult NotFound(HttpContext http) =>
+        http.IsApi() ? Problems.Of(Refusals.NotFound, http) : TypedResults.NotFound();
 
     /// <summary>The papers that a step would issue as it is typed.</summary>
     private static async Task<IResult> OfDraft(
@@ -58,11 +75,7 @@ internal static class WordEndpoints
         var printed = (await papers.PreviewAsync(asking.Viewer, key, drafted, asking.Language)).Papers;
         return printed.Count == 0
             ? TypedResults.NotFound()
-            : WordAnswers.Download(
-                http,
-                printed[0].FileName,
-                [.. printed.Select(paper => new WordPaper(paper.Sheet, paper.Code))]
-            );
+            : PaperFiles.Download(http, printed[0].FileName, [.. printed.Select(paper => paper.ForFile())]);
     }
 
     /// <summary>What is taken to a meeting on paper.</summary>
@@ -74,7 +87,7 @@ internal static class WordEndpoints
             || !MeetingPack.IsFor(item)
         )
             return TypedResults.NotFound();
-        return await WordAnswers.DownloadAsync<MeetingPack>(
+        return await PaperFiles.DownloadAsync<MeetingPack>(
             http,
             $"{item.Step.Name} {item.Case.Organisation.Name}",
             new() { [nameof(MeetingPack.Item)] = item }
@@ -100,7 +113,7 @@ internal static class WordEndpoints
             http.RequestAborted
         );
         return tried.Html is { } html
-            ? WordAnswers.Download(http, key is null ? "" : trials.NameOf(key, asking.Language), [new(html)])
+            ? PaperFiles.Download(http, key is null ? "" : trials.NameOf(key, asking.Language), [new(html)])
             : TypedResults.NoContent();
     }
 }

@@ -1,0 +1,55 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.OfficeFiles.Pdf;
+using Procedures.Api.OfficeFiles.Word;
+
+namespace Procedures.Api.Application.Papers;
+
+/// <param name="Title">what the file is called</param>
+public sealed record PaperPdf(string Title, byte[] Bytes);
+
+/// <summary>Papers of cases as PDF files, made from their frozen content. A reader gets what the papers' pages show him.</summary>
+public sealed class PaperPdfs(PaperQueries papers)
+{
+    /// <summary>Null: the case has no such paper for this reader.</summary>
+    public async Task<byte[]?> OneAsync(Viewer viewer, CaseId @case, string paper) =>
+        await papers.OneAsync(viewer, @case, paper, Language.Vietnamese) is { } printed
+            ? Of([printed], printed.FileName)
+            : null;
+
+    /// <summary>
+    /// One file, in which each paper begins on a new page. It leaves out what the reader may not know,
+    /// and holds a list that several cases share only once. Null: nothing is left.
+    /// </summary>
+    public async Task<byte[]?> ManyAsync(Viewer viewer, IEnumerable<(CaseId Case, string Paper)> wanted, string title)
+    {
+        var found = new List<PrintedPaperView>();
+        foreach (var (@case, paper) in wanted)
+            if (await papers.OneAsync(viewer, @case, paper, Language.Vietnamese) is { } printed)
+                found.Add(printed);
+        return found.Count > 0 ? Of(found.DistinctBy(printed => printed.Sheet), title) : null;
+    }
+
+    /// <summary>All papers of a case behind their table of contents. Null: the reader knows of none.</summary>
+    public async Task<PaperPdf?> CaseFileAsync(Viewer viewer, CaseId @case)
+    {
+        var all = await papers.AllAsync(viewer, @case, Language.Vietnamese);
+        if (all.Count == 0)
+            return null;
+        var title = $"Hồ sơ {all[0].CaseNumber}";
+        using var file = new MemoryStream();
+        PdfFile.WriteWithContents(
+            file,
+            [.. all.Select(printed => (printed.Paper.Name, printed.ForFile()))],
+            firstPages => new WordPaper(ContentsSheet.Print(title, all, firstPages)),
+            title
+        );
+        return new(title, file.ToArray());
+    }
+
+    private static byte[] Of(IEnumerable<PrintedPaperView> printed, string title)
+    {
+        using var file = new MemoryStream();
+        PdfFile.Write(file, [.. printed.Select(paper => paper.ForFile())], title);
+        return file.ToArray();
+    }
+}

@@ -1,0 +1,130 @@
+using System.Globalization;
+using Procedures.Api.OfficeFiles.Word;
+using W = DocumentFormat.OpenXml.Wordprocessing;
+
+namespace Procedures.Api.OfficeFiles.Pdf;
+
+/// <summary>Turns the paragraphs and tables of a Word file into strips.</summary>
+/// <param name="pageHeight">the room between the margins</param>
+internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
+{
+    /// <param name="Continues">the cell above reaches down into this one</param>
+    private sealed record Cell(int Left, int Width, List<Strip> Lines, bool IsShaded, bool Continues);
+
+    private sealed record Row(List<Cell> Cells, bool IsHead, bool StaysWithNext);
+
+    /// <summary>A taller row may go on over the end of a page, and a taller head is not repeated.</summary>
+    private double TallestRow => pageHeight / 2;
+
+    public IEnumerable<Strip> Of(Block block, double width) =>
+        block.Element switch
+        {
+            W.Paragraph paragraph => paragraphs.Of(paragraph, width),
+            W.Table table => OfTable(table, block.Rows ?? table.Elements<W.TableRow>()),
+            _ => [],
+        };
+
+    private IEnumerable<Strip> OfTable(W.Table table, IEnumerable<W.TableRow> written)
+    {
+        var isRuled = table.GetFirstChild<W.TableProperties>()!.TableStyle!.Val == WordStyles.Values;
+        var rows = written.Select(row => Read(row, isRuled ? SheetLayout.Padding : 0)).SelectMany(Fitted).ToList();
+        var head = new List<Strip>();
+        foreach (var (at, row) in rows.Index())
+        {
+            var strip = isRuled ? Ruled(row, rows.ElementAtOrDefault(at + 1)) : SideBySide(row);
+            if (row.IsHead)
+                head.Add(strip);
+            var repeatsHead = !row.IsHead && head.Sum(line => line.Height) < TallestRow;
+            yield return strip with
+            {
+                StaysWithNext = row.IsHead || row.StaysWithNext,
+                Head = repeatsHead ? head : [],
+            };
+        }
+    }
+
+    private Row Read(W.TableRow row, int padding)
+    {
+        var cells = new List<Cell>();
+        var left = 0;
+        foreach (var cell in row.Elements<W.TableCell>())
+        {
+            var properties = cell.TableCellProperties!;
+            var width = int.Parse(properties.TableCellWidth!.Width!.Value!, CultureInfo.InvariantCulture);
+            var lines = cell.ChildElements.SelectMany(child => Of(new Block(child), width - 2 * padding));
+            cells.Add(
+                new(
+                    left,
+                    width,
+                    [.. lines],
+                    IsShaded: properties.Shading is not null,
+                    Continues: properties.VerticalMerge is { Val: null }
+                )
+            );
+            left += width;
+        }
+        return new(
+            cells,
+            IsHead: row.TableRowProperties!.Elements<W.TableHeader>().Any(),
+            StaysWithNext: row.Descendants<W.KeepNext>().Any()
+        );
+    }
+
+    /// <summary>Cuts a tall row into rows of one line.</summary>
+    private IEnumerable<Row> Fitted(Row row)
+    {
+        if (row.Cells.TrueForAll(cell => cell.Lines.Sum(line => line.Before + line.Height + line.After) < TallestRow))
+            return [row];
+        var count = row.Cells.Max(cell => cell.Lines.Count);
+        return Enumerable
+            .Range(0, count)
+            .Select(at =>
+                row with
+                {
+                    Cells = [.. row.Cells.Select(cell => LineOf(cell, at))],
+                    StaysWithNext = row.StaysWithNext && at == count - 1,
+                }
+            );
+
+        static Cell LineOf(Cell cell, int at) =>
+            cell with
+            {
+                Lines = [.. cell.Lines.Skip(at).Take(1)],
+                Continues = cell.Continues || at > 0,
+            };
+    }
+
+    private static Strip SideBySide(Row row)
+    {
+        var marks = new List<Mark>();
+        var height = 0.0;
+        foreach (var cell in row.Cells)
+        {
+            var content = Strip.Stack(cell.Lines);
+            marks.AddRange(content.Marks.Select(mark => mark.Moved(cell.Left, 0)));
+            height = Math.Max(height, content.Height);
+        }
+        return new(height, marks);
+    }
+
+    private static Strip Ruled(Row row, Row? below)
+    {
+        var content = SideBySide(row);
+        var height = content.Height + 2 * SheetLayout.Above;
+        List<Mark> marks =
+        [
+            .. row.Cells.Where(cell => cell.IsShaded).Select(cell => new ShadeMark(cell.Left, 0, cell.Width, height)),
+        ];
+        marks.Add(new LineMark(0, 0, Height: height));
+        foreach (var cell in row.Cells)
+        {
+            marks.Add(new LineMark(cell.Left + cell.Width, 0, Height: height));
+            if (!cell.Continues)
+                marks.Add(new LineMark(cell.Left, 0, cell.Width));
+            if (below?.Cells.Find(other => other.Left == cell.Left) is not { Continues: true })
+                marks.Add(new LineMark(cell.Left, height, cell.Width));
+        }
+        marks.AddRange(content.Marks.Select(mark => mark.Moved(SheetLayout.Padding, SheetLayout.Above)));
+        return new(height, marks);
+    }
+}

@@ -1,0 +1,80 @@
+using PdfSharp.Pdf;
+using Procedures.Api.OfficeFiles.Word;
+
+namespace Procedures.Api.OfficeFiles.Pdf;
+
+/// <summary>
+/// Printed papers as a PDF file with embedded fonts. It is set from the paragraphs, tables and styles of
+/// <see cref="WordFile"/>, so both look alike. Two files of one paper differ in their ids and times:
+/// whoever needs the same bytes again must keep them.
+/// </summary>
+public static class PdfFile
+{
+    public const string ContentType = "application/pdf";
+
+    /// <summary>PDFsharp shares its fonts among all documents, and does not promise that threads may use them at once.</summary>
+    private static readonly Lock OneAtATime = new();
+
+    /// <summary>Each paper begins on a new page and counts its pages from 1.</summary>
+    /// <param name="papers">at least one</param>
+    public static void Write(Stream to, IReadOnlyList<WordPaper> papers, string title) =>
+        Save(to, title, (file, typeface) =>
+        {
+            foreach (var paper in papers)
+                new PaperPages(paper, typeface).AddTo(file);
+        });
+
+    /// <summary>The papers behind a table of contents. Each has a bookmark, and a footer counts the pages of the whole file.</summary>
+    /// <param name="contents">prints the table of contents, given the first page of each paper</param>
+    public static void WriteWithContents(
+        Stream to,
+        IReadOnlyList<(string Name, WordPaper Paper)> papers,
+        Func<IReadOnlyList<int>, WordPaper> contents,
+        string title
+    ) => Save(to, title, (file, typeface) =>
+        {
+            var parts = papers.Select(named => new PaperPages(named.Paper, typeface)).ToList();
+            var front = FrontOf(parts, firstPages => new PaperPages(contents(firstPages), typeface));
+            var total = front.Count + parts.Sum(part => part.Count);
+            front.AddTo(file, Footer);
+            foreach (var (at, part) in parts.Index())
+            {
+                part.AddTo(file, Footer);
+                file.Outlines.Add(papers[at].Name, file.Pages[file.PageCount - part.Count]);
+            }
+
+            string Footer(int page) => $"{title} – trang {page}/{total}";
+        });
+
+    /// <summary>The page numbers in a table of contents depend on its own length.</summary>
+    private static PaperPages FrontOf(
+        List<PaperPages> parts,
+        Func<IReadOnlyList<int>, PaperPages> contents,
+        int length = 1
+    )
+    {
+        var firstPages = new List<int>();
+        var page = length + 1;
+        foreach (var part in parts)
+        {
+            firstPages.Add(page);
+            page += part.Count;
+        }
+        var front = contents(firstPages);
+        return front.Count > length ? FrontOf(parts, contents, front.Count) : front;
+    }
+
+    private static void Save(Stream to, string title, Action<PdfDocument, Typeface> fill)
+    {
+        lock (OneAtATime)
+        {
+            using var typeface = new Typeface();
+            using var file = new PdfDocument { Language = "vi-VN" };
+            file.Info.Title = title;
+            file.Info.Creator = "Procedures";
+            file.Options.CompressContentStreams = true;
+            fill(file, typeface);
+            file.Save(to, closeStream: false);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+using AngleSharp.Dom;
+using AngleSharp.Html.Parser;
+
+namespace Procedures.Api.OfficeFiles.Word;
+
+/// <summary>A paper as both the Word file and the PDF file read it.</summary>
+internal sealed class ParsedPaper
+{
+    /// <summary>Finds a table of eight columns or more. The style sheet has the same rule for the printed page.</summary>
+    private const string WideTable = "tr > :nth-child(8)";
+
+    private readonly IElement body;
+
+    public ParsedPaper(WordPaper paper)
+    {
+        body = new HtmlParser().ParseDocument(paper.Html).Body!;
+        IsAcross = paper.IsAcross || body.QuerySelector(WideTable) is not null;
+    }
+
+    public bool IsAcross { get; }
+
+    public int LineWidth => IsAcross ? SheetLayout.AcrossBooks : SheetLayout.Across;
+
+    public IEnumerable<Block> Blocks(WordLists lists) => new WordBlocks(lists, LineWidth).In(body, WordStyles.Body);
+}
