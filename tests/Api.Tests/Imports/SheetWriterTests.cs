@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Xml.Linq;
+using ClosedXML.Excel;
 using FsCheck;
 using FsCheck.Fluent;
 using Microsoft.FSharp.Core;
@@ -65,6 +66,34 @@ public sealed class SheetWriterTests : IDisposable
             .Elements()
             .ElementAt((int)cell.Attribute("s")!);
         ((string?)style.Attribute("quotePrefix") == "1").ShouldBe("=+-@\t".Contains(text[0]));
+    }
+
+    [Theory]
+    [InlineData("'Chi bộ làng Kon H'", "Chi bộ làng Kon H")]
+    [InlineData("Danh sách đảng viên làng Kon H'ra", "Danh sách đảng viên làng Kon H")]
+    [InlineData("Ea H'leo", "Ea H'leo")]
+    [InlineData("'?'", "Danh sách")]
+    public void A_sheet_gets_a_name_that_Excel_accepts(string wanted, string given)
+    {
+        Write(to => new SheetWriter(to, wanted, [new("Tên")]).Dispose());
+
+        using var book = new XLWorkbook(Path);
+        book.Worksheets.Single().Name.ShouldBe(given);
+    }
+
+    [Fact]
+    public void Every_row_says_its_number()
+    {
+        Write(to =>
+        {
+            using var writer = new SheetWriter(to, "Mẫu", [new("Tên")], "Tiêu đề", "");
+            writer.Row("An");
+        });
+
+        using var zip = ZipFile.OpenRead(Path);
+        using var sheet = zip.GetEntry("xl/worksheets/sheet1.xml")!.Open();
+        var rows = XDocument.Load(sheet).Descendants().Where(element => element.Name.LocalName == "row");
+        rows.Select(row => (int?)row.Attribute("r")).ShouldBe([1, 2, 3, 4]);
     }
 
     [Fact]

@@ -153,7 +153,7 @@ internal sealed partial record Answer(int Status, string Text, string Told)
     [GeneratedRegex(@"(?<=<v>)\d{5}\.\d+(?=</v>)")]
     private static partial Regex Moment();
 
-    [GeneratedRegex(@"\sr=""[A-Z]+\d+""")]
+    [GeneratedRegex(@"\sr=""[A-Z]*\d+""")]
     private static partial Regex Place();
 
     [GeneratedRegex(

@@ -42,9 +42,7 @@ public sealed partial class SheetWriter : IDisposable
     public SheetWriter(Stream to, string name, IReadOnlyList<SheetColumn> columns, params IReadOnlyList<string> above)
     {
         zip = new ZipArchive(to, ZipArchiveMode.Create, leaveOpen: true);
-        this.name = SheetName().Replace(name, " ") is { Length: > 31 } longer
-            ? longer[..31]
-            : SheetName().Replace(name, " ");
+        this.name = Allowed(name);
         (width, headerRow, breaks) = (
             columns.Count,
             above.Count + 1,
@@ -83,6 +81,8 @@ public sealed partial class SheetWriter : IDisposable
     {
         row++;
         sheet.WriteStartElement("row");
+        // the format lets a row go without its number, but some readers do not
+        sheet.WriteAttributeString("r", XmlConvert.ToString(row));
         for (var column = 0; column < values.Length; column++)
         {
             if (values[column].Excel is { } number)
@@ -201,6 +201,14 @@ public sealed partial class SheetWriter : IDisposable
         using var part = new StreamWriter(zip.CreateEntry(entry).Open(), new UTF8Encoding(false));
         part.Write("""<?xml version="1.0" encoding="UTF-8" standalone="yes"?>""");
         part.Write(xml);
+    }
+
+    /// <summary>Excel refuses a name that is empty, too long, or begins or ends with an apostrophe.</summary>
+    private static string Allowed(string name)
+    {
+        const int LongestName = 31;
+        var allowed = Spelling.Cut(SheetName().Replace(name, " "), LongestName).Trim(' ', '\'');
+        return allowed.Length > 0 ? allowed : "Danh sách";
     }
 
     private static string Xml(string text) => System.Security.SecurityElement.Escape(text);
