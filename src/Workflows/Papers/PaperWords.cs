@@ -28,7 +28,7 @@ public static class PaperWords
     ];
     private static readonly FrozenSet<string> OfStep = ["outcome", "eventDate", "comment", "times"];
     private static readonly FrozenSet<string> OfExcluded = ["name", "reason"];
-    private static readonly FrozenSet<string> OfListed = ["no", "name", "cell", "grade"],
+    private static readonly FrozenSet<string> OfListed = ["no", "name", "cell", "grade", "grades"],
         OfTotals = ["grade", "count", "share"],
         OfMissing = ["name", "reason"];
 
@@ -79,7 +79,8 @@ public static class PaperWords
                 return path is "label" or "words";
             if (rows[^1].EndsWith(".vote.excluded", StringComparison.Ordinal))
                 return OfExcluded.Contains(path);
-            return RowsAt(definition, paper, of, rows) is { IsEmpty: false } inside && InRow(definition, inside, path);
+            return RowsAt(definition, paper, of, rows) is { IsEmpty: false } inside
+                && (path == "no" || InRow(definition, inside, path));
         }
         if (path is "grounds" or "fields")
             return true;

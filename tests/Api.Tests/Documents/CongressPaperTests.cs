@@ -26,6 +26,15 @@ public sealed class CongressPaperTests
     }
 
     [Fact]
+    public void A_secretary_who_is_elected_again_is_not_new()
+    {
+        var report = ToldPapers.Of("branch-congress/scenarios/01-from-calendar-to-ratified-committee.json").First(paper => paper.Template == "result-report").Html;
+
+        report.ShouldMatch("<td>Đảng viên 0001</td>.*<td>tái cử</td>");
+        report.ShouldContain("<td>mới</td>");
+    }
+
+    [Fact]
     public void A_ballot_names_the_post_and_the_cell() =>
         Afterwards
             .Value.First(paper => paper.Code == "PB" && paper.Step == "elect-secretary")
@@ -35,6 +44,6 @@ public sealed class CongressPaperTests
     public void A_cell_without_a_committee_has_voted_on_no_seats_of_one() =>
         Afterwards
             .Value.Where(paper => paper.Code == "BB-ĐH")
-            .Select(paper => paper.Html.Contains("Biểu quyết Số lượng chi ủy viên", StringComparison.Ordinal))
+            .Select(paper => paper.Html.Contains("Số lượng chi ủy viên: ", StringComparison.Ordinal))
             .ShouldBe([true, false, true]);
 }

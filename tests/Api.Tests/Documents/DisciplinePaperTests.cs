@@ -41,6 +41,30 @@ public sealed class DisciplinePaperTests
     }
 
     [Theory]
+    [InlineData(14, 7, "14/21", "ít nhất 2/3")]
+    [InlineData(7, 14, "11/21", "trên 1/2")]
+    public void The_counting_minutes_record_the_threshold_of_the_grade_that_was_reached(
+        int expulsion,
+        int warning,
+        string needed,
+        string share
+    )
+    {
+        var papers = ToldPapers.Of(
+            "member-discipline",
+            """ "clock": "2026-09-07", "subject": { "official": 5 }, "scene": { "officials": 21 } """,
+            $$"""
+            { "do": "open" }, { "do": "go", "to": "cell-vote" },
+            { "do": "complete", "step": "cell-vote", "grades": { "expulsion": {{expulsion}}, "warning": {{warning}}, "of": 21 } }
+            """
+        );
+
+        var minutes = papers.Single(paper => paper.Template == "discipline-counting").Html;
+        minutes.ShouldContain($"Phải đạt</th><td>{needed}</td>");
+        minutes.ShouldContain($"Tỷ lệ phải đạt: {share}");
+    }
+
+    [Theory]
     [InlineData("10-expelled", "Giả định về thẩm quyền của cấp trên;")]
     [InlineData(
         "04-secretary-of-the-cell",

@@ -152,10 +152,18 @@ public sealed class PaperTests
         string Decision(string clock) =>
             Told("9-KNĐ", Admitted("""{ "do": "go", "to": "decision-received" }""", $""" "clock": "{clock}" """));
         var before = Decision("2026-07-20");
-        before.ShouldContain("29-QĐ/TW");
+        before.ShouldContain("số 20-QĐ/TW");
         before.ShouldNotContain("208-QĐ/TW");
         Decision("2026-08-03").ShouldContain("208-QĐ/TW");
     }
+
+    [Fact]
+    public void The_papers_of_one_day_cite_one_generation_of_the_regulation() =>
+        Admitted("""{ "do": "go", "to": "decision-received" }""")
+            .SelectMany(paper => Regex.Matches(paper.Html, @"\d+-QĐ/TW"))
+            .Select(number => number.Value)
+            .Distinct()
+            .ShouldBe(["294-QĐ/TW"]);
 
     [Fact]
     public void Of_two_rounds_each_resolution_keeps_the_count_of_its_own_and_the_replaced_one_has_lapsed()

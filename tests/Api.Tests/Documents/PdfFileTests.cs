@@ -99,6 +99,17 @@ public sealed class PdfFileTests
     }
 
     [Theory]
+    [InlineData("<p><strong>Đầu</strong></p><p>cuối</p>")]
+    [InlineData("""<div class="together"><p>Đầu</p><p>cuối</p></div>""")]
+    public async Task A_page_does_not_end_after_a_heading_or_inside_what_belongs_together(string end)
+    {
+        var pages = await PagesAsync(Enumerable.Range(25, 10).Select(lines => Times(lines, _ => "<p>Chữ</p>") + end));
+
+        pages.Length.ShouldBeInRange(11, 19);
+        pages.Count(page => page.EndsWith("Đầu cuối", StringComparison.Ordinal)).ShouldBe(10);
+    }
+
+    [Theory]
     [InlineData(7, "595.3 x 841.9")]
     [InlineData(8, "841.9 x 595.3")]
     public async Task A_paper_with_a_wide_table_lies_across(int columns, string size)

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Procedures.Api.Application.Papers;
 
 namespace Procedures.Api.Tests.Documents;
 
@@ -21,9 +22,52 @@ public sealed class RatingPaperTests
     )]
     [InlineData("BTH", "<td>95</td>", "Hoàn thành xuất sắc nhiệm vụ 1 (100")]
     [InlineData("BC-XL", "<td>Hoàn thành xuất sắc nhiệm vụ</td>")]
-    [InlineData("QĐ-XL", "<td>Hoàn thành xuất sắc nhiệm vụ</td>", "trong 30 ngày làm việc")]
+    [InlineData(
+        "QĐ-XL",
+        "<td>Hoàn thành xuất sắc nhiệm vụ</td>",
+        "trong 30 ngày làm việc",
+        "chất lượng năm 2026",
+        "hội nghị Ban thường vụ Đảng ủy xã Mẫu 01 ngày",
+        "<td>9/9</td>"
+    )]
     [InlineData("TB-XL", "được xếp loại <strong>Hoàn thành xuất sắc nhiệm vụ</strong>", "đến hết ngày 25/01/2027")]
     public void A_members_rating_is_printed(string code, params string[] words) => Carries(Member.Value, code, words);
+
+    [Fact]
+    public void The_cell_on_the_list_of_its_members_is_not_counted_as_one_of_them()
+    {
+        var member = Member.Value.Last(paper => paper.Code == "BTH");
+        var cell = ToldPapers
+            .Of("organisation-rating/scenarios/07-a-leader-was-disciplined.json")
+            .First(paper => paper.Code == "BTH");
+
+        var total = ListedGrades.Totals([.. member.Writer.List, .. cell.Writer.List]).ShouldHaveSingleItem();
+
+        total["count"].ShouldBe(1);
+        total["share"].ShouldBe(Percent.Of(1, 1));
+    }
+
+    [Fact]
+    public void A_member_for_whom_no_grade_was_reached_is_listed_as_not_graded()
+    {
+        var tables = Directory
+            .GetFiles(Path.Combine(ToldPapers.Folder, "member-rating", "scenarios"))
+            .SelectMany(ToldPapers.ToTheEnd)
+            .Where(paper => paper.Code == "BTH");
+
+        tables.ShouldContain(table => table.Html.Contains("<td>Chưa xếp loại</td>"));
+    }
+
+    [Fact]
+    public void The_guidance_of_a_campaign_names_its_days_and_is_signed_by_the_board_of_its_number() =>
+        Carries(
+            ToldPapers.Of("rating-campaign/scenarios/17-milestones.json"),
+            "HD-XL",
+            "<strong>BAN TỔ CHỨC</strong>",
+            "-HD/BTCTU",
+            "<p>TRƯỞNG BAN</p>",
+            "nộp bản kiểm điểm"
+        );
 
     [Fact]
     public void A_ballot_names_nobody_who_votes_and_has_a_box_for_each_grade() =>

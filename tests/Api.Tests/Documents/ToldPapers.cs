@@ -1,8 +1,11 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Tests.Ways;
 using Procedures.Definitions;
 using Procedures.Own;
+using Procedures.Papers;
+using Procedures.Running;
 using Procedures.Simulation;
 using Procedures.Tests;
 
@@ -11,9 +14,10 @@ namespace Procedures.Api.Tests.Documents;
 /// <summary>Papers of cases told as scenarios: run by the real engine over the shipped drawings, printed by the real press.</summary>
 internal static class ToldPapers
 {
-    private static readonly string Folder = Path.Combine(Repository.Root, "workflows");
-    private static readonly ShippedFiles Files = new(Folder, null);
-    private static readonly PaperType Press = new PaperPress(Files.Shipped).On(OwnLayer.Empty, default);
+    public static readonly string Folder = Path.Combine(Repository.Root, "workflows");
+    public static readonly ShippedFiles Files = new(Folder, null);
+    public static readonly Citations Citations = new(Files.Shipped);
+    public static readonly PaperType Press = new PaperPress(Files.Shipped).On(OwnLayer.Empty, default);
     private static readonly SimulationTables Tables = new(
         Files.Shipped.Competence,
         Files.Shipped.Rules,
@@ -21,19 +25,7 @@ internal static class ToldPapers
     );
 
     public static readonly ImmutableArray<Definition> Definitions = Read("admission", "recognition");
-    private static readonly ImmutableArray<Definition> Others = Read(
-        "branch-congress",
-        "member-rating",
-        "organisation-rating",
-        "leader-rating",
-        "rating-complaint",
-        "commendation",
-        "organisation-commendation",
-        "member-discipline",
-        "organisation-discipline",
-        "discipline-appeal",
-        "suspension"
-    );
+    private static readonly ImmutableArray<Definition> All = Read([.. ShippedProcedure.Ids]);
 
     public sealed record Told(
         string Procedure,
@@ -43,7 +35,9 @@ internal static class ToldPapers
         string Step,
         string Html,
         string[] Assumed,
-        OrganisationId Issuer
+        OrganisationId Issuer,
+        string Template,
+        PaperWriter Writer
     );
 
     /// <summary>Every paper of every case of the story.</summary>
@@ -59,7 +53,7 @@ internal static class ToldPapers
         var scenario = Scenario.Read(
             $$"""{ "specification": 0, "name": "papers", "procedure": "{{procedure}}", "cases": [ { "name": "papers", "given": { {{given}} }, "steps": [ {{steps}} ] } ] }"""
         );
-        var run = ScenarioRun.Of(scenario, scenario.Cases[0], Tables, Definitions);
+        var run = ScenarioRun.Of(scenario, scenario.Cases[0], Tables, All);
         run.Failures.ShouldBeEmpty();
         return run;
     }
@@ -67,11 +61,36 @@ internal static class ToldPapers
     public static IReadOnlyList<Told> Of(string file) =>
         [
             .. Scenario.Read(File.ReadAllText(Path.Combine(Folder, file))) is var scenario
-                ? scenario.Cases.SelectMany(variant =>
-                    Printed(ScenarioRun.Of(scenario, variant, Tables, [.. Definitions, .. Others]).Province)
-                )
+                ? scenario.Cases.SelectMany(variant => Printed(ScenarioRun.Of(scenario, variant, Tables, All).Province))
                 : [],
         ];
+
+    /// <summary>The papers of a scenario file. A case that its story leaves open goes on with the examples of its forms.</summary>
+    public static IEnumerable<Told> ToTheEnd(string file)
+    {
+        var scenario = Scenario.Read(File.ReadAllText(file));
+        foreach (var variant in scenario.Cases)
+        {
+            var ground = ScenarioGround.Of(variant.Given.Scene ?? new(), variant.Given.Subject ?? new(), Tables);
+            var run = ScenarioRun.Of(scenario, variant, ground, All, checksReplay: false);
+            run.Failures.ShouldBeEmpty($"{file}: {variant.Name}");
+            if (run.Case is { } open)
+                CarryOn(run.Province, open);
+            foreach (var paper in Printed(run.Province))
+                yield return paper;
+        }
+    }
+
+    private static void CarryOn(SimulatedProvince province, SimulatedCase @case)
+    {
+        const int MostSteps = 40;
+        for (var done = 0; done < MostSteps; done++)
+        {
+            var next = @case.State.WorkItems.Values.FirstOrDefault(item => !item.Assignees.IsEmpty);
+            if (next is null || province.Complete(@case, next.Step) is not Accepted)
+                return;
+        }
+    }
 
     private static ImmutableArray<Definition> Read(params string[] procedures) =>
         [
@@ -85,7 +104,7 @@ internal static class ToldPapers
     private static List<Told> Printed(SimulatedProvince province) =>
         [
             .. SimulatedPapers
-                .Of(province)
+                .Of(province, Citations)
                 .Select(one => new Told(
                     one.Procedure,
                     one.Paper.Drawn.Code,
@@ -99,7 +118,9 @@ internal static class ToldPapers
                             .Select(value => value.Words.Vi)
                             .Distinct(),
                     ],
-                    one.Paper.Issuer
+                    one.Paper.Issuer,
+                    one.Paper.Drawn.Template ?? TemplateTexts.Plain,
+                    one.Writer
                 )),
         ];
 }

@@ -187,6 +187,21 @@ public sealed class WordFileTests
     }
 
     [Fact]
+    public void The_last_row_before_a_signature_stays_with_it()
+    {
+        var paper = new WordPaper(
+            """<table><tr><td>Một</td></tr><tr><td>Hai</td></tr></table><div class="ends"><p>Ký</p></div>"""
+        );
+
+        var kept = Read(
+            file => string.Concat(BodyOf(file).Descendants<KeepNext>().Select(keep => keep.Parent!.Parent!.InnerText)),
+            paper
+        );
+
+        kept.ShouldBe("Hai");
+    }
+
+    [Fact]
     public void Half_an_emoji_is_left_out() =>
         Read(file => BodyOf(file).InnerText, new WordPaper("<p>An " + "🌸"[0] + " Bình</p>")).ShouldBe("An Bình");
 

@@ -2,6 +2,7 @@ using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Tests.Documents;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Papers;
 using static Procedures.Api.Tests.Records.TheRecords;
@@ -22,12 +23,14 @@ public sealed class FrozenPaperTests : IAsyncLifetime
     {
         var (meeting, paper) = await IssuedAsync();
         await host.Get<FrozenPapers>().FreezeWaitingAsync();
+        var issuedPdf = await PdfTextAsync(meeting, paper);
         var issued = await host.WordAsync(meeting, paper);
 
         await RunAsync("delete from positions where organisation = 21 and role = 'cell-secretary'");
         await host.DoAsync(Province, "/api/organisations/21/correct", new { name = "Chi bộ Tên Mới", reason = "Thử" });
 
         (await host.WordAsync(meeting, paper)).ShouldBe(issued);
+        (await PdfTextAsync(meeting, paper)).ShouldBe(issuedPdf);
     }
 
     [Fact]
@@ -120,6 +123,12 @@ public sealed class FrozenPaperTests : IAsyncLifetime
             .JsonAsync();
         await host.SendAsync(meeting, new { resolutionDate = "2026-01-03" }).JsonAsync();
         return (meeting, "resolution-1");
+    }
+
+    private async Task<string> PdfTextAsync(string @case, string paper)
+    {
+        var client = await host.AsAsync(Province);
+        return await Poppler.TextAsync(await client.GetByteArrayAsync($"/api/cases/{@case}/papers/{paper}/pdf"));
     }
 
     private Task<int[]> RunAsync(string sql) => host.Get<IDatabase>().WriteAsync([new Statement(sql).With()]);

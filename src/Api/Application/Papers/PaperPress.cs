@@ -20,8 +20,14 @@ public sealed class PaperPress
     private readonly PaperType delivered;
     private readonly ConcurrentDictionary<string, PaperType> own = [];
 
-    public PaperPress(Shipped shipped) =>
-        (this.shipped, delivered) = (shipped, new PaperType(TemplateTexts.On(shipped, OwnLayer.Empty, default), null));
+    public PaperPress(Shipped shipped)
+    {
+        this.shipped = shipped;
+        delivered = new PaperType(TemplateTexts.On(shipped, OwnLayer.Empty, default), null);
+        Citations = new Citations(shipped);
+    }
+
+    public Citations Citations { get; }
 
     /// <summary>The templates as they stand on a day.</summary>
     public PaperType On(OwnLayer layer, DateOnly day)

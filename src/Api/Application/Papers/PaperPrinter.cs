@@ -95,7 +95,7 @@ public sealed class PaperPrinter(
             paper.Drawn.List
             && type.TextOf(paper.Drawn.Template).Contains("{{#each quotas}}", StringComparison.Ordinal);
         var citesCompetence = paper.Drawn.Grounds.Contains(PrintedPaper.ByCompetence);
-        var writer = new PaperWriter(paper, state, made, definition, context, people)
+        var writer = new PaperWriter(paper, state, made, definition, context, people, press.Citations)
         {
             Comments = PaperWriter.CommentsIn(found.Entries, paper.Entry),
             Competence = citesCompetence ? await dryRuns.CompetenceOfPaperAsync(state, paper.Date, then) : null,
@@ -106,9 +106,18 @@ public sealed class PaperPrinter(
         return (writer, type, context);
 
         Dictionary<string, object?> RowOf(ListedCase row, int index) =>
-            new PaperWriter(paper with { Step = row.Step }, row.State, made, row.Drawing, context, people).AsRow(
-                index + 1
-            );
+            new PaperWriter(
+                paper with
+                {
+                    Step = row.Step,
+                },
+                row.State,
+                made,
+                row.Drawing,
+                context,
+                people,
+                press.Citations
+            ).AsRow(index + 1);
     }
 
     /// <summary>The case as it stood after an entry, as far as papers speak of it. Where its tokens and work items were is of no concern here.</summary>

@@ -3,10 +3,13 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers;
 
-/// <summary>Who signs a paper, with which post, and in whose name.</summary>
+/// <summary>Who signs a paper, with which post, and in whose name. The letters after its number say which body issues it.</summary>
 /// <param name="state">the case as it stood when the paper came about</param>
 internal sealed class PaperSigner(CasePaper paper, CaseState state, OrganisationDirectory organisations)
 {
+    private const string Board = "Ban Tổ chức";
+    private const string Commission = "Ủy ban Kiểm tra";
+
     /// <summary>Null: nobody held the post on the paper's day.</summary>
     public Holder? Holder =>
         organisations
@@ -18,39 +21,72 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
         {
             Roles.CellSecretary or Roles.CommitteeSecretary => "BÍ THƯ",
             Roles.CellDeputy or Roles.StandingDeputySecretary => "PHÓ BÍ THƯ",
-            Roles.InspectionHead => "CHỦ NHIỆM",
+            Roles.InspectionHead => Body == Commission ? "CHỦ NHIỆM" : "CHỦ NHIỆM ỦY BAN KIỂM TRA",
+            Roles.OrganisationHead or Roles.ProvincialOrganisationHead when Organ == Board => "TRƯỞNG BAN",
             var other => organisations.Roles.NameOf(other).ToUpperInvariant(),
         };
 
-    /// <summary>T/M for a body, T/L by its order.</summary>
+    /// <summary>The organ of the committee that the series names. Null: the committee or the cell issues the paper itself.</summary>
+    public string? Organ =>
+        Symbol switch
+        {
+            _ when IsOfCell => null,
+            "BTC" or "BTCTU" => Board,
+            "UBKT" or "UBKTTU" => Commission,
+            _ => null,
+        };
+
+    /// <summary>The body in whose name it is signed. Null: the cell, or the whole committee.</summary>
+    public string? Body =>
+        Organ
+        ?? Voted switch
+        {
+            _ when IsOfCell => null,
+            Bodies.FullCommittee => null,
+            Bodies.InspectionCommission => Commission,
+            Bodies.PermanentMembers => "Thường trực",
+            _ => "Ban thường vụ",
+        };
+
+    /// <summary>T/M for a body, T/L by order. Empty for the head of a board, which is no collective.</summary>
     public string Behalf
     {
         get
         {
             if (IsOfCell)
                 return "T/M CHI BỘ";
-            var body = Voted switch
-            {
-                Bodies.InspectionCommission => "ỦY BAN KIỂM TRA",
-                Bodies.FullCommittee => paper.Issuer == organisations.Root ? "TỈNH ỦY" : "ĐẢNG ỦY",
-                Bodies.PermanentMembers => "THƯỜNG TRỰC",
-                _ => "BAN THƯỜNG VỤ",
-            };
-            return $"{(paper.Drawn.Signs is null ? "T/M" : "T/L")} {body}";
+            if (Organ == Board)
+                return (Holder?.Role ?? Role) == Head ? "" : "T/L TRƯỞNG BAN";
+            var body = Body?.ToUpperInvariant() ?? (IsOfProvince ? "TỈNH ỦY" : "ĐẢNG ỦY");
+            return $"{(Role == Head ? "T/M" : "T/L")} {body}";
         }
     }
 
-    private string Role
+    /// <summary>The letters after a number that is written by hand. A drawing cannot know which level will issue the paper.</summary>
+    public string Series
     {
         get
         {
-            if (paper.Drawn.Signs is { } drawn)
-                return drawn;
+            if (Symbol is not ("CB" or "ĐU" or "TU"))
+                return paper.Drawn.Series;
+            var kind = paper.Drawn.Series.Split('/')[0];
             if (IsOfCell)
-                return Roles.CellSecretary;
-            return Voted == Bodies.InspectionCommission ? Roles.InspectionHead : Roles.CommitteeSecretary;
+                return $"{kind}/CB";
+            return IsOfProvince ? $"{kind}/TU" : $"{kind}/ĐU";
         }
     }
+
+    private string? Symbol => paper.Drawn.Series.Split('/').ElementAtOrDefault(1);
+
+    private string Role => paper.Drawn.Signs ?? Head;
+
+    private string Head =>
+        Body switch
+        {
+            Board => IsOfProvince ? Roles.ProvincialOrganisationHead : Roles.OrganisationHead,
+            Commission => Roles.InspectionHead,
+            _ => IsOfCell ? Roles.CellSecretary : Roles.CommitteeSecretary,
+        };
 
     /// <summary>The body of the issuer that voted last in the case.</summary>
     private string? Voted =>
@@ -59,6 +95,8 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             .Select(visit => visit.Body)
             .LastOrDefault(body => body?.Organisation == paper.Issuer)
             ?.Body;
+
+    private bool IsOfProvince => paper.Issuer == organisations.Root;
 
     private bool IsOfCell =>
         organisations.Find(paper.Issuer) is not null

@@ -25,7 +25,8 @@ public sealed class PaperWriter(
     CaseEntry entry,
     Definition definition,
     ViewContext vietnamese,
-    IReadOnlyDictionary<PersonId, string> people
+    IReadOnlyDictionary<PersonId, string> people,
+    Citations citations
 )
 {
     private readonly Dictionary<string, object?> root = [];
@@ -70,7 +71,11 @@ public sealed class PaperWriter(
         if (paper.Row is { } row && Repeat(paper.Drawn.Rows) is { } repeat)
             root["row"] = OfRow(repeat.Fields, row);
         root["from"] = state.Visits.GetValueOrDefault(paper.Step)?.From is { } from ? Words((from, true)) : [];
-        root["grounds"] = Cited([.. Grounds().Select(ground => ground.Cited).OfType<string>().Distinct()]);
+        root["grounds"] = Citations.Joined(
+            Grounds()
+                .Where(ground => ground.Cited is not null)
+                .SelectMany(ground => citations.Of(ground.Cited!, IsOfAnotherDay(ground.Rule) ? null : paper.Date))
+        );
         root["paper"] = OfPaper();
         root["case"] = Words(
             ("number", state.Number),
@@ -78,6 +83,7 @@ public sealed class PaperWriter(
             ("procedure", definition.Name.Vi),
             ("organisation", Name(state.Organisation)),
             ("above", Above(state.Organisation)),
+            ("period", state.Occasion?.Period?.Name.Vi),
             ("openedOn", Day(state.OpenedAt.Day))
         );
         root["subject"] = OfSubject();
@@ -86,13 +92,7 @@ public sealed class PaperWriter(
         root["missing"] = Missing
             .Select(one => Words(("name", PersonNames.Written(one.Name)), ("reason", one.Reason)))
             .ToList();
-        root["totals"] = List.GroupBy(row => row.GetValueOrDefault("grade") as string)
-            .Where(same => same.Key is not null)
-            .OrderByDescending(same => same.Count())
-            .Select(same =>
-                Words(("grade", same.Key), ("count", same.Count()), ("share", Percent.Of(same.Count(), List.Count)))
-            )
-            .ToList();
+        root["totals"] = ListedGrades.Totals(List);
         return root;
     }
 
@@ -114,22 +114,11 @@ public sealed class PaperWriter(
             root[step] = OfVisit(step, visit);
         root["step"] = root.GetValueOrDefault(paper.Step);
         root["no"] = number;
-        var graded = state
-            .Written.Where(visit => !visit.Value.Lapsed && GradeOf(visit.Value).Length > 0)
-            .OrderByDescending(visit => visit.Value.At.Milliseconds)
-            .ToArray();
-        // an organisation is graded twice, itself and its leadership: the row says which
-        var which = graded.Length == 0 || graded.Any(visit => visit.Key == paper.Step) ? paper.Step : graded[0].Key;
-        root["name"] = state.Subject.Person is null
-            ? $"{Name(state.Organisation)}: {definition.Nodes.GetValueOrDefault(which)?.Label.Vi}"
-            : PersonNames.Written(state.Subject.Name);
         root["cell"] = Name(state.Organisation);
-        root["grade"] = graded.Select(visit => GradeOf(visit.Value)).FirstOrDefault();
+        ListedGrades.AddTo(root, state, definition, paper.Step);
         root["subject"] = OfSubject();
         return root;
     }
-
-    private static string GradeOf(Visit visit) => visit.Found is { } found ? Value.At(found, "gradeName").Print() : "";
 
     /// <summary>The rule values on which it stands, each as a paper cites it; null for one without a text that we know.</summary>
     public IEnumerable<(string? Cited, Text Words, string? Rule)> Grounds()
@@ -148,7 +137,7 @@ public sealed class PaperWriter(
     private RuleValue? InForce(string id)
     {
         if (
-            definition.RulesOn.Any(bound => bound.Names(id))
+            IsOfAnotherDay(id)
             && state.RulesUsed.LastOrDefault(value => value.StartsWith($"{id}@", StringComparison.Ordinal)) is { } used
             && vietnamese.Rules.Find(used) is { } held
         )
@@ -185,9 +174,7 @@ public sealed class PaperWriter(
                     yield return (new(rule.Vi, rule.En), rule.Id);
     }
 
-    /// <summary>A text that is cited with its article is not cited once more as a whole.</summary>
-    private static List<string> Cited(ImmutableArray<string> grounds) =>
-        [.. grounds.Where(one => !grounds.Any(other => other.StartsWith($"{one}, ", StringComparison.Ordinal)))];
+    private bool IsOfAnotherDay(string? rule) => rule is not null && definition.RulesOn.Any(bound => bound.Names(rule));
 
     /// <summary>The people whose names it may need.</summary>
     public static IReadOnlyCollection<PersonId> PeopleIn(
@@ -230,20 +217,27 @@ public sealed class PaperWriter(
     private Dictionary<string, object?> OfPaper()
     {
         var signer = new PaperSigner(paper, state, vietnamese.Organisations);
-        return Words(
+        var committee = Committee(paper.Issuer);
+        var above = Above(paper.Issuer);
+        var organ = signer.Organ;
+        var words = Words(
             ("code", paper.Drawn.Code),
             ("name", paper.Drawn.Name.Vi),
             ("number", paper.Number),
-            ("series", paper.Drawn.Series),
+            ("series", signer.Series),
             ("date", LongDay(paper.Date)),
             ("place", Place(paper.Issuer)),
-            ("above", Above(paper.Issuer)?.ToUpperInvariant()),
-            ("issuer", Committee(paper.Issuer).ToUpperInvariant()),
-            ("issuerName", Committee(paper.Issuer)),
-            ("body", signer.Behalf),
+            ("above", (organ is null ? above : committee)?.ToUpperInvariant()),
+            ("aboveName", CommitteeNames.Of(above ?? "cấp ủy cấp trên")),
+            ("issuer", (organ ?? committee).ToUpperInvariant()),
+            ("issuerName", $"{organ} {committee}".Trim()),
+            ("bodyName", $"{signer.Body} {committee}".Trim()),
             ("post", signer.Post),
             ("signer", signer.Holder is { } holder ? Name(holder.Person) : null)
         );
+        // the head of a board signs in his own name, and that leaves no dotted line
+        words["body"] = signer.Behalf;
+        return words;
     }
 
     private Dictionary<string, object?> OfSubject()
@@ -271,11 +265,14 @@ public sealed class PaperWriter(
             words["outcome"] = human.Outcome(visit.Outcome)?.Label.Vi;
             words[$"outcome-{visit.Outcome}"] = true;
             if (human.Issues is not null && state.Papers.LastOrDefault(one => one.Step == step) is { } issued)
-                words["paper"] = Words(("number", issued.Number), ("date", LongDay(issued.Date)));
+                words["paper"] = Words(("number", issued.Number), ("date", $"ngày {Day(issued.Date)}"));
             if (visit.Vote is { } vote)
                 words["vote"] = OfVote(vote, visit);
             if (visit.Found is { } found)
+            {
                 Add(words, human.Paths, found);
+                ResultPhrases.Reword(words, human, visit.Outcome, found);
+            }
         }
         return words;
     }
@@ -298,6 +295,7 @@ public sealed class PaperWriter(
                                 Add(cells, path.Columns, row.Json);
                                 return cells;
                             })
+                            .Select(Numbered)
                             .ToList()
                 );
     }
@@ -354,7 +352,7 @@ public sealed class PaperWriter(
             ("invalid", Count(VoteSheetFields.Collected) - Count(VoteSheetFields.Valid)),
             ("threshold", Rule(vote.Rule)),
             ("quorum", Rule(vote.Quorum)),
-            ("words", vote.Vi)
+            ("words", ResultPhrases.OfVote(vote, visit.Outcome))
         );
         if (visit.Outcome == Vote.Reached)
             words["reached"] = true;
@@ -365,8 +363,8 @@ public sealed class PaperWriter(
         return words;
     }
 
-    /// <summary>The rule value by "id@version" with its source.</summary>
-    private string? Rule(string used) => vietnamese.Rules.Find(used)?.Cited.Vi;
+    /// <summary>The rule value by "id@version", as part of a sentence.</summary>
+    private string? Rule(string used) => vietnamese.Rules.Find(used) is { } rule ? ResultPhrases.OfRule(rule.Vi) : null;
 
     private Dictionary<string, object?> OfRow(ImmutableArray<Field> fields, JsonElement data)
     {
@@ -386,6 +384,7 @@ public sealed class PaperWriter(
                 FieldType.Repeat when value.ValueKind == JsonValueKind.Array => value
                     .EnumerateArray()
                     .Select(row => OfRow(field.Fields, row))
+                    .Select(Numbered)
                     .ToList(),
                 FieldType.Scores when value.ValueKind == JsonValueKind.Object => PaperScoreWords.Of(
                     field.Scores!,
@@ -399,12 +398,13 @@ public sealed class PaperWriter(
             };
             if (
                 field.Fields.FirstOrDefault(column => column.Type == FieldType.Member) is { } who
-                && words[field.Id] is List<Dictionary<string, object?>> rows
+                && value.ValueKind == JsonValueKind.Array
             )
-                words[field.Id + PaperWords.ByName] = rows.OrderBy(
-                        row => NameOrder.Of(row.GetValueOrDefault(who.Id) as string ?? ""),
-                        StringComparer.Ordinal
-                    )
+                words[field.Id + PaperWords.ByName] = value
+                    .EnumerateArray()
+                    .Select(row => OfRow(field.Fields, row))
+                    .OrderBy(row => NameOrder.Of(row.GetValueOrDefault(who.Id) as string ?? ""), StringComparer.Ordinal)
+                    .Select(Numbered)
                     .ToList();
             if (field.Type == FieldType.YesNo && value.ValueKind == JsonValueKind.True)
                 words[$"{field.Id}-yes"] = true;
@@ -414,6 +414,13 @@ public sealed class PaperWriter(
                 words[field.Id] = OfRow(fieldsThere, row);
         }
         return words;
+    }
+
+    /// <summary>Gives a row its number, unless it has a field of that name.</summary>
+    private static Dictionary<string, object?> Numbered(Dictionary<string, object?> row, int index)
+    {
+        row.TryAdd("no", index + 1);
+        return row;
     }
 
     /// <summary>The row of an earlier step that a choice from its rows names.</summary>

@@ -15,7 +15,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>The papers of cases that never were: told as stories by the examples of their drawings, in the built-in scene.</summary>
-public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache register)
+public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache register, PaperPress press)
 {
     private const int MostKept = 60;
 
@@ -54,7 +54,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
             var (told, _) = await simulations.TellAsync(scenario, scenario.Cases[0], definition, cancel);
             if (
                 told is not null
-                && Of(told.Run.Province)
+                && Of(told.Run.Province, press.Citations)
                     .Where(one =>
                         one.Procedure == definition.Id && one.Paper.Drawn.Code == paper.Code && one.Paper.Step == step
                     )
@@ -68,7 +68,10 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
     }
 
     /// <summary>Every paper of every case of a story.</summary>
-    public static IEnumerable<(string Procedure, CasePaper Paper, PaperWriter Writer)> Of(SimulatedProvince province)
+    public static IEnumerable<(string Procedure, CasePaper Paper, PaperWriter Writer)> Of(
+        SimulatedProvince province,
+        Citations citations
+    )
     {
         var viewer = new Viewer("", new PersonId(1), "", "", [], false, province.Today);
         var context = new ViewContext(
@@ -98,7 +101,8 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
                             one.Entries.First(entry => entry.Number == paper.Entry),
                             one.Definition,
                             context,
-                            names
+                            names,
+                            citations
                         )
                         {
                             List = list,

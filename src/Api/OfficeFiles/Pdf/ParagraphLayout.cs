@@ -107,8 +107,7 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
     {
         itemsOfList[list] = itemsOfList.GetValueOrDefault(list) + 1;
         var text = lists.MarkOf(list, itemsOfList[list]) + " ";
-        var font = typeface.Font(look.Size);
-        return new(look.Left - typeface.WidthOf(text, font), look.Height * Baseline, text, font);
+        return new(look.Left - SheetLayout.Indent, look.Height * Baseline, text, typeface.Font(look.Size));
     }
 
     private static IEnumerable<Mark> Borders(WordStyles.Look look, double width, bool isFirst, bool isLast)

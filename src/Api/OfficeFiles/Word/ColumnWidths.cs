@@ -76,6 +76,7 @@ internal sealed class ColumnWidths(int most)
             or ' '
             or '\u00a0' => 90,
             'm' or 'w' or 'M' or 'W' or '%' => 230,
+            '…' => 280,
             _ when char.IsUpper(letter) => 200,
             _ => 140,
         };

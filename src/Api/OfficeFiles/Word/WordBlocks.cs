@@ -78,6 +78,9 @@ internal sealed class WordBlocks(WordLists lists, int across)
             // a letter has no name of its kind: what it is about stands below its number
             case var _ when classes.Contains("letter"):
                 return Lines(element.Children.Where(line => line.LocalName != "h1"), _ => WordStyles.Letter);
+            case { LocalName: "div" } when classes.Contains("together"):
+                var parts = In(element, style);
+                return [.. parts.SkipLast(1).Select(part => part.KeptWithNext()), .. parts.TakeLast(1)];
             case { LocalName: "div" or "article" or "section" or "header" }:
                 return In(element, classes.Contains("sign") ? WordStyles.Sign : style);
             case { LocalName: "ul" or "ol" }:
@@ -90,6 +93,8 @@ internal sealed class WordBlocks(WordLists lists, int across)
                 var own = StyleOf(element, classes, style);
                 if (new WordLine().Add(element, default).InStyle(own) is not { } paragraph)
                     return [];
+                if (own == WordStyles.Body && IsHeading(element))
+                    return [new Block(paragraph).KeptWithNext()];
                 return own == WordStyles.About
                     ?
                     [
@@ -103,6 +108,10 @@ internal sealed class WordBlocks(WordLists lists, int across)
                     : [new(paragraph)];
         }
     }
+
+    /// <summary>A paragraph that is bold throughout.</summary>
+    private static bool IsHeading(IElement paragraph) =>
+        paragraph.ChildNodes is [IElement { LocalName: "strong" or "b" }];
 
     private static string StyleOf(IElement element, ITokenList classes, string style) =>
         element.LocalName switch

@@ -75,7 +75,12 @@ internal static class WordStyles
             Bold = true,
             StaysWithNext = true,
         },
-        new(Dashes, "Gạch dưới trích yếu") { Stands = Middle, After = 240 },
+        new(Dashes, "Gạch dưới trích yếu")
+        {
+            Stands = Middle,
+            After = 240,
+            StaysWithNext = true,
+        },
         new(Letter, "Trích yếu công văn")
         {
             Stands = Middle,
@@ -275,7 +280,7 @@ internal static class WordStyles
                 LineRule = W.LineSpacingRuleValues.Exact,
             },
             look.Id == Item
-                ? new W.Indentation { Left = $"{look.Left}", Hanging = $"{Indent / 2}" }
+                ? new W.Indentation { Left = $"{look.Left}", Hanging = $"{Indent}" }
                 : new W.Indentation { FirstLine = $"{look.FirstLine}", Right = $"{look.Right}" },
             new W.Justification { Val = look.Stands }
         );

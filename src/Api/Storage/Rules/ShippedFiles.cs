@@ -8,12 +8,12 @@ namespace Procedures.Api.Storage.Rules;
 /// <param name="Province">whose rule values beat the country's</param>
 public sealed record ShippedFiles(string Folder, string? Province)
 {
-    private static readonly string[] MayBeWrittenOver = ["rules", "templates", "posts", "mails"];
+    private static readonly string[] Folders = ["rules", "regulations", "templates", "posts", "mails"];
 
-    /// <summary>What an office may write over.</summary>
+    /// <summary>What an office may write over, and the regulations that papers cite.</summary>
     public Shipped Shipped { get; } =
         new(
-            MayBeWrittenOver
+            Folders
                 .Select(name => Path.Combine(Folder, name))
                 .Where(Directory.Exists)
                 .SelectMany(Directory.EnumerateFiles)

@@ -196,13 +196,18 @@ internal sealed class ElectionDay
             );
     }
 
-    /// <summary>Who sat in the body, or held the post, until the day before.</summary>
-    public bool Sat(Election step, PersonId person) =>
-        step.Role is { } role
-            ? look
-                .Facts.Organisations.PostsOf(person, On.AddDays(-1))
-                .Any(post => post.Role == role && post.Organisation == Organisation)
-            : Committee(step).Contains(person);
+    /// <summary>Who sat in the body, or held the post, until the day before. A cell's secretary and deputy led it, whether or not the register gives them a seat.</summary>
+    public bool Sat(Election step, PersonId person)
+    {
+        var roles = look
+            .Facts.Organisations.PostsOf(person, On.AddDays(-1))
+            .Where(post => post.Organisation == Organisation)
+            .Select(post => post.Role);
+        if (step.Role is { } role)
+            return roles.Contains(role);
+        var ledTheCell = roles.Any(held => held is Roles.CellSecretary or Roles.CellDeputy);
+        return Committee(step).Contains(person) || ledTheCell && step.Body is null or Bodies.CellCommittee;
+    }
 
     /// <summary>The committee that convened the meeting.</summary>
     public ImmutableHashSet<PersonId> Committee(Election step) =>

@@ -289,7 +289,7 @@ internal sealed class GradedBallot
         if (result is null)
             return new(GradedVote.NoneReached, words) { Record = Record(null, how, sum, words) };
         if (Ending(result) is { } outcome)
-            return new(outcome, words) { Record = Record(result.Grade, how, sum, words) };
+            return new(outcome, words) { Record = Record(result, how, sum, words) };
         return Refuse(
             errors,
             Value.At(look.Typed, GradedFields.Listed).IsEmpty ? GradedFields.Votes : GradedFields.Listed,
@@ -383,19 +383,26 @@ internal sealed class GradedBallot
                 errors.Add($"{GradedFields.Tellers}[{at}].{GradedFields.Member}", own);
     }
 
+    /// <summary>A grade that is only proposed may need more votes of its own than the others.</summary>
+    private RuleValue ThresholdOf(BallotGrade? result, string? how) =>
+        result is { Decides: false, Grade.ToPropose: { } rule } && how != GradedCounting.Accumulated
+            ? look.Rule(rule)
+            : threshold;
+
     /// <param name="before">the ballot that still holds when this one did not come about</param>
     private System.Text.Json.JsonElement Record(
-        Grade? grade,
+        BallotGrade? result,
         string? how,
         int sum,
         Text words,
         LastBallot? before = null
     )
     {
+        var measure = ThresholdOf(result, how);
         var record = new JsonObject
         {
             ["sum"] = sum,
-            ["needed"] = Needed,
+            ["needed"] = NeededBy(measure),
             ["base"] = Whole,
             ["valid"] = Typed(VoteSheetFields.Valid),
             ["invalid"] = Math.Max(0, Typed(VoteSheetFields.Collected) - Typed(VoteSheetFields.Valid)),
@@ -409,7 +416,7 @@ internal sealed class GradedBallot
                     )
                 )
             ),
-            ["threshold"] = threshold.Cited.Vi,
+            ["threshold"] = measure.Cited.Vi,
             ["words"] = words.Vi,
         };
         if (Value.At(look.Typed, GradedFields.Listed).IsEmpty && Count() is { Running: { IsEmpty: false } sums })
@@ -418,7 +425,7 @@ internal sealed class GradedBallot
             ]);
         if (before is not null)
             record[Before] = System.Text.Json.JsonSerializer.SerializeToNode(before, CaseJson.Options);
-        if (grade is not null)
+        if (result?.Grade is { } grade)
             (record["grade"], record["gradeName"], record["how"]) = (grade.Id, grade.Vi, how);
         if (!@base.Excluded.IsEmpty)
             record["notCounted"] = new JsonArray([

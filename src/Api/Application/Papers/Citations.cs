@@ -1,0 +1,93 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Procedures.Api.Application.Shared;
+using Procedures.Own;
+
+namespace Procedures.Api.Application.Papers;
+
+/// <summary>
+/// Words the legal grounds of a paper. A rule value names the text in which it was read, and often outlives that text.
+/// A paper cites the generation of the regulation that is in force on its own day.
+/// </summary>
+public sealed partial class Citations(Shipped shipped)
+{
+    /// <param name="From">the first day in force; null: its date</param>
+    private sealed record Generation(string Type, string Number, DateOnly Date, string Issuer, DateOnly? From)
+    {
+        public string NumberAndDate => $"số {Number}, ngày {Written.Date(Date)}";
+    }
+
+    /// <summary>The generations of each regulation, oldest first.</summary>
+    private readonly Generation[][] regulations =
+    [
+        .. shipped
+            .In("regulations", ".json")
+            .SelectMany(file =>
+                JsonSerializer
+                    .Deserialize<Dictionary<string, Generation[]>>(file.Text, JsonSerializerOptions.Web)!
+                    .Values
+            ),
+    ];
+
+    /// <summary>The texts that a legal basis names, without the remarks that are meant for the screen.</summary>
+    /// <param name="on">null: the texts stay those that are named</param>
+    public IEnumerable<string> Of(string basis, DateOnly? on)
+    {
+        var texts = NextText()
+            .Split(Remark().Replace(basis, ""))
+            .Select(text => DashedDate().Replace(text, WithSlashes));
+        return on is { } day ? texts.Select(text => InForce(text, day)).Where(text => !IsDatedAfter(text, day)) : texts;
+    }
+
+    /// <summary>Each text once, with all its articles.</summary>
+    public static List<string> Joined(IEnumerable<string> cited) =>
+        [
+            .. from citation in cited.Distinct()
+            let articles = Articles().Match(citation).Value
+            group articles by citation[..^articles.Length] into text
+            select text.Key + string.Concat(text),
+        ];
+
+    /// <summary>Another generation numbers its articles differently, so it is cited as a whole.</summary>
+    private string InForce(string text, DateOnly day)
+    {
+        var inForce = regulations
+            .FirstOrDefault(generations => generations.Any(IsNamed))
+            ?.LastOrDefault(generation => (generation.From ?? generation.Date) <= day);
+        return inForce is null || IsNamed(inForce)
+            ? text
+            : $"{inForce.Type} {inForce.NumberAndDate} của {inForce.Issuer}";
+
+        bool IsNamed(Generation generation) => text.Contains(generation.NumberAndDate, StringComparison.Ordinal);
+    }
+
+    private static bool IsDatedAfter(string text, DateOnly day) =>
+        DateOnly.TryParseExact(
+            OwnDate().Match(text).Value,
+            "dd/MM/yyyy",
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var date
+        )
+        && date > day;
+
+    private static string WithSlashes(Match date) =>
+        string.Join('/', date.Value.Split('-').Select(part => part.PadLeft(2, '0')));
+
+    /// <summary>A remark ends the basis. It begins with a small letter, after a colon or a semicolon or in brackets, and is no article.</summary>
+    [GeneratedRegex(@"([:;] | \()(?!điều |điểm |khoản )\p{Ll}[^;]*$")]
+    private static partial Regex Remark();
+
+    [GeneratedRegex(@"; (?=\p{Lu})")]
+    private static partial Regex NextText();
+
+    [GeneratedRegex(@"\b\d{1,2}-\d{1,2}-\d{4}\b")]
+    private static partial Regex DashedDate();
+
+    [GeneratedRegex(@"(?<=, ngày )[\d/]{10}")]
+    private static partial Regex OwnDate();
+
+    [GeneratedRegex(", (điều|điểm|khoản) .*$")]
+    private static partial Regex Articles();
+}

@@ -1,0 +1,69 @@
+using Procedures.Steps;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Papers;
+
+/// <summary>The grades on a paper that lists many cases.</summary>
+internal static class ListedGrades
+{
+    private const string NotGraded = "Chưa xếp loại";
+
+    /// <summary>The merge field that only the row of an organisation has.</summary>
+    private const string Grades = "grades";
+
+    /// <summary>Gives a row its <c>name</c> and <c>grade</c>: that of the paper's own ballot, else of the latest one.</summary>
+    public static void AddTo(Dictionary<string, object?> row, CaseState state, Definition definition, string step)
+    {
+        var ballots = state
+            .Written.Where(visit => !visit.Value.Lapsed && definition.Nodes.GetValueOrDefault(visit.Key) is GradedVote)
+            .OrderBy(visit => visit.Key == step)
+            .ThenBy(visit => visit.Value.Number)
+            .ToList();
+        var (lastStep, last) = ballots.LastOrDefault();
+        row["grade"] = last is null ? null : GradeOf(last);
+        if (state.Subject.Person is not null)
+        {
+            row["name"] = PersonNames.Written(state.Subject.Name);
+            return;
+        }
+
+        // an organisation is graded twice, itself and its leadership: the row says which
+        row["name"] = $"{row["cell"]}: {LabelOf(lastStep ?? step)}";
+        row[Grades] = string.Join(
+            "; ",
+            ballots
+                .Where(visit => visit.Value.Body == last?.Body)
+                .Select(visit => $"{LabelOf(visit.Key)}: {GradeOf(visit.Value)}")
+        );
+
+        string? LabelOf(string id) => definition.Nodes.GetValueOrDefault(id)?.Label.Vi;
+    }
+
+    /// <summary>How many have each grade. An organisation that stands on the list of its members is not one of them.</summary>
+    public static List<Dictionary<string, object?>> Totals(IReadOnlyList<Dictionary<string, object?>> rows)
+    {
+        var members = rows.Where(row => !row.ContainsKey(Grades)).ToList();
+        var counted = members.Count > 0 ? members : rows;
+        return
+        [
+            .. counted
+                .Select(row => row["grade"])
+                .OfType<string>()
+                .CountBy(grade => grade)
+                .OrderByDescending(total => total.Value)
+                .Select(total => new Dictionary<string, object?>
+                {
+                    ["grade"] = total.Key,
+                    ["count"] = total.Value,
+                    ["share"] = Percent.Of(total.Value, counted.Count),
+                }),
+        ];
+    }
+
+    private static string GradeOf(Visit ballot) =>
+        ballot.Found is { } found && Value.At(found, "gradeName") is { IsEmpty: false } grade
+            ? grade.Print()
+            : NotGraded;
+}

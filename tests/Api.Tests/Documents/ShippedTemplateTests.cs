@@ -1,0 +1,134 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using AngleSharp.Html.Parser;
+using Procedures.Api.Application.Figures.Forms;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.OfficeFiles.Word;
+using Procedures.Own;
+using Procedures.Papers;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Documents;
+
+/// <summary>Proofreads every paper of every scenario. See "The proofreader" in docs/testing.md.</summary>
+public sealed class ShippedTemplateTests
+{
+    private static readonly (string Fault, Regex Shows)[] Rules =
+    [
+        ("an empty merge field", new($@"{PaperPress.Blank}|[:;,] *[.;,]|\(\)")),
+        ("a raw code", new(@"\{|#\d|\b[a-z]{2,}(-[a-z]{2,}|[A-Z][a-z])|\b(True|False|true|false|null|System)\b")),
+        (
+            "a date of another form",
+            new(@"\b\d+-\d+-\d+\b|\b(\d/\d\d?|\d\d/\d)/\d{4}|\S, ngày \d+ tháng \d+ năm \d+[ .,;:]")
+        ),
+        ("words of the screen", new(@"Cần \d+/\d+|tán thành, cần \d|Trúng cử \d+/|[Gg]iả định")),
+        ("a sentence that ends twice", new(@"\.\.|\.[;,]")),
+        ("“Như trên” without an addressee", new(@"Như trên(?<!Kính gửi[\s\S]*)")),
+    ];
+
+    private static readonly IReadOnlyDictionary<string, string> Texts = ToldPapers.Files.Shipped.Templates;
+
+    /// <summary>Prints the lines that a template leaves for handwriting as underscores, so that dots mean a missing value.</summary>
+    private static readonly PaperType Proofs = new PaperPress(
+        new Shipped(Texts.ToDictionary(text => $"templates/{text.Key}.html", text => text.Value.Replace('…', '_')))
+    ).On(OwnLayer.Empty, default);
+
+    private static readonly Lazy<ILookup<string, ToldPapers.Told>> Printed = new(PrintAll);
+
+    /// <summary>Parts are read within their templates. The half-year report belongs to no case.</summary>
+    public static TheoryData<string> Templates =>
+        [.. Texts.Keys.Where(name => !name.StartsWith('_') && name != HalfYearPapers.Template)];
+
+    [Theory, MemberData(nameof(Templates))]
+    public void A_clerk_finds_no_fault_in_its_papers(string template)
+    {
+        var papers = Printed.Value[template].ToList();
+        papers.ShouldNotBeEmpty(
+            "No scenario prints this template. Add one to its procedure, or to tests/Examples/papers."
+        );
+
+        var faults = papers.SelectMany(paper => FaultsIn(Proofs.Print(template, paper.Writer.Write())));
+
+        faults.Distinct().ShouldBeEmpty();
+    }
+
+    [Theory]
+    [InlineData("<p>Nơi họp: ……</p>", "an empty merge field")]
+    [InlineData("<p>Ban kiểm phiếu: .</p>", "an empty merge field")]
+    [InlineData("<table><tbody> </tbody></table>", "a table or list without rows")]
+    [InlineData("<p>Mức not-completed</p>", "a raw code")]
+    [InlineData("<p>ngày 26-7-2026</p>", "a date of another form")]
+    [InlineData("<p>số 01, ngày 05 tháng 01 năm 2026 của chi bộ</p>", "a date of another form")]
+    [InlineData("<p>9/9 tán thành, cần 5</p>", "words of the screen")]
+    public void The_proofreader_sees(string html, string fault) =>
+        FaultsIn(html).ShouldHaveSingleItem().ShouldStartWith(fault);
+
+    [Fact]
+    public async Task No_page_begins_with_a_signature()
+    {
+        var longest = Printed
+            .Value.OrderBy(papers => papers.Key)
+            .Select(papers => papers.MaxBy(paper => paper.Html.Length)!.Html)
+            .ToList();
+        var beginnings = longest
+            .SelectMany(html => new HtmlParser().ParseDocument(html).QuerySelectorAll(".ends"))
+            .Select(signatures => Regex.Escape(LinesOf(signatures.InnerHtml).Trim().Split('\n')[0]))
+            .Distinct();
+        var alone = new Regex($@"^\d+ ({string.Join('|', beginnings)})");
+
+        var file = PdfFileTests.FileOf(longest);
+        KeepToLookAt(longest, file);
+
+        var pages = await Poppler.PagesAsync(file);
+        pages.Length.ShouldBeGreaterThan(longest.Count, "some papers have a second page");
+        pages.Where(page => alone.IsMatch(page)).ShouldBeEmpty();
+    }
+
+    private static ILookup<string, ToldPapers.Told> PrintAll()
+    {
+        var papers = Directory
+            .GetDirectories(ToldPapers.Folder, "scenarios", SearchOption.AllDirectories)
+            .Append(Path.Combine(Repository.Root, "tests", "Examples", "papers"))
+            .SelectMany(Directory.GetFiles)
+            .Order()
+            .SelectMany(ToldPapers.ToTheEnd)
+            .DistinctBy(paper => (paper.Template, paper.Html))
+            .ToList();
+
+        // the plain template prints any paper that has none of its own
+        var any = papers.First(paper => paper.Number is not null);
+        papers.Add(
+            any with
+            {
+                Template = TemplateTexts.Plain,
+                Html = ToldPapers.Press.Print(null, any.Writer.Write()),
+            }
+        );
+        return papers.ToLookup(paper => paper.Template);
+    }
+
+    private static IEnumerable<string> FaultsIn(string html)
+    {
+        const int Context = 30;
+        if (Regex.IsMatch(html, @"<(tbody|ol|ul)>\s*</"))
+            yield return "a table or list without rows";
+        var text = LinesOf(html);
+        foreach (var (fault, shows) in Rules)
+        foreach (Match found in shows.Matches(text))
+            yield return $"{fault}: {text[Math.Max(0, found.Index - Context)..found.Index]}{found}".Replace('\n', '|');
+    }
+
+    private static string LinesOf(string html)
+    {
+        var lines = Regex.Replace(html, "</(p|li|td|th|div|h1)>|<br>", "\n").Replace("<span class=\"gap\">", "_");
+        return WebUtility.HtmlDecode(Regex.Replace(lines, "<[^>]*>", ""));
+    }
+
+    private static void KeepToLookAt(List<string> papers, byte[] pdf)
+    {
+        var folder = Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts", "tests")).FullName;
+        File.WriteAllBytes(Path.Combine(folder, "papers.pdf"), pdf);
+        using var word = File.Create(Path.Combine(folder, "papers.docx"));
+        WordFile.Write(word, [.. papers.Select(html => new WordPaper(html))], "Văn bản");
+    }
+}
