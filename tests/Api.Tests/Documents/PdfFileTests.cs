@@ -66,7 +66,9 @@ public sealed class PdfFileTests
     {
         var pages = await PagesAsync($"<table>{head}{Times(100, row => $"<tr><td>Người {row}</td></tr>")}</table>");
 
-        pages.Select(page => page.Split(" Người")[0]).ShouldBe(["Họ và tên", "2 Họ và tên", "3 Họ và tên"]);
+        pages
+            .Select(page => page.Split(" Người")[0])
+            .ShouldBe(["Họ và tên", "2 Họ và tên", "3 Họ và tên", "4 Họ và tên"]);
         pages.Sum(page => page.AsSpan().Count("Người")).ShouldBe(100);
     }
 

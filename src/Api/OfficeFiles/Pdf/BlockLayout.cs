@@ -110,7 +110,7 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
     private static Strip Ruled(Row row, Row? below)
     {
         var content = SideBySide(row);
-        var height = content.Height + 2 * SheetLayout.Above;
+        var height = content.Height + 2 * SheetLayout.Above + LineMark.Thickness;
         List<Mark> marks =
         [
             .. row.Cells.Where(cell => cell.IsShaded).Select(cell => new ShadeMark(cell.Left, 0, cell.Width, height)),

@@ -22,7 +22,9 @@ internal sealed record TextMark(double X, double Y, string Text, XFont Font) : M
 
 internal sealed record LineMark(double X, double Y, double Width = 0, double Height = 0) : Mark(X, Y)
 {
-    private static readonly XPen Thin = new(XColors.Black, 0.5);
+    public const double Thickness = 10;
+
+    private static readonly XPen Thin = new(XColors.Black, Thickness / PerPoint);
 
     public override void Draw(XGraphics page) =>
         page.DrawLine(Thin, Start, Start + new XVector(Width / PerPoint, Height / PerPoint));
