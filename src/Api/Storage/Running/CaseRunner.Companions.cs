@@ -1,5 +1,6 @@
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
@@ -70,9 +71,13 @@ public sealed partial class CaseRunner
     /// <param name="plan">runs inside the transaction while no other such act does, and again after a lost race</param>
     public async Task<Refusal?> HandleAllAsync(Func<ITransaction, Task<ManyCommands>> plan)
     {
+        var changedTree = false;
         try
         {
-            await PersistAsync(() => database.RunAsync(StepsAsync, alone: true), default);
+            var results = await PersistAsync(() => database.RunAsync(StepsAsync, alone: true), default);
+            if (changedTree && TreeChanged is { } follow)
+                await follow();
+            await ToldAsync([.. results], default);
             return null;
         }
         catch (RefusedException refused)
@@ -80,19 +85,24 @@ public sealed partial class CaseRunner
             return refused.Refusal;
         }
 
-        async Task<bool> StepsAsync(ITransaction transaction)
+        async Task<List<RunResult>> StepsAsync(ITransaction transaction)
         {
             await AuditLog.NextAsync(transaction, 0);
             var (commands, calls) = await plan(transaction);
             var shared = new SharedTransaction(transaction);
+            var results = new List<RunResult>();
+            ReferenceData? current = null;
             foreach (var (@case, command) in commands)
-                if (
-                    await StepAsync(shared, @case, new Attempt(command) { Alone = true }, null)
-                    is RunResult.Refused refused
-                )
+            {
+                var attempt = new Attempt(command) { Alone = true, ReferenceData = current };
+                results.Add(await StepAsync(shared, @case, attempt, null));
+                if (results[^1] is RunResult.Refused refused)
                     throw new RefusedException(refused.Refusal);
+                current = attempt.LeftBehind ?? current;
+                changedTree |= attempt.ChangedTree;
+            }
             await transaction.CommitAsync(calls);
-            return true;
+            return results;
         }
     }
 

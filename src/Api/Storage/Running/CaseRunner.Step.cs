@@ -255,6 +255,9 @@ public sealed partial class CaseRunner
         /// <summary>The reference data after the rows that were sent last; null: none were sent.</summary>
         public ReferenceData? LeftBehind { get; private set; }
 
+        /// <summary>The rows that were sent last change posts or the tree.</summary>
+        public bool ChangedTree { get; private set; }
+
         /// <summary>A lost race is decided again only while the work item is the one that the person saw.</summary>
         public void HoldToSeenVersion(CaseState @case)
         {
@@ -269,6 +272,7 @@ public sealed partial class CaseRunner
         public void Remember(StepRows rows, RunResult.Done answer, ReferenceData current)
         {
             sent = (rows.Head, answer);
+            ChangedTree = rows.Tree is not null;
             LeftBehind = rows.Tree is { } tree ? current with { Directory = tree } : current;
         }
 
