@@ -6,7 +6,9 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Imports;
 using Procedures.Api.Application.Leading;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.WorkItems;
@@ -67,6 +69,8 @@ internal sealed class Host : IAsyncDisposable
             .AddJobs(configuration)
             .AddCases()
             .AddWorkItems()
+            .AddPapers()
+            .AddSigning()
             .AddCampaigns()
             .AddLeading()
             .AddOrganisations()

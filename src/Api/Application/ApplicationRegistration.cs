@@ -15,6 +15,7 @@ using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Search;
 using Procedures.Api.Application.Setup;
+using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.WorkItems;
@@ -43,6 +44,7 @@ public static class ApplicationRegistration
             .AddOrganisations()
             .AddFigures()
             .AddPapers()
+            .AddSigning()
             .AddOverrides()
             .AddDesigning()
             .AddImports(configuration)

@@ -18,6 +18,7 @@ using Procedures.Api.Host.Endpoints.Ratings;
 using Procedures.Api.Host.Endpoints.Register;
 using Procedures.Api.Host.Endpoints.Rules;
 using Procedures.Api.Host.Endpoints.Setup;
+using Procedures.Api.Host.Endpoints.Signing;
 using Procedures.Api.Host.Endpoints.Timers;
 using Procedures.Api.Host.Endpoints.TwoPeople;
 using Procedures.Api.Host.Endpoints.WorkItems;
@@ -98,6 +99,9 @@ try
     app.MapSetup();
     app.MapApprovals();
     app.MapPaperRegister();
+    app.MapIssuing();
+    app.MapSigning();
+    app.MapSignedFiles();
     app.MapOutbox();
     app.MapDigest();
     app.MapCalendars();

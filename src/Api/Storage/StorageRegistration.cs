@@ -22,6 +22,7 @@ using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Search;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Signing;
 using Procedures.Api.Storage.Timers;
 using Procedures.Api.Storage.WorkItems;
 
@@ -156,6 +157,8 @@ public static class StorageRegistration
         services.AddSingleton<ExportLogStore>();
         services.AddSingleton<LateWorkStore>();
         services.AddSingleton<UrgingStore>();
+        services.AddSingleton<SigningStore>();
+        services.AddSingleton<SignedFileStore>();
         services.AddSingleton<WeekFigureStore>();
         services.AddSingleton<MailChoiceStore>();
         services.AddSingleton<CalendarFeedStore>();

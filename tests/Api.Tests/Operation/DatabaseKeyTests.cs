@@ -7,6 +7,7 @@ using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Signing;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Access;
 using Procedures.Api.Tests.Designer;
@@ -105,6 +106,8 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
                     "file_parts.content",
                     "frozen_papers.content",
                     "sessions.id_token",
+                    "signing_requests.content",
+                    "signed_files.content",
                 ],
                 ignoreOrder: true
             );
@@ -187,6 +190,23 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
         await host.Get<SheetDraftStore>().SaveAsync(account.Person, Sheet, typed, seen: null);
         await host.Get<FrozenPaperStore>()
             .AddAsync(new(@case, "notice", 0, false, Denouncer), host.Get<CaseClock>().Now, default);
+        var draft = new SubmittedDraft
+        {
+            Name = new("Thông báo"),
+            Subject = Denouncer,
+            Papers = [],
+            SubmittedBy = Inspector,
+        };
+        var request = new SigningRequest(
+            id,
+            new(@case, 1),
+            new(host.Cell),
+            account.Person,
+            SigningStates.Waiting,
+            draft
+        );
+        await host.Get<IDatabase>().WriteAsync([host.Get<SigningStore>().Adding(request)]);
+        await host.Get<SignedFileStore>().AddOriginalAsync(id, @case, Encoding.UTF8.GetBytes(Letter));
         var session = await host.Get<Sessions>()
             .BeginAsync(account, SessionKind.Provider, new("", ""), idToken: Denouncer);
         using var scan = new ByteArrayContent(Encoding.UTF8.GetBytes(Letter));
@@ -237,6 +257,10 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
         (await inspector.GetStringAsync($"/api/files/{work.File}")).ShouldBe(Letter);
         (await host.Get<DraftStore>().FindAsync(work.Case, 1, person))!.Data.GetString().ShouldBe(Denouncer);
         (await host.Get<SheetDraftStore>().FindAsync(person, Sheet))!.Data.GetString().ShouldBe(Denouncer);
+        (await host.Get<SigningStore>().FindAsync($"{work.Case}"))!.Draft.Subject.ShouldBe(Denouncer);
+        (await host.Get<SignedFileStore>().ContentAsync($"{work.Case}", SignedFileStore.Original)).ShouldBe(
+            Encoding.UTF8.GetBytes(Letter)
+        );
         (await host.Get<Sessions>().IdTokenAsync(work.Session)).ShouldBe(Denouncer);
         await host.ProgramAsync(work.PhoneOwner, code: await work.Phone.CodeAsync(host.Now.AddSeconds(30)));
     }

@@ -87,6 +87,14 @@ internal sealed partial class Walk
         "/q/{id}/{paper}",
         // no paper has taken a number
         "/cases/{id}/papers/{paper}/correct",
+        "/cases/{id}/papers/{paper}/status",
+        "/cases/{id}/papers/{paper}/signed/{file}",
+        "/api/cases/{id}/papers/{paper}/status",
+        "/api/cases/{id}/papers/{paper}/signed/{file}",
+        "/api/signing/drafts/{id}",
+        "/papers/issued",
+        "/papers/issued/pdf",
+        "/api/papers/issued/pdf",
         "/papers/number",
         "/papers/scan",
         "/api/papers/scan",
@@ -276,7 +284,7 @@ internal sealed partial class Walk
                 {
                     ("cases" or "workflow-instances" or "instances" or "q", "id") => scene.CaseOf(names).ToString(),
                     ("work-items", "id") or ("reassign", "item") or ("take-back", "of") => item,
-                    ("sessions", "id") => "unknown",
+                    ("sessions" or "drafts", "id") or ("signed", "file") => "unknown",
                     ("campaigns", "id") => office.Campaign,
                     ("approvals", _) => office.Request,
                     ("sheets", _) => names == Names.Known

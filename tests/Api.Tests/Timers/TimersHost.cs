@@ -6,8 +6,10 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.WorkItems;
@@ -99,6 +101,8 @@ internal sealed class TimersHost : IAsyncDisposable
             .AddJobs(builder.Configuration)
             .AddCases()
             .AddWorkItems()
+            .AddPapers()
+            .AddSigning()
             .AddCampaigns()
             .AddLeading()
             .AddOrganisations()

@@ -85,6 +85,8 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
             ("/papers/note", null),
             ("/papers/hold", null),
             ("/papers/print", null),
+            ("/papers/issue", null),
+            ("/signing", null),
             ("/figures", null),
             ("/figures/list/admitted?period=2025", null),
             ("/digest", null),

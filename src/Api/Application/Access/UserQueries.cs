@@ -5,6 +5,7 @@ using Procedures.Api.Application.Figures.Locks;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Access;
 using Procedures.Guarding;
@@ -301,6 +302,14 @@ public sealed class UserQueries(UserStore users, Views views)
             "procedure-used-again" => context.Say(
                 $"Dùng lại quy trình {row.OtherName}.",
                 $"Took the procedure {row.OtherName} back into use."
+            ),
+            SigningSwitch.SwitchedOn => context.Say(
+                $"Bật duyệt, ký văn bản của {row.OtherName}.",
+                $"Switched signing on for {row.OtherName}."
+            ),
+            SigningSwitch.SwitchedOff => context.Say(
+                $"Tắt duyệt, ký văn bản của {row.OtherName}.",
+                $"Switched signing off for {row.OtherName}."
             ),
             "paper-books-set" => context.Say(
                 $"Ghi số văn bản cuối đã dùng của {row.OtherName}: {row.Detail}.",

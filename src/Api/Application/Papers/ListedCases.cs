@@ -62,20 +62,27 @@ public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryR
         )
             ids = await subCases.CasesWithinAsync(campaign, path);
         var others = await cases.StatesAsync(viewer.ForReads(), [.. ids.Where(id => id != of.Id)]);
-        return
+        var rows = others
+            .Values.Append(of)
+            .SelectMany(state =>
+                drawings.Find(state.DefinitionVersion) is { } drawing
+                    ? StepsOn(paper, state, drawing).Select(step => new ListedCase(state, drawing, step))
+                    : []
+            );
+        return InOrder(rows, paper.Date, context.Organisations);
+    }
+
+    /// <summary>By organisation, then by post, then by name.</summary>
+    internal static ImmutableArray<ListedCase> InOrder(
+        IEnumerable<ListedCase> rows,
+        DateOnly on,
+        OrganisationDirectory organisations
+    ) =>
         [
-            .. others
-                .Values.Append(of)
-                .SelectMany(state =>
-                    drawings.Find(state.DefinitionVersion) is { } drawing
-                        ? StepsOn(paper, state, drawing).Select(step => new ListedCase(state, drawing, step))
-                        : []
-                )
-                .OrderBy(row => context.Organisations.NameOf(row.State.Organisation), StringComparer.Ordinal)
-                .ThenBy(row => Rank(row.State, paper.Date, context.Organisations))
+            .. rows.OrderBy(row => organisations.NameOf(row.State.Organisation), StringComparer.Ordinal)
+                .ThenBy(row => Rank(row.State, on, organisations))
                 .ThenBy(row => NameOrder.Of(row.State.Subject.Name), StringComparer.Ordinal),
         ];
-    }
 
     /// <summary>How each group stands to its places at the best grade, as the last ballot before the paper has it: "Nhóm ngoài hệ thống chính trị: 12/12 chỉ tiêu xuất sắc …".</summary>
     /// <param name="of">the case in which the paper is printed, as it stood then</param>

@@ -10,12 +10,6 @@ public sealed record PaperPdf(string Title, byte[] Bytes);
 /// <summary>Papers of cases as PDF files, made from their frozen content. A reader gets what the papers' pages show him.</summary>
 public sealed class PaperPdfs(PaperQueries papers)
 {
-    /// <summary>Null: the case has no such paper for this reader.</summary>
-    public async Task<byte[]?> OneAsync(Viewer viewer, CaseId @case, string paper) =>
-        await papers.OneAsync(viewer, @case, paper, Language.Vietnamese) is { } printed
-            ? Of([printed], printed.FileName)
-            : null;
-
     /// <summary>
     /// One file, in which each paper begins on a new page. It leaves out what the reader may not know,
     /// and holds a list that several cases share only once. Null: nothing is left.
@@ -46,7 +40,7 @@ public sealed class PaperPdfs(PaperQueries papers)
         return new(title, file.ToArray());
     }
 
-    private static byte[] Of(IEnumerable<PrintedPaperView> printed, string title)
+    internal static byte[] Of(IEnumerable<PrintedPaperView> printed, string title)
     {
         using var file = new MemoryStream();
         PdfFile.Write(file, [.. printed.Select(paper => paper.ForFile())], title);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Papers.Issuing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
@@ -61,6 +62,19 @@ public sealed class PaperPrinter(
     public async Task<Dictionary<string, object?>> WordsAsync(CasePaper paper, FoundCase found, Viewer reader) =>
         (await PrepareAsync(paper, found, reader)).Writer.Write();
 
+    /// <summary>Prints a paper that is not issued yet. Its number and date stay blank.</summary>
+    /// <param name="rows">the cases that it will list</param>
+    internal async Task<string> PrintDraftAsync(
+        CasePaper paper,
+        FoundCase found,
+        Viewer reader,
+        ImmutableArray<ListedCase> rows
+    )
+    {
+        var (writer, type, _) = await PrepareAsync(paper, found, reader, rows);
+        return type.Print(paper.Drawn.Template, NumberAndDate.LeaveOut(writer.Write()));
+    }
+
     /// <summary>How many cases a paper lists for a reader; 0: it is no list.</summary>
     public async Task<int> CountListedAsync(CasePaper paper, FoundCase found, Viewer reader)
     {
@@ -73,7 +87,8 @@ public sealed class PaperPrinter(
     private async Task<(PaperWriter Writer, PaperType Type, ViewContext Context)> PrepareAsync(
         CasePaper paper,
         FoundCase found,
-        Viewer reader
+        Viewer reader,
+        ImmutableArray<ListedCase>? draftRows = null
     )
     {
         var (state, definition) = (AsOf(found.Entries, paper.Entry), found.Drawing);
@@ -90,7 +105,9 @@ public sealed class PaperPrinter(
             Members = people,
         };
 
-        var rows = paper.Drawn.List ? await listed.OnAsync(paper, state, found.Drawings, reader, context) : [];
+        var rows = paper.Drawn.List
+            ? draftRows ?? await listed.OnAsync(paper, state, found.Drawings, reader, context)
+            : [];
         var tellsQuotas =
             paper.Drawn.List
             && type.TextOf(paper.Drawn.Template).Contains("{{#each quotas}}", StringComparison.Ordinal);

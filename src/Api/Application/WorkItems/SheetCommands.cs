@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Signing;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
@@ -19,6 +20,7 @@ public sealed class SheetCommands(
     CaseDryRun looks,
     WorkItemCommands acts,
     QuotaGuard quota,
+    ApprovalGuard approvals,
     Views views
 )
 {
@@ -89,7 +91,7 @@ public sealed class SheetCommands(
                 ));
         var context = views.Context(viewer, Language.Vietnamese);
         var refusals = new Refusal?[rows.Count];
-        var commands = new List<(int, CaseState, Command)>(rows.Count);
+        var commands = new List<(int At, CaseState Case, Command Command)>(rows.Count);
         foreach (var (at, row) in rows.Index())
         {
             if (
@@ -108,7 +110,10 @@ public sealed class SheetCommands(
                 )
             );
         }
-        return (refusals, commands);
+        var unapproved = await approvals.RefusalsOfAsync(viewer, [.. commands.Select(row => (row.Case, row.Command))]);
+        foreach (var (row, refusal) in commands.Zip(unapproved))
+            refusals[row.At] = refusal;
+        return (refusals, commands.FindAll(row => refusals[row.At] is null));
     }
 
     /// <summary>Rows that are not on the sheet any more.</summary>

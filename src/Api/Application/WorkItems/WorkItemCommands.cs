@@ -4,6 +4,7 @@ using System.Text.Json.Serialization;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Signing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
@@ -53,6 +54,7 @@ public sealed class WorkItemCommands(
     CaseStore cases,
     DraftStore drafts,
     QuotaGuard quota,
+    ApprovalGuard approvals,
     CampaignPreview launches,
     Views views
 )
@@ -95,7 +97,8 @@ public sealed class WorkItemCommands(
                 continue;
             }
             var completion = Command(other.Key, other.Request, Actor(viewer, open.State, open.Item, context));
-            refusals[index] = (await quota.RefusalsOfAsync([(open.State, completion)], context))[0];
+            refusals[index] = (await quota.RefusalsOfAsync([(open.State, completion)], context))[0]
+                ?? await approvals.RefusalOfAsync(viewer, open.State, completion);
             if (refusals[index] is null)
                 companions.Add((index, other.Key.Case, completion));
         }
@@ -198,7 +201,7 @@ public sealed class WorkItemCommands(
             ? Request(stored)
             : null;
 
-    private static CompleteRequest Request(Draft stored)
+    internal static CompleteRequest Request(Draft stored)
     {
         var draft = FormDraft.Read(stored);
         return new CompleteRequest(
@@ -321,6 +324,8 @@ public sealed class WorkItemCommands(
             var asked = command(Actor(viewer, open.State, open.Item, context));
             if (await launches.RefuseEmptyAsync(open, asked) is { } empty)
                 return ActResult.No(empty);
+            if (await approvals.RefusalOfAsync(viewer, open.State, asked) is { } unapproved)
+                return ActResult.No(unapproved);
             return await quota.WriteAsync([(open.State, asked)], context, async refusals =>
                 refusals is [{ } over]
                     ? ActResult.No(over)

@@ -5,6 +5,7 @@ using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Options;
 using Npgsql;
 using Procedures.Api.Application.Mail.Smtp;
+using Procedures.Api.Application.Signing;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Encryption;
@@ -28,6 +29,7 @@ internal static partial class StartFaults
         // a key that is none is said now, and not in the night in which it is wanted
         app.Services.GetService<BackupKey>();
         app.Services.GetService<DatabaseKey>();
+        app.Services.GetService<SigningRoots>();
     }
 
     private static void CheckPostgres(string? connection)

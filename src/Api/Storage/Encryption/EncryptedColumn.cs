@@ -26,6 +26,8 @@ internal sealed record EncryptedColumn(string Table, string Name, Column Type, (
         new(CaseRows.ForSystem, "state", Bytes, [("id", Case)]),
         new("case_events", "payload", Bytes, [("case_id", Case), ("number", Int)]),
         new("frozen_papers", "content", Bytes, [("case_id", Case), ("paper", Str), ("listed", Int)]),
+        new("signing_requests", "content", Str, [("id", Str)]),
+        new("signed_files", "content", Bytes, [("paper", Str), ("id", Str)]),
         new("drafts", "data", Str, [("case_id", Case), ("item", Int), ("person", Int)]),
         new("sheet_drafts", "data", Str, [("person", Int), ("sheet_group", Str)]),
         new("file_parts", "content", Bytes, [("file_id", Str), ("number", Int)]),

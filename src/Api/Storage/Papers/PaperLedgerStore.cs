@@ -37,6 +37,14 @@ public static class PaperLedgerStore
         Int,
         Str
     );
+    private static readonly Statement ReadRevocation = new(
+        "select revoked_by from papers where issuer = $1 and code = $2 and number = $3 and paper_date = $4 and revoked_by is not null",
+        Int,
+        Str,
+        Str,
+        Day
+    );
+
     private static readonly Statement Drop = new(
         "delete from papers where issuer = $1 and series = $2 and book = $3 and number = $4 and case_id is null",
         Int,
@@ -183,6 +191,18 @@ public static class PaperLedgerStore
                 })]);
         return found;
     }
+
+    /// <summary>The number of the paper that has revoked this one in the register. Null: none has.</summary>
+    public static async Task<string?> RevokedByAsync(
+        IDatabase database,
+        OrganisationId issuer,
+        string code,
+        string number,
+        DateOnly date
+    ) =>
+        (
+            await database.ListAsync(ReadRevocation.With(issuer, code, number, date), row => row.Text(0))
+        ).FirstOrDefault();
 
     /// <summary>How a number stands for who reads the register.</summary>
     /// <param name="state">as the office wrote it; null: a case has issued it</param>

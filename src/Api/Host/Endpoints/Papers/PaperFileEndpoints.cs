@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Endpoints.Cases;
 using Procedures.Api.Host.Http;
@@ -21,7 +22,7 @@ internal static class PaperFileEndpoints
     {
         var api = routes.MapGroup("/api/cases/{id}").RequireAuthorization(Policies.SignedIn).WithTags("Cases");
         api.MapGet("papers/{paper}/word", OfCase).Describe("DownloadPaperAsWord", "A paper of a case as a Word file");
-        api.MapGet("papers/{paper}/pdf", OfCase)
+        api.MapGet("papers/{paper}/pdf", PdfOfCase)
             .WithMetadata(PaperFormat.Pdf)
             .Describe("DownloadPaperAsPdf", "A paper of a case as a PDF file");
         api.MapGet("pdf", CaseFile)
@@ -30,7 +31,7 @@ internal static class PaperFileEndpoints
         var pages = routes.MapGroup("").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         pages.MapGet("/cases/{id}/pdf", CaseFile);
         pages.MapGet("/cases/{id}/papers/{paper}/word", OfCase);
-        pages.MapGet("/cases/{id}/papers/{paper}/pdf", OfCase).WithMetadata(PaperFormat.Pdf);
+        pages.MapGet("/cases/{id}/papers/{paper}/pdf", PdfOfCase).WithMetadata(PaperFormat.Pdf);
         pages.MapGet("/work-items/{id}/preview/word", OfDraft);
         pages.MapGet("/work-items/{id}/preview/pdf", OfDraft).WithMetadata(PaperFormat.Pdf);
         pages.MapGet("/work-items/{id}/pack/word", OfMeeting);
@@ -53,12 +54,25 @@ internal static class PaperFileEndpoints
             ? PaperFiles.Download(http, printed.FileName, [printed.ForFile()])
             : NotFound(http);
 
+    /// <summary>A paper that can be signed is always the same file.</summary>
+    private static async Task<IResult> PdfOfCase(
+        string id,
+        string paper,
+        Asking asking,
+        PaperQueries papers,
+        SignedFiles signing,
+        HttpContext http
+    ) =>
+        CaseEndpoints.Id(id) is { } @case && await signing.OriginalAsync(asking.Viewer, @case, paper) is { } original
+            ? PaperFiles.Download(http, original)
+            : await OfCase(id, paper, asking, papers, http);
+
     private static async Task<IResult> CaseFile(string id, Asking asking, PaperPdfs pdfs, HttpContext http) =>
         CaseEndpoints.Id(id) is { } @case && await pdfs.CaseFileAsync(asking.Viewer, @case) is { } file
             ? PaperFiles.Download(http, file)
             : NotFound(http);
 
-    private static IResult NotFound(HttpContext http) =>
+    internal static IResult NotFound(HttpContext http) =>
         http.IsApi() ? Problems.Of(Refusals.NotFound, http) : TypedResults.NotFound();
 
     /// <summary>The papers that a step would issue as it is typed.</summary>

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Cases.Content;
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Signing;
 using Procedures.Api.Host.Endpoints.Cases;
 using Procedures.Api.Portal.Access;
 
@@ -14,14 +15,25 @@ internal static class PaperWays
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
 
-    /// <summary>To the step's form while it waits for who asks, else to what was recorded there. Who may not know the case reads what he reads of one that does not exist.</summary>
-    private static async Task<IResult> ToStep(string id, string paper, Asking asking, ContentQueries contents)
+    /// <summary>
+    /// With signing on, a numbered paper leads to its status. Any other leads to the step's form while that waits for the viewer, else to what was recorded there.
+    /// Whoever may not know the case reads that it does not exist.
+    /// </summary>
+    private static async Task<IResult> ToStep(
+        string id,
+        string paper,
+        Asking asking,
+        ContentQueries contents,
+        PaperStatusQueries status
+    )
     {
         if (
             CaseEndpoints.Id(id) is not { } @case
             || await contents.WithCaseAsync(asking.Viewer, @case, asking.Language) is not var (view, content)
         )
             return TypedResults.NotFound();
+        if (await status.IsUnderSigningAsync(asking.Viewer, @case, paper))
+            return TypedResults.LocalRedirect($"/cases/{view.Id}/papers/{paper}/status");
         var made = content.Steps.FirstOrDefault(step => step.Papers.Any(one => one.Id == paper));
         var step = made?.Step.Id ?? paper[..Math.Max(paper.LastIndexOf('-'), 0)];
         return TypedResults.LocalRedirect(

@@ -73,6 +73,7 @@ public static class Problems
         ["case-suspended"] = StatusCodes.Status409Conflict,
         ["claimed"] = StatusCodes.Status409Conflict,
         ["nothing-to-take-back"] = StatusCodes.Status409Conflict,
+        ["paper-not-approved"] = StatusCodes.Status409Conflict,
         ["paper-is-out"] = StatusCodes.Status409Conflict,
         ["book-closed"] = StatusCodes.Status409Conflict,
         ["number-taken"] = StatusCodes.Status409Conflict,

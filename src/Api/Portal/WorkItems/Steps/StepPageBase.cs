@@ -2,6 +2,7 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Storage.WorkItems;
@@ -38,7 +39,13 @@ public abstract class StepPageBase : PortalPage
     [Inject]
     internal Uploads Uploads { get; set; } = default!;
 
+    [Inject]
+    internal ApprovalQueries Approvals { get; set; } = default!;
+
     private protected WorkItemView? View { get; private set; }
+
+    /// <summary>Null: the step issues no paper that its signer must approve.</summary>
+    private protected PaperApprovalView? Approval { get; private set; }
     private protected FormErrors Errors { get; set; } = FormErrors.None;
     private protected IReadOnlyDictionary<string, TypedLine> TypedDossier { get; private set; } =
         new Dictionary<string, TypedLine>();
@@ -69,6 +76,7 @@ public abstract class StepPageBase : PortalPage
             NotThere();
             return;
         }
+        Approval = await Approvals.OfAsync(Viewer, View, Language);
         if (PostErrors.Any && Posted.Count > 0)
         {
             await ShowAsync(PostedStep.Read(View, Posted), PostErrors);

@@ -3042,6 +3042,119 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.ToTable("sheet_drafts", (string)null);
                 });
 
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SignedFileRow", b =>
+                {
+                    b.Property<string>("Paper")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("paper");
+
+                    b.Property<string>("Id")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id");
+
+                    b.Property<byte[]>("CaseId")
+                        .IsRequired()
+                        .HasColumnType("BLOB")
+                        .HasColumnName("case_id");
+
+                    b.Property<byte[]>("Content")
+                        .IsRequired()
+                        .HasColumnType("BLOB")
+                        .HasColumnName("content");
+
+                    b.Property<string>("Report")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("report");
+
+                    b.HasKey("Paper", "Id")
+                        .HasName("pk_signed_files");
+
+                    b.ToTable("signed_files", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningIssuerRow", b =>
+                {
+                    b.Property<int>("Organisation")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("organisation");
+
+                    b.HasKey("Organisation")
+                        .HasName("pk_signing_issuers");
+
+                    b.ToTable("signing_issuers", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningItemRow", b =>
+                {
+                    b.Property<byte[]>("CaseId")
+                        .HasColumnType("BLOB")
+                        .HasColumnName("case_id");
+
+                    b.Property<int>("Item")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("item");
+
+                    b.Property<string>("Digest")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("digest");
+
+                    b.Property<string>("Request")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("request");
+
+                    b.HasKey("CaseId", "Item")
+                        .HasName("pk_signing_items");
+
+                    b.HasIndex("Request")
+                        .HasDatabaseName("ix_signing_items_request");
+
+                    b.ToTable("signing_items", (string)null);
+                });
+
+            modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SigningRequestRow", b =>
+                {
+                    b.Property<string>("Id")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id");
+
+                    b.Property<byte[]>("CaseId")
+                        .IsRequired()
+                        .HasColumnType("BLOB")
+                        .HasColumnName("case_id");
+
+                    b.Property<string>("Content")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("content");
+
+                    b.Property<int>("Issuer")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("issuer");
+
+                    b.Property<int>("Item")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("item");
+
+                    b.Property<int>("Signer")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("signer");
+
+                    b.Property<string>("State")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("state");
+
+                    b.HasKey("Id")
+                        .HasName("pk_signing_requests");
+
+                    b.HasIndex("Signer", "State")
+                        .HasDatabaseName("ix_signing_requests_signer_state");
+
+                    b.ToTable("signing_requests", (string)null);
+                });
+
             modelBuilder.Entity("Procedures.Api.Storage.Schema.Tables.SubCaseCountRow", b =>
                 {
                     b.Property<byte[]>("Parent")

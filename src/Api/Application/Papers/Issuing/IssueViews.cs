@@ -1,0 +1,30 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Signing;
+
+namespace Procedures.Api.Application.Papers.Issuing;
+
+/// <summary>A paper that the viewer has to issue.</summary>
+/// <param name="Id">of its work item</param>
+public sealed record WaitingPaperView(string Id, string CaseNumber, string Name, string Subject)
+{
+    /// <summary>What must first be put right on the step's own page. Null: nothing.</summary>
+    public string? Obstacle { get; init; }
+
+    /// <summary>Null: the paper needs no approval.</summary>
+    public PaperApprovalView? Approval { get; init; }
+
+    /// <summary>The shared sheet on which a campaign's list is issued.</summary>
+    public string? Sheet { get; init; }
+
+    public bool MayIssue => Obstacle is null && Sheet is null && Approval is null or { IsApproved: true };
+
+    public bool MaySubmit => Approval is { MaySubmit: true };
+}
+
+/// <param name="More">how many more wait than one act can take</param>
+public sealed record WaitingPapersView(IReadOnlyList<WaitingPaperView> Items, int More);
+
+public sealed record NumberedPaperView(string Case, string Subject, PaperView Paper);
+
+/// <param name="Pdf">the address of one file with all of them</param>
+public sealed record NumberedPapersView(IReadOnlyList<NumberedPaperView> Items, string Pdf);

@@ -1,0 +1,98 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Signing;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Signing;
+
+/// <summary>The signer approves or returns drafts. Each act is one transaction, with a remark in every case.</summary>
+public sealed class ApprovalCommands(
+    ApprovalQueries queries,
+    SigningStore signing,
+    SigningRemarks remarks,
+    CaseStore cases,
+    CaseRunner runner
+)
+{
+    private const int LongestReason = 1_000;
+
+    private static readonly Refusal NotWaiting = new(
+        "changed-meanwhile",
+        "Có văn bản vừa được sửa hoặc không còn chờ đồng chí. Đề nghị xem lại danh sách.",
+        "A paper has just changed, or no longer waits for you. Look at the list again."
+    );
+
+    private static readonly Refusal ReadFirst = new(
+        "read-first",
+        "Văn bản đã sửa hoặc từng bị trả lại cần được đọc và duyệt riêng.",
+        "A paper that was changed or returned is read and approved by itself."
+    );
+
+    private static readonly Refusal NeedsReason = Refusal.At(
+        "reason",
+        "invalid",
+        new(
+            $"Đề nghị ghi lý do trả lại, trong {LongestReason} ký tự.",
+            $"Say why you return it, in at most {LongestReason} characters."
+        )
+    );
+
+    public Task<Refusal?> ApproveAsync(Viewer viewer, IReadOnlyList<string?> ids) =>
+        AnswerAsync(viewer, ids, SigningStates.Approved, reason: null);
+
+    public async Task<Refusal?> ReturnAsync(Viewer viewer, IReadOnlyList<string?> ids, string? reason) =>
+        reason?.Trim() is { Length: > 0 and <= LongestReason } given
+            ? await AnswerAsync(viewer, ids, SigningStates.Returned, given)
+            : NeedsReason;
+
+    private async Task<Refusal?> AnswerAsync(Viewer viewer, IReadOnlyList<string?> ids, string state, string? reason)
+    {
+        if (ids.Count is 0 or > PickedItems.Most)
+            return BulkCommands.TooMany;
+        var requests = (await queries.RequestsAsync(viewer)).FindAll(request => ids.Contains(request.Id));
+        if (requests.Count < ids.Distinct().Count())
+            return NotWaiting;
+        if (
+            state == SigningStates.Approved
+            && requests.Count > 1
+            && requests.Any(request => request.Draft.MustBeReadFirst())
+        )
+            return ReadFirst;
+
+        var answered = requests.ConvertAll(request =>
+            request with
+            {
+                State = state,
+                Draft = request.Draft with { Reason = reason },
+            }
+        );
+        var act = new ManyCommands(await RemarksAsync(viewer, answered), answered.ConvertAll(signing.Answering));
+        var stillWait = false;
+        var refusal = await runner.HandleAllAsync(async transaction =>
+        {
+            stillWait = await SigningStore.AreWaitingAsync(transaction, requests);
+            return stillWait ? act : new([], []);
+        });
+        return stillWait ? refusal : NotWaiting;
+    }
+
+    private async Task<List<(CaseId, Command)>> RemarksAsync(Viewer viewer, List<SigningRequest> answered)
+    {
+        var commands = new List<(CaseId, Command)>();
+        foreach (var request in answered)
+        {
+            var text =
+                request.State == SigningStates.Approved
+                    ? $"Đã duyệt nội dung dự thảo “{request.Draft.Name.Vi}”."
+                    : $"Trả lại dự thảo “{request.Draft.Name.Vi}”: {request.Draft.Reason}";
+            var work = await signing.WaitingWorkAsync(request.Id);
+            var states = await cases.StatesAsync(viewer.ForReads(), [.. work.Select(key => key.Case)]);
+            foreach (var key in work)
+                if (states.TryGetValue(key.Case, out var @case) && @case.WorkItems.TryGetValue(key.Item, out var item))
+                    commands.AddRange(remarks.At(@case, item.Step, viewer, text));
+        }
+        return commands;
+    }
+}

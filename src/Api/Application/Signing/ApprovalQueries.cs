@@ -1,0 +1,91 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Papers.Issuing;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Signing;
+using Procedures.Api.Storage.WorkItems;
+
+namespace Procedures.Api.Application.Signing;
+
+/// <summary>What waits for a signer, and what a clerk learns of it.</summary>
+public sealed class ApprovalQueries(SigningStore signing, WaitingDocuments waiting, PaperDrafts drafts, CaseStore cases)
+{
+    public async Task<SigningCounts> CountAsync(Viewer viewer)
+    {
+        if ((await signing.IssuersAsync()).Count == 0)
+            return new(0, 0, 0);
+        var held = await signing.CountHeldAsync(viewer.ForReads());
+        return new(
+            ToApprove: (await RequestsAsync(viewer)).Count,
+            Approved: held.GetValueOrDefault(SigningStates.Approved),
+            Returned: held.GetValueOrDefault(SigningStates.Returned)
+        );
+    }
+
+    public async Task<PapersToApproveView> WaitingAsync(Viewer viewer, Language language) =>
+        new([.. (await RequestsAsync(viewer)).Select(request => ViewOf(request, language))]);
+
+    /// <summary>Null: no such draft waits for the viewer.</summary>
+    public async Task<DraftToReadView?> ReadAsync(Viewer viewer, string id, Language language)
+    {
+        var request = (await RequestsAsync(viewer)).Find(candidate => candidate.Id == id);
+        return request is not null ? new(ViewOf(request, language), request.Draft.Papers) : null;
+    }
+
+    /// <summary>How the viewer's saved form stands. Null: it needs no approval, or issues nothing yet.</summary>
+    public async Task<PaperApprovalView?> OfAsync(Viewer viewer, WorkItemView item, Language language)
+    {
+        if (item is not { Mine: true, Prints: true } || (await signing.IssuersAsync()).Count == 0)
+            return null;
+        var (ready, _) = await waiting.TryAsync(viewer, WorkItemKey.Parse(item.Id, null));
+        return ready is null ? null : await OfAsync(viewer, ready, [ready.Work], language);
+    }
+
+    /// <param name="work">all work items of the paper. A list that has gained a case counts as changed</param>
+    internal async Task<PaperApprovalView?> OfAsync(
+        Viewer viewer,
+        ReadyDocument ready,
+        IReadOnlyList<WorkItemKey> work,
+        Language language
+    )
+    {
+        if (await drafts.OfAsync(viewer, ready) is not { } draft)
+            return null;
+        var items = await signing.ItemsAsync(work.Select(key => key.Case));
+        var submitted = items.GetValueOrDefault(ready.Work);
+        var request = submitted is null ? null : await signing.FindAsync(submitted.Request);
+        var state = ApprovalStates.Of(draft, submitted);
+        if (state is SigningStates.Waiting or SigningStates.Approved && !work.All(items.ContainsKey))
+            state = ApprovalStates.Changed;
+        var reason = state == SigningStates.Returned ? request?.Draft.Reason : null;
+        return new(state, ApprovalStates.InWords(state, draft.Signer.Name).In(language), reason);
+    }
+
+    /// <summary>The requests that wait for the viewer, as far as he may still see their cases.</summary>
+    internal async Task<List<SigningRequest>> RequestsAsync(Viewer viewer)
+    {
+        var requests = await signing.WaitingAsync(viewer.Person);
+        if (requests.Count == 0)
+            return requests;
+        var (visible, _) = await cases.SeenAsync(viewer.ForReads(), [.. requests.Select(request => request.Work.Case)]);
+        return requests.FindAll(request => visible.Contains(request.Work.Case));
+    }
+
+    private static PaperToApproveView ViewOf(SigningRequest request, Language language)
+    {
+        var draft = request.Draft;
+        return new(
+            request.Id,
+            request.Work.Case.ToString(),
+            draft.Name.In(language),
+            draft.Subject,
+            draft.Votes,
+            draft.SubmittedBy
+        )
+        {
+            ReadFirst = draft.MustBeReadFirst(),
+            ReturnedBecause = draft.Reason,
+            Changes = draft.Earlier is null ? [] : PaperText.Changes(draft.Earlier, draft.Papers),
+        };
+    }
+}

@@ -1,0 +1,34 @@
+using Procedures.Api.Storage.Signing;
+
+namespace Procedures.Api.Application.Signing;
+
+/// <summary>How a paper stands with its signer: one of <see cref="SigningStates"/>, or one of these.</summary>
+internal static class ApprovalStates
+{
+    public const string NotSubmitted = "not-submitted";
+    public const string Changed = "changed";
+
+    public static string Of(PaperDraft draft, SubmittedItem? submitted) =>
+        submitted switch
+        {
+            null => NotSubmitted,
+            { State: not SigningStates.Returned } when submitted.Digest != draft.Digest => Changed,
+            _ => submitted.State,
+        };
+
+    public static Text InWords(string state, string signer) =>
+        state switch
+        {
+            SigningStates.Approved => new($"Đồng chí {signer} đã duyệt.", $"{signer} has approved it."),
+            SigningStates.Waiting => new($"Đang chờ đồng chí {signer} duyệt.", $"It waits for approval by {signer}."),
+            SigningStates.Returned => new($"Đồng chí {signer} đã trả lại.", $"{signer} has returned it."),
+            Changed => new(
+                $"Nội dung đã khác bản trình. Cần trình lại đồng chí {signer}.",
+                $"The text has changed since it was submitted. Submit it to {signer} again."
+            ),
+            _ => new(
+                $"Cần trình đồng chí {signer} duyệt trước khi cho số.",
+                $"Submit it to {signer} before it gets a number."
+            ),
+        };
+}

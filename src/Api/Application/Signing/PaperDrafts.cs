@@ -1,0 +1,139 @@
+using System.Collections.Immutable;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Papers.Issuing;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Signing;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Signing;
+
+/// <summary>What a Document step would issue, where its signer has to approve it first.</summary>
+/// <param name="Case">the case as it would be afterwards</param>
+/// <param name="Digest">changes with the signer and with every word, but not with the number or the date</param>
+public sealed record PaperDraft(
+    ReadyDocument Ready,
+    FoundCase Case,
+    IReadOnlyList<CasePaper> Papers,
+    Holder Signer,
+    string Digest
+);
+
+/// <summary>Decides whether a paper needs approval, and prints it as its signer reads it.</summary>
+public sealed class PaperDrafts(
+    SigningStore signing,
+    PaperPrinter printer,
+    CaseStore cases,
+    AccountStore accounts,
+    TextDigests digests,
+    Views views
+)
+{
+    /// <summary>Null: the viewer may issue it without approval.</summary>
+    public async Task<PaperDraft?> OfAsync(Viewer viewer, ReadyDocument ready)
+    {
+        var issuer = ready.Accepted.Events.OfType<PaperIssued>().First().Paper.Issuer;
+        if (!(await signing.IssuersAsync()).Contains(issuer))
+            return null;
+
+        var context = views.Context(viewer, Language.Vietnamese);
+        var entry = EntryOf(ready, context);
+        var after = ready.Case with { Entries = [.. ready.Case.Entries, entry] };
+        var papers = CasePapers
+            .Of(after.Entries, after.Drawing, context)
+            .FindAll(paper => paper.Entry == entry.Number && paper.Number is not null);
+        var row = RowOf(after, papers[0]);
+        var signer = new PaperSigner(papers[0], row.State, context.Organisations).Holder;
+        if (signer is null || signer.Person == viewer.Person || !await CanApproveAsync(signer.Person, ready, context))
+            return null;
+
+        var texts = await PrintAsync(viewer, after, papers, [row]);
+        return new(ready, after, papers, signer, digests.Of([signer.Person.ToString(), .. texts]));
+    }
+
+    /// <param name="drafts">one, or those of all cases of a list</param>
+    public Task<List<string>> PrintAsync(Viewer viewer, IReadOnlyList<PaperDraft> drafts)
+    {
+        var organisations = views.Context(viewer, Language.Vietnamese).Organisations;
+        var rows = drafts.Select(draft => RowOf(draft.Case, draft.Papers[0]));
+        return PrintAsync(
+            viewer,
+            drafts[0].Case,
+            drafts[0].Papers,
+            ListedCases.InOrder(rows, drafts[0].Papers[0].Date, organisations)
+        );
+    }
+
+    /// <summary>The wording without the corrections that were made after the last vote. Null: there were none.</summary>
+    public async Task<List<string>?> PrintAsVotedAsync(Viewer viewer, PaperDraft draft)
+    {
+        var entries = draft.Case.Entries;
+        var vote = entries.LastOrDefault(entry =>
+            entry.Events.Any(@event => @event is WorkItemCompleted { Vote: not null })
+        );
+        var uncorrected = entries.RemoveAll(entry =>
+            entry.Number > vote?.Number && entry.Events.OfType<StepCorrected>().Any()
+        );
+        return uncorrected.Length == entries.Length
+            ? null
+            : await PrintAsync(viewer, [draft with { Case = draft.Case with { Entries = uncorrected } }]);
+    }
+
+    private async Task<List<string>> PrintAsync(
+        Viewer viewer,
+        FoundCase after,
+        IReadOnlyList<CasePaper> papers,
+        ImmutableArray<ListedCase> rows
+    )
+    {
+        var texts = new List<string>();
+        foreach (var paper in papers)
+            texts.Add(await printer.PrintDraftAsync(paper, after, viewer, rows));
+        return texts;
+    }
+
+    /// <summary>Approval opens no case to anybody, and nobody handles his own case. Such a paper is submitted by hand.</summary>
+    private async Task<bool> CanApproveAsync(PersonId signer, ReadyDocument ready, ViewContext context)
+    {
+        var state = ready.Case.State;
+        var isOneOfMany = ready.Step.Issues!.List && state.Parent is not null;
+        var isOwnCase = state.Subject.Person == signer && !isOneOfMany;
+        var isRestricted = Projection.ClassOf(ready.Step.Id, state.Class, ready.Case.Drawing).IsNeedToKnow();
+        if (isOwnCase || isRestricted || (await accounts.UserNamesAsync([signer])).Count == 0)
+            return false;
+        var scope = ReadScope.Of(signer, context.Organisations, context.Today);
+        return scope.Covers(ready.Case.UnitPath) || (await cases.SeenAsync(scope, [state.Id])).Visible.Count > 0;
+    }
+
+    private static ListedCase RowOf(FoundCase after, CasePaper paper) =>
+        new(PaperPrinter.AsOf(after.Entries, paper.Entry), after.Drawing, paper.Step);
+
+    private static CaseEntry EntryOf(ReadyDocument ready, ViewContext context)
+    {
+        var by = ready.Command.By;
+        var events = ready.Accepted.Events.Select(@event =>
+            @event is WorkItemCompleted done && done.WorkItem == ready.Work.Item
+                ? done with
+                {
+                    Data = NumberAndDate.LeaveOut(ready.Step, done.Data),
+                }
+                : @event
+        );
+        return new(
+            ready.Accepted.State.Version,
+            context.Now,
+            by.Person,
+            by.Name,
+            by.Role,
+            by.Organisation,
+            context.Today,
+            [.. events]
+        );
+    }
+}

@@ -1,0 +1,93 @@
+using Procedures.Api.OfficeFiles.Signatures;
+using Procedures.Organisations;
+using Procedures.Papers;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Signing;
+
+/// <summary>Says in words what the check of a signed file has found.</summary>
+internal static class SignatureWords
+{
+    public static Refusal RefusalOf(SignatureFault fault, CertificateHolder? holder = null) =>
+        fault switch
+        {
+            SignatureFault.NotSigned => No(
+                "not-signed",
+                "Tệp này không phải PDF có chữ ký số.",
+                "This file is not a PDF with a digital signature."
+            ),
+            SignatureFault.Unsupported => No(
+                "signature-unsupported",
+                "Hệ thống không kiểm tra được kiểu chữ ký số này. Đề nghị ký lại, chọn SHA-256.",
+                "This kind of signature cannot be checked. Sign again, and choose SHA-256."
+            ),
+            SignatureFault.Altered => No(
+                "signature-broken",
+                "Tệp đã bị sửa sau khi ký: chữ ký số không còn nguyên vẹn.",
+                "The file was changed after signing: the signature is not intact."
+            ),
+            SignatureFault.OtherFile => No(
+                "not-this-paper",
+                "Đây không phải tệp PDF của văn bản này. Đề nghị tải tệp ở trang này và ký đúng tệp ấy.",
+                "This is not the PDF of this paper. Download the file from this page, and sign that file."
+            ),
+            SignatureFault.AddedAfterSigning => No(
+                "added-after-signing",
+                "Tệp có phần được thêm vào sau chữ ký số cuối cùng.",
+                "Something was added to the file after its last signature."
+            ),
+            SignatureFault.Expired => No(
+                "certificate-expired",
+                $"Chứng thư số của “{holder?.Name}” hoặc của nơi cấp đã hết hạn, hay chưa có hiệu lực.",
+                $"The certificate of “{holder?.Name}”, or of its issuer, has expired or is not valid yet."
+            ),
+            SignatureFault.UnknownIssuer => No(
+                "certificate-unknown",
+                $"Chứng thư số của “{holder?.Name}” không do nơi mà hệ thống tin cậy cấp.",
+                $"The certificate of “{holder?.Name}” does not come from a trusted authority."
+            ),
+            SignatureFault.NotForSigning => No(
+                "certificate-not-for-signing",
+                $"Chứng thư số của “{holder?.Name}” không dùng để ký.",
+                $"The certificate of “{holder?.Name}” is not meant for signing."
+            ),
+            SignatureFault.ContentChanged => No(
+                "content-changed",
+                "Ngoài chữ ký số, tệp còn bị thêm hoặc sửa nội dung.",
+                "Besides the signatures, content was added to the file or changed."
+            ),
+            SignatureFault.ContentCovered => No(
+                "content-covered",
+                "Hình chữ ký che nội dung hoặc quá lớn. Đề nghị ký lại, đặt hình vào chỗ ký.",
+                "The picture of a signature covers text or is too large. Sign again in the room for the signature."
+            ),
+        };
+
+    /// <summary>Compares names alone. A certificate may leave out the accents, but must not have other ones.</summary>
+    public static PaperSignatureView ViewOf(CertificateHolder holder, NumberedPaper paper, Language language)
+    {
+        var issuer = paper.Printed.Paper.Issuer;
+        if (IsNamed(PaperSummary.Of(paper.Printed.Html).Signer))
+            return View(
+                "signer",
+                new("Trùng tên người ký ghi trên văn bản.", "The name is that of the paper's signer.")
+            );
+        if (IsNamed(issuer) || IsNamed(CommitteeNames.Of(issuer)))
+            return View("issuer", new("Trùng tên cơ quan ban hành.", "The name is that of the issuing body."));
+        return View(
+            PaperSignatureView.Other,
+            new(
+                "Khác tên người ký và tên cơ quan ban hành.",
+                "The name is neither the signer's nor the issuing body's."
+            )
+        );
+
+        bool IsNamed(string? name) =>
+            name is not null
+            && new[] { name, Folded.Of(name) }.Contains(Spelling.Of(holder.Name), StringComparer.OrdinalIgnoreCase);
+
+        PaperSignatureView View(string whose, Text words) => new(holder, whose, words.In(language));
+    }
+
+    private static Refusal No(string code, string vi, string en) => Refusal.At("file", code, new(vi, en));
+}

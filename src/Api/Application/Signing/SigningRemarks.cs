@@ -1,0 +1,21 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Storage.Running;
+using Procedures.Definitions;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Signing;
+
+/// <summary>Writes the acts of signing into the history of their cases.</summary>
+public sealed class SigningRemarks(Views views)
+{
+    /// <summary>A secret step of an open case gets no remark, because everybody who sees the case reads its remarks.</summary>
+    public IEnumerable<(CaseId, Command)> At(CaseState @case, string step, Viewer by, string text)
+    {
+        var isSecretStep = Projection.ClassOf(step, @case.Class, views.Definition(@case)).IsNeedToKnow();
+        if (isSecretStep && !@case.Class.IsNeedToKnow())
+            return [];
+        var actor = CaseCommands.Actor(by, @case.Organisation, views.Context(by, Language.Vietnamese));
+        return [(@case.Id, new AddComment(text) { By = actor })];
+    }
+}

@@ -1,0 +1,55 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+using Procedures.Api.Application.Papers.Issuing;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.WorkItems;
+
+namespace Procedures.Api.Host.Endpoints.Papers;
+
+/// <summary>Many papers are numbered together, and printed as one file.</summary>
+internal static class IssueEndpoints
+{
+    /// <param name="Items">ids of work items, in the order in which they are numbered</param>
+    /// <param name="Date">null: today</param>
+    public sealed record IssuePapersRequest(IReadOnlyList<string>? Items, DateOnly? Date);
+
+    public static void MapIssuing(this IEndpointRouteBuilder routes)
+    {
+        var papers = routes.MapGroup("/api/papers").RequireAuthorization(Policies.SignedIn).WithTags("Papers");
+        papers.MapGet("issue", Waiting).Describe("ListPapersToIssue", "The papers that the caller has to issue");
+        papers.MapPost("issue", Issue).Describe("IssuePapers", "Number and issue several papers, all or none");
+        papers
+            .MapGet("issued/pdf", Pdf)
+            .Describe("DownloadIssuedPapers", "Papers that were issued together, as one PDF file");
+        routes.MapGet("/papers/issued/pdf", Pdf).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+    }
+
+    private static async Task<Ok<WaitingPapersView>> Waiting(
+        [FromQuery(Name = "case")] Guid[]? cases,
+        Asking asking,
+        IssueQueries queries
+    ) => TypedResults.Ok(await queries.WaitingAsync(asking.Viewer, cases ?? [], asking.Language));
+
+    private static async Task<Results<Ok<NumberedPapersView>, ProblemHttpResult>> Issue(
+        IssuePapersRequest request,
+        Asking asking,
+        IssueCommands commands,
+        IssueQueries queries,
+        HttpContext http
+    )
+    {
+        var items = request.Items ?? [];
+        if (await commands.IssueAsync(asking.Viewer, items, request.Date ?? asking.Viewer.Today) is { } refusal)
+            return Problems.Of(refusal, http);
+        WorkItemKey[] issued = [.. items.Select(item => WorkItemKey.Parse(item, null))];
+        return TypedResults.Ok(await queries.IssuedAsync(asking.Viewer, issued, asking.Language));
+    }
+
+    private static async Task<IResult> Pdf(string? items, Asking asking, IssueQueries queries, HttpContext http) =>
+        await queries.PdfAsync(asking.Viewer, PickedItems.Read(items)) is { } pdf
+            ? PaperFiles.Download(http, pdf)
+            : PaperFileEndpoints.NotFound(http);
+}

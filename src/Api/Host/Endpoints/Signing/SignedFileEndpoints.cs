@@ -1,0 +1,72 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+using Procedures.Api.Application.Signing;
+using Procedures.Api.Host.Endpoints.Cases;
+using Procedures.Api.Host.Endpoints.Papers;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Host.Endpoints.Signing;
+
+/// <summary>Whether a paper is in force, and its signed PDF files.</summary>
+internal static class SignedFileEndpoints
+{
+    public static void MapSignedFiles(this IEndpointRouteBuilder routes)
+    {
+        var api = routes
+            .MapGroup("/api/cases/{id}/papers/{paper}")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Signing");
+        api.MapGet("status", Status).Describe("GetPaperStatus", "Whether a paper is in force, and who has signed it");
+        api.MapPost("signed", Upload)
+            .Describe("UploadSignedPaper", "Check a signed PDF file, and keep it")
+            .WithMetadata(new RequestSizeLimitAttribute(SignedFiles.MaxBytes))
+            .Accepts<Stream>("application/pdf", "application/octet-stream");
+        api.MapGet("signed/{file}", Download).Describe("DownloadSignedPaper", "A signed PDF file as it was uploaded");
+        routes
+            .MapGet("/cases/{id}/papers/{paper}/signed/{file}", Download)
+            .RequireAuthorization(Policies.SignedIn)
+            .ExcludeFromDescription();
+    }
+
+    private static async Task<Results<Ok<PaperStatusView>, ProblemHttpResult>> Status(
+        string id,
+        string paper,
+        Asking asking,
+        PaperStatusQueries queries,
+        HttpContext http
+    ) =>
+        CaseEndpoints.Id(id) is { } @case
+        && await queries.OfAsync(asking.Viewer, @case, paper, asking.Language) is { } view
+            ? TypedResults.Ok(view)
+            : Problems.Of(Refusals.NotFound, http);
+
+    private static async Task<Results<Ok<PaperStatusView>, ProblemHttpResult>> Upload(
+        string id,
+        string paper,
+        Asking asking,
+        SignedFiles files,
+        PaperStatusQueries queries,
+        HttpContext http
+    )
+    {
+        var refusal = CaseEndpoints.Id(id) is { } @case
+            ? await files.UploadAsync(asking.Viewer, @case, paper, http.Request.Body)
+            : Refusals.NotFound;
+        return refusal is null ? await Status(id, paper, asking, queries, http) : Problems.Of(refusal, http);
+    }
+
+    private static async Task<IResult> Download(
+        string id,
+        string paper,
+        string file,
+        Asking asking,
+        SignedFiles files,
+        HttpContext http
+    ) =>
+        CaseEndpoints.Id(id) is { } @case && await files.SignedAsync(asking.Viewer, @case, paper, file) is { } pdf
+            ? PaperFiles.Download(http, pdf)
+            : PaperFileEndpoints.NotFound(http);
+}

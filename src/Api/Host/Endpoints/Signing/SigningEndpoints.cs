@@ -1,0 +1,92 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Signing;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Endpoints.Signing;
+
+/// <summary>The switch of an organisation, and the way of a draft to its signer and back.</summary>
+internal static class SigningEndpoints
+{
+    public sealed record SwitchSigningRequest(bool? On);
+
+    /// <param name="Items">ids of work items</param>
+    public sealed record SubmitPapersRequest(IReadOnlyList<string>? Items);
+
+    /// <param name="Items">ids from the signer's list</param>
+    public sealed record ApprovePapersRequest(IReadOnlyList<string>? Items);
+
+    public sealed record ReturnPapersRequest(IReadOnlyList<string>? Items, string? Reason);
+
+    public static void MapSigning(this IEndpointRouteBuilder routes)
+    {
+        var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Signing");
+        api.MapGet("organisations/{id:int}/signing", ReadSwitch)
+            .Describe("GetSigningSwitch", "Whether an organisation has switched signing on");
+        api.MapPost("organisations/{id:int}/signing", Switch).Describe("SwitchSigning", "Switch signing on or off");
+        api.MapGet("signing", Waiting)
+            .Describe("ListPapersToApprove", "The drafts that wait for the caller's approval");
+        api.MapGet("signing/drafts/{id}", Read).Describe("GetPaperToApprove", "The text of such a draft");
+        api.MapPost("signing/submit", Submit).Describe("SubmitPapers", "Submit drafts to their signers");
+        api.MapPost("signing/approve", Approve).Describe("ApprovePapers", "Approve drafts");
+        api.MapPost("signing/return", Return).Describe("ReturnPapers", "Return drafts with a reason");
+    }
+
+    private static async Task<Results<Ok<SigningSwitchView>, ProblemHttpResult>> ReadSwitch(
+        int id,
+        Asking asking,
+        SigningSwitch signing,
+        HttpContext http
+    ) =>
+        await signing.ReadAsync(asking.Viewer, new(id), asking.Language) is { } view
+            ? TypedResults.Ok(view)
+            : Problems.Of(Refusals.NotFound, http);
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Switch(
+        int id,
+        SwitchSigningRequest request,
+        Asking asking,
+        SigningSwitch signing,
+        HttpContext http
+    ) => Done(request.On is { } on ? await signing.SetAsync(asking.Viewer, new(id), on) : Refusals.BadRequest, http);
+
+    private static async Task<Ok<PapersToApproveView>> Waiting(Asking asking, ApprovalQueries queries) =>
+        TypedResults.Ok(await queries.WaitingAsync(asking.Viewer, asking.Language));
+
+    private static async Task<Results<Ok<DraftToReadView>, ProblemHttpResult>> Read(
+        string id,
+        Asking asking,
+        ApprovalQueries queries,
+        HttpContext http
+    ) =>
+        await queries.ReadAsync(asking.Viewer, id, asking.Language) is { } view
+            ? TypedResults.Ok(view)
+            : Problems.Of(Refusals.NotFound, http);
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Submit(
+        SubmitPapersRequest request,
+        Asking asking,
+        SubmitCommands commands,
+        HttpContext http
+    ) => Done(await commands.SubmitAsync(asking.Viewer, request.Items ?? []), http);
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Approve(
+        ApprovePapersRequest request,
+        Asking asking,
+        ApprovalCommands commands,
+        HttpContext http
+    ) => Done(await commands.ApproveAsync(asking.Viewer, request.Items ?? []), http);
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Return(
+        ReturnPapersRequest request,
+        Asking asking,
+        ApprovalCommands commands,
+        HttpContext http
+    ) => Done(await commands.ReturnAsync(asking.Viewer, request.Items ?? [], request.Reason), http);
+
+    private static Results<NoContent, ProblemHttpResult> Done(Refusal? refusal, HttpContext http) =>
+        refusal is null ? TypedResults.NoContent() : Problems.Of(refusal, http);
+}

@@ -1,0 +1,47 @@
+using Procedures.Api.Storage.Database;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Signing;
+
+/// <summary>Keeps the PDF that a paper's signers download, and the files that they bring back. It asks no gate: its caller has.</summary>
+public sealed class SignedFileStore(IDatabase database)
+{
+    /// <summary>The id of the unsigned file.</summary>
+    public const string Original = "original";
+
+    private static readonly Statement ReadContent = new(
+        "select content from signed_files where paper = $1 and id = $2",
+        Str,
+        Str
+    );
+
+    private static readonly Statement ReadReports = new(
+        "select report from signed_files where paper = $1 and report is not null",
+        Str
+    );
+
+    private static readonly Statement Add = new(
+        "insert into signed_files (paper, id, case_id, report, content) values ($1, $2, $3, $4, $5) on conflict do nothing",
+        Str,
+        Str,
+        Case,
+        Str,
+        Bytes
+    );
+
+    public async Task<byte[]?> ContentAsync(string paper, string id) =>
+        (await database.ListAsync(ReadContent.With(paper, id), row => row.DecryptedBytes(0))).SingleOrDefault();
+
+    public Task<List<string>> ReportsAsync(string paper) =>
+        database.ListAsync(ReadReports.With(paper), row => row.Text(0));
+
+    /// <returns>the file as it is stored: of two first downloads at once, both get the same</returns>
+    public async Task<byte[]> AddOriginalAsync(string paper, CaseId @case, byte[] content)
+    {
+        await database.WriteAsync([Adding(paper, Original, @case, report: null, content)]);
+        return (await ContentAsync(paper, Original))!;
+    }
+
+    public Call Adding(string paper, string id, CaseId @case, string? report, byte[] content) =>
+        Add.With(paper, id, @case, report, database.Cipher.Encrypt(content));
+}

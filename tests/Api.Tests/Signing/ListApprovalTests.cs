@@ -1,0 +1,56 @@
+using Procedures.Api.Application.Papers.Issuing;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Signing;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Signing;
+using Procedures.Api.Tests.Ratings;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Tests.Signing;
+
+/// <summary>A decision that lists the cases of a campaign is one paper for its signer.</summary>
+public sealed class ListApprovalTests
+{
+    [Fact]
+    public async Task A_list_is_approved_once_and_a_name_that_joins_it_later_is_not_issued_with_it()
+    {
+        await using var host = await TheRatingOf2026.StartAsync();
+        var rating = await TheRatingOf2026.LaunchedAsync(host);
+        var commune = DemoProvince.Commune;
+        var members = rating.WithoutPosts(commune)[..3];
+        await rating.MoveToAsync("2026-11-22T19:00");
+        foreach (var member in members)
+            await rating.ReportAsync(member.Id, points: 80, grade: "good");
+        await rating.MoveToAsync("2026-12-10T08:00");
+        foreach (var member in members[..2])
+            await rating.Forms.BringAsync(rating.Of(member.Id), "decision");
+        var clerk = rating.Campaign.As(Roles.Clerk, commune);
+        var signer = rating.Campaign.As(Roles.CommitteeSecretary, commune);
+        await host.Get<IDatabase>().WriteAsync([SigningStore.Switching(commune, on: true)]);
+        (await IssueOnSheetAsync()).ShouldBe(["paper-not-approved", "paper-not-approved"]);
+
+        var list = (await host.Get<WaitingDocuments>().HeldByAsync(clerk)).Single(document =>
+            document.Sheet is not null
+        );
+        (await host.Get<SubmitCommands>().SubmitAsync(clerk, [list.Keys[0].ToString()])).ShouldBeNull();
+        var queries = host.Get<ApprovalQueries>();
+        var line = (await queries.WaitingAsync(signer, Language.Vietnamese)).Items.ShouldHaveSingleItem();
+        var text = (await queries.ReadAsync(signer, line.Id, Language.Vietnamese))!.Html.ShouldHaveSingleItem();
+        members.Select(member => text.Contains(member.Name, StringComparison.Ordinal)).ShouldBe([true, true, false]);
+        (await host.Get<ApprovalCommands>().ApproveAsync(signer, [line.Id])).ShouldBeNull();
+        await rating.Forms.BringAsync(rating.Of(members[2].Id), "decision");
+        await rating.MoveToAsync("2026-12-11T08:00");
+
+        (await IssueOnSheetAsync()).ShouldBe(["paper-not-approved"]);
+        (await host.StateAsync(rating.Of(members[2].Id))).Visits.Keys.ShouldNotContain("decision");
+
+        async Task<IEnumerable<string>> IssueOnSheetAsync()
+        {
+            var sheet = await rating.SheetAsync("decision-paper", Roles.Clerk, commune);
+            sheet.Type("f.number", "07-QĐ/ĐU");
+            sheet.Type("f.signedOn", Written.Date(host.Clock.Today));
+            return (await sheet.SendAsync()).Select(refusal => refusal.Code);
+        }
+    }
+}

@@ -1,0 +1,136 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Records;
+using Procedures.Organisations;
+using static Procedures.Api.Tests.Signing.TheOffice;
+
+namespace Procedures.Api.Tests.Signing;
+
+/// <summary>Decisions of the shipped procedures go through approval. Only the commune has switched signing on.</summary>
+public sealed class ShippedDecisionTests : IAsyncLifetime
+{
+    private const string CommuneClerk = "vanthu.xa01";
+    private const string CommuneSigner = "bithu.xa01";
+
+    private readonly AHost host = new();
+
+    public async ValueTask InitializeAsync()
+    {
+        await host.InitializeAsync();
+        await host.DoAsync(CommuneSigner, $"/api/organisations/{DemoProvince.Commune}/signing", new { on = true });
+    }
+
+    public ValueTask DisposeAsync() => host.DisposeAsync();
+
+    [Fact]
+    public async Task A_correction_after_the_vote_is_shown_to_the_signer_and_one_after_approval_needs_approval_again()
+    {
+        var programmes = (await host.GetAsync(CommuneClerk, "/api/cases?procedure=work-programme")).Items();
+        var ofCommune = programmes.Single(row => row.GetProperty("organisation").Id() == DemoProvince.Commune.Value);
+        var paper = await BringAsync(ofCommune.Text("id"), until: "issue");
+        await CorrectTaskAsync(paper, "Thăm làng Kép");
+
+        var line = await host.SubmitAsync(paper, CommuneClerk, CommuneSigner);
+
+        line.Items("changes").ShouldContain(change => change.Text("added").Contains("làng Kép"));
+        await host.DoAsync(CommuneSigner, "/api/signing/approve", Ticked(line));
+        await CorrectTaskAsync(paper, "Thăm làng Ốp");
+        await host.TryIssueAsync([paper], user: CommuneClerk).ProblemAsync(422, "papers-not-ready");
+        await ApproveAsync(paper);
+        await host.TryIssueAsync([paper], user: CommuneClerk).JsonAsync();
+    }
+
+    [Fact]
+    public async Task An_approval_holds_when_the_paper_gets_a_later_date_and_number()
+    {
+        var (_, _, item) = await host.UntilAsync("decision");
+        APaper[] papers =
+        [
+            await BringAsync(await OpenAsync("card", "tochuc.trungtam", DemoProvince.MainCommittee), until: "decision"),
+            new(item.GetProperty("case").Text("id"), item.Text("id")),
+        ];
+        foreach (var paper in papers)
+            await ApproveAsync(paper);
+        await host.MoveClockAsync("2026-01-06");
+
+        foreach (var paper in papers)
+            await host.TryIssueAsync([paper], "2026-01-06", CommuneClerk).JsonAsync();
+
+        (await host.GetAsync(CommuneClerk, "/api/papers/issue")).Items().ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Two_decisions_of_the_province_that_give_posts_are_issued_together()
+    {
+        APaper[] papers =
+        [
+            await NewDeputyAsync(Signer, DemoProvince.MainCommittee),
+            await NewDeputyAsync("bithu.congty", DemoProvince.DelegatedCommittee),
+        ];
+        var clerk = await host.AsAsync("vanthu.tinh");
+        foreach (var paper in papers)
+            await clerk.PutAsJsonAsync(
+                $"/api/work-items/{paper.Item}/draft",
+                new { data = new { from = "2026-01-05" } }
+            );
+        var postsBefore = await host.CountAsync("select count(*) from positions");
+
+        await host.TryIssueAsync(papers, user: "vanthu.tinh").JsonAsync();
+
+        (await host.CountAsync("select count(*) from positions")).ShouldBe(postsBefore + 2);
+        (await host.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
+    }
+
+    private async Task<APaper> NewDeputyAsync(string opener, OrganisationId committee)
+    {
+        var directory = host.Get<ReferenceDataCache>().Current.Directory;
+        var person = directory
+            .Body(committee, Bodies.FullCommittee, DemoProvince.Start)
+            .First(seat => !directory.AllPostsOf(seat.Person).Any())
+            .Person.Value;
+        var id = await OpenAsync("committee-supplement", opener, committee);
+        await host.SendAsync(id, new { seat = "deputy" }).JsonAsync();
+        await BringAsync(id, until: "introduce");
+        await host.SendAsync(id, new { person }).JsonAsync();
+        return await BringAsync(id, until: "decision");
+    }
+
+    private async Task<string> OpenAsync(string procedure, string opener, OrganisationId committee)
+    {
+        var opening = new
+        {
+            procedure,
+            organisation = committee.Value,
+            subject = new { kind = "organisation" },
+        };
+        return (await host.DoAsync(opener, "/api/cases", opening)).Text("id");
+    }
+
+    private async Task<APaper> BringAsync(string id, string until)
+    {
+        while ((await host.CaseAsync(id)).Items("openWorkItems")[0].GetProperty("step").Text("id") != until)
+            await host.SendAsync(id).JsonAsync();
+        return new(id, ACase.FirstItem(await host.CaseAsync(id)));
+    }
+
+    private async Task ApproveAsync(APaper paper) =>
+        await host.DoAsync(
+            CommuneSigner,
+            "/api/signing/approve",
+            Ticked(await host.SubmitAsync(paper, CommuneClerk, CommuneSigner))
+        );
+
+    private async Task CorrectTaskAsync(APaper paper, string title)
+    {
+        var found = await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, new(Guid.Parse(paper.Case)));
+        var data = JsonSerializer.SerializeToNode(found!.State.Visits["draft"].Data)!;
+        data["tasks"]![0]!["title"] = title;
+        await host.DoAsync(CommuneClerk, $"/api/cases/{paper.Case}/correct/draft", new { data, reason = "Ghi nhầm" });
+    }
+}
