@@ -122,6 +122,10 @@ public sealed class PdfFileTests
     }
 
     [Fact]
+    public async Task A_field_to_type_in_is_a_dotted_line() =>
+        (await PagesAsync("""<span class="typed">Nhận xét</span>""")).Single().ShouldMatch("^…+$");
+
+    [Fact]
     public async Task A_table_of_contents_counts_its_own_pages()
     {
         var papers = Enumerable.Range(1, 40).Select(number => ($"Số {number}", new WordPaper($"Văn bản {number}")));

@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using ClosedXML.Excel;
 using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Figures.Forms;
@@ -93,6 +94,10 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
             .WriteAsync(office.Administrator, office.Directory.Root, Year, file);
         refusal.ShouldBeNull();
         name.ShouldBe("bieu-thong-ke_dang-bo-tinh-mau_2026.xlsx");
+
+        using var parts = new ZipArchive(new MemoryStream(file.ToArray()));
+        using var firstSheet = new StreamReader(parts.GetEntry("xl/worksheets/sheet1.xml")!.Open());
+        (await firstSheet.ReadToEndAsync()).ShouldContain("<row r=");
 
         using var book = new XLWorkbook(file);
         book.Worksheets.Select(sheet => sheet.Name)

@@ -12,6 +12,7 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
     private const int UnderlineBelow = 40;
     private const int SuperscriptRise = 100;
     private const int SubscriptRise = -40;
+    private static readonly string DottedLine = new('…', 30);
 
     private readonly Dictionary<int, int> itemsOfList = [];
 
@@ -55,7 +56,9 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
             {
                 Text = "\n",
             };
-        var text = Typeface.Printable(look.Capitals ? run.InnerText.ToUpperInvariant() : run.InnerText, blank.Font);
+        // nobody can type into a PDF, so a field of Word becomes a line for handwriting
+        var written = run.Parent is W.SdtContentRun ? DottedLine : run.InnerText;
+        var text = Typeface.Printable(look.Capitals ? written.ToUpperInvariant() : written, blank.Font);
         foreach (var (at, word) in text.Split(' ').Index())
         {
             if (at > 0)

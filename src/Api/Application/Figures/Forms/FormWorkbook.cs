@@ -1,6 +1,7 @@
 using System.Globalization;
 using ClosedXML.Excel;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.OfficeFiles.Excel;
 
 namespace Procedures.Api.Application.Figures.Forms;
 
@@ -36,7 +37,9 @@ internal static class FormWorkbook
         book.Properties.Author = "";
         foreach (var form in forms.Forms)
             Write(book.AddWorksheet($"Biểu {form.Number}"), form, forms, heading);
-        book.SaveAs(to, new SaveOptions { EvaluateFormulasBeforeSaving = true });
+        using var saved = new MemoryStream();
+        book.SaveAs(saved, new SaveOptions { EvaluateFormulasBeforeSaving = true });
+        ElementPrefixes.CopyWithout(saved, to);
     }
 
     private static void Write(IXLWorksheet sheet, ReportFormView form, FormsView forms, FormHeading heading)
