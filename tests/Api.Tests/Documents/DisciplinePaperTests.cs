@@ -62,6 +62,7 @@ public sealed class DisciplinePaperTests
         var minutes = papers.Single(paper => paper.Template == "discipline-counting").Html;
         minutes.ShouldContain($"Phải đạt</th><td>{needed}</td>");
         minutes.ShouldContain($"Tỷ lệ phải đạt: {share}");
+        minutes.ShouldContain("theo Quy định số 21-QĐ/TW");
     }
 
     [Theory]

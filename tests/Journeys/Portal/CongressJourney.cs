@@ -57,7 +57,7 @@ public sealed class CongressJourney(Browser browser)
         await Assertions.Expect(minutes).ToHaveCountAsync(2);
         await minutes.Last.ClickAsync();
         await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync("lần bầu thứ 2");
-        await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync("Trúng cử 3/3");
+        await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync($"({ballots / 2 + 1} phiếu) trúng cử.");
         await page.EmulateMediaAsync(new() { Media = Media.Print });
         await Assertions.Expect(page.Locator(".paper table").Last).ToBeVisibleAsync();
         await page.PictureAsync("counting-minutes", height: 1200);

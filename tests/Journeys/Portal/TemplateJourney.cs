@@ -17,7 +17,7 @@ public sealed class TemplateJourney(Browser browser, DemoApp app)
 
         var paper = page.GetByRole(AriaRole.Textbox, new() { Name = "Nội dung mẫu" });
         await Assertions.Expect(paper).ToContainTextAsync("Kính gửi: Tổ chức của hồ sơ và cấp ủy đã đề nghị");
-        await paper.GetByText("Hồ sơ không được kết nạp vì lý do sau").ClickAsync();
+        await paper.GetByText("Hướng giải quyết tiếp").ClickAsync();
         await page.Keyboard.PressAsync("End");
         await page.Keyboard.TypeAsync(" Theo nghị quyết số ");
         await page.GetByLabel("Tìm trường").FillAsync("so nghi quyet cua chi bo");

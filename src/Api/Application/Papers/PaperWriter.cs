@@ -271,7 +271,7 @@ public sealed class PaperWriter(
             if (visit.Found is { } found)
             {
                 Add(words, human.Paths, found);
-                ResultPhrases.Reword(words, human, visit.Outcome, found);
+                ResultPhrases.Reword(words, human, visit.Outcome, found, RecordedRule);
             }
         }
         return words;
@@ -364,7 +364,21 @@ public sealed class PaperWriter(
     }
 
     /// <summary>The rule value by "id@version", as part of a sentence.</summary>
-    private string? Rule(string used) => vietnamese.Rules.Find(used) is { } rule ? ResultPhrases.OfRule(rule.Vi) : null;
+    private string? Rule(string used) => vietnamese.Rules.Find(used) is { } rule ? WithSource(rule) : null;
+
+    /// <summary>A graded ballot and an election record the sentence of their rule, not its id.</summary>
+    private string RecordedRule(string sentence) =>
+        vietnamese.Rules.All.FirstOrDefault(rule => rule.Cited.Vi == sentence) is { } known
+            ? WithSource(known)
+            : sentence;
+
+    private string WithSource(RuleValue rule)
+    {
+        var words = ResultPhrases.OfRule(rule.Vi);
+        var day = IsOfAnotherDay(rule.Id) ? (DateOnly?)null : paper.Date;
+        var source = rule.Basis is { } basis ? citations.Of(basis.InFull, day).FirstOrDefault() : null;
+        return source is null ? words : $"{words}, theo {source}";
+    }
 
     private Dictionary<string, object?> OfRow(ImmutableArray<Field> fields, JsonElement data)
     {

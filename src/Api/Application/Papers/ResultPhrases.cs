@@ -1,7 +1,7 @@
-using Procedures.Organisations;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
 using Procedures.Votes;
@@ -23,19 +23,25 @@ internal static partial class ResultPhrases
         };
 
     /// <summary>Rewords the merge fields <c>words</c> and <c>threshold</c> of a graded ballot or an election.</summary>
-    public static void Reword(Dictionary<string, object?> fields, HumanStep step, string outcome, JsonElement record)
+    public static void Reword(
+        Dictionary<string, object?> fields,
+        HumanStep step,
+        string outcome,
+        JsonElement record,
+        Func<string, string> citeRule
+    )
     {
         if (step is not (GradedVote or Election))
             return;
         if (fields.GetValueOrDefault("threshold") is string threshold)
-            fields["threshold"] = OfRule(threshold);
+            fields["threshold"] = citeRule(threshold);
         if (fields.GetValueOrDefault("words") is string recorded)
             fields["words"] = (step is Election ? OfElection(record) : OfGrades(record, outcome))
                 ?? recorded.TrimEnd('.');
     }
 
-    /// <summary>"Kết nạp: ít nhất 2/3 … – Điều lệ Đảng, 19-1-2011" becomes "ít nhất 2/3 …".</summary>
-    public static string OfRule(string rule) => InSentence(LabelOrSource().Replace(rule, ""));
+    /// <summary>"Kết nạp: ít nhất 2/3 …" becomes "ít nhất 2/3 …".</summary>
+    public static string OfRule(string rule) => InSentence(Label().Replace(rule, ""));
 
     private static string OfGrades(JsonElement record, string outcome)
     {
@@ -73,6 +79,6 @@ internal static partial class ResultPhrases
     private static string InSentence(string words) =>
         words.Length == 0 ? words : char.ToLowerInvariant(words[0]) + words[1..];
 
-    [GeneratedRegex(@"^[^\d:]+: | – [^–]+, \d+-\d+-\d{4}$")]
-    private static partial Regex LabelOrSource();
+    [GeneratedRegex(@"^[^\d:]+: ")]
+    private static partial Regex Label();
 }
