@@ -17,6 +17,7 @@ const accepted = ['MIT', 'ISC', 'Apache-2.0', 'BSD-3-Clause', 'PostgreSQL', 'ble
 const licenceOf = new Map([
   ['otp.net', 'MIT'],
   ['sqlite', 'blessing'],
+  ['standardwebhooks', 'MIT'],
 ]);
 /** The designer's other dependencies only build it. */
 const bundled = ['@xyflow/react', 'lucide-static', 'react', 'react-dom'];

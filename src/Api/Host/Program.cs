@@ -19,6 +19,7 @@ using Procedures.Api.Host.Endpoints.Register;
 using Procedures.Api.Host.Endpoints.Rules;
 using Procedures.Api.Host.Endpoints.Setup;
 using Procedures.Api.Host.Endpoints.Signing;
+using Procedures.Api.Host.Endpoints.Sittings;
 using Procedures.Api.Host.Endpoints.Timers;
 using Procedures.Api.Host.Endpoints.TwoPeople;
 using Procedures.Api.Host.Endpoints.WorkItems;
@@ -110,6 +111,8 @@ try
     app.MapDesigner();
     app.MapStatistics();
     app.MapMeetings();
+    app.MapSittings();
+    app.MapWrittenRounds();
     app.MapFigures();
     app.MapLeading();
     app.MapCalendarFeed();

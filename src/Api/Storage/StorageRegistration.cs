@@ -23,6 +23,7 @@ using Procedures.Api.Storage.Search;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Setup;
 using Procedures.Api.Storage.Signing;
+using Procedures.Api.Storage.Sittings;
 using Procedures.Api.Storage.Timers;
 using Procedures.Api.Storage.WorkItems;
 
@@ -62,6 +63,7 @@ public static class StorageRegistration
         services.AddSingleton<DefinitionLockStore>();
         services.AddSingleton<StepTimeStore>();
         services.AddSingleton<MeetingStore>();
+        services.AddSingleton<WaitingVoteStore>();
         services.AddSingleton<SubjectCaseStore>();
         services.AddSingleton<SettingStore>();
         services.AddSingleton<CaseMarks>();

@@ -240,6 +240,9 @@ public sealed record Who(string? Role, string? Of, string? Person, Who? OrElse, 
 
     /// <summary>Also in his own case: else the person concerned is left out.</summary>
     public bool Own { get; init; }
+
+    /// <summary>Of a step in parts: only for this part; null: for all.</summary>
+    public string? Part { get; init; }
 }
 
 /// <summary>Class of a case, a step or an event: A public, B internal, C need-to-know. (D and E are not used by these procedures.)</summary>

@@ -47,6 +47,7 @@ internal static class StepReader
             Every = source["every"].Flag,
             Under = source["under"].Text,
             Own = source["own"].Flag,
+            Part = source["part"].Text,
         };
         if (who is { Role: null, Person: null, Members: null })
             source.Error("Cần một chức danh hoặc một người của hồ sơ.", "A role or a person of the case is needed.");

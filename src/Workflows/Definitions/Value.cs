@@ -136,7 +136,7 @@ public abstract record Value
     }
 
     /// <summary>The text in a field of a JSON object; null when none stands there.</summary>
-    internal static string? TextAt(JsonElement json, string field) =>
+    public static string? TextAt(JsonElement json, string field) =>
         json.ValueKind == JsonValueKind.Object
         && json.TryGetProperty(field, out var value)
         && value.ValueKind == JsonValueKind.String

@@ -127,6 +127,9 @@ public sealed record WorkItemCompleted(
     /// <summary>It was written as a row of a shared sheet.</summary>
     public bool OnSheet { get; init; }
 
+    /// <summary>The sitting at which the vote was taken; null: it was taken alone.</summary>
+    public SittingLink? Sitting { get; init; }
+
     /// <summary>The part of the step that is due now: then the outcome is the id of the part that was finished. Null: the step is done.</summary>
     public string? Next { get; init; }
 
@@ -183,6 +186,7 @@ public sealed record WorkItemCompleted(
             Record = Record,
             Words = Words,
             Seat = Seat,
+            Sitting = Sitting,
             Handler = Handler,
             Outcomes = outcomes.SetItem(Outcome, outcomes.GetValueOrDefault(Outcome) + 1),
             Number = @case.Version + 1,

@@ -112,6 +112,9 @@ public sealed record CaseState
     /// <summary>Cases that get the answer of this one; null: none.</summary>
     public ImmutableSortedSet<CaseId>? Joined { get; init; }
 
+    /// <summary>Of a sitting: the votes of other cases that it takes, in their order.</summary>
+    public ImmutableArray<AgendaItem>? Agenda { get; init; }
+
     /// <summary>The version from which the case was carried over: until somebody has acted since.</summary>
     public Migration? Migration { get; init; }
 
@@ -257,6 +260,18 @@ public sealed record WorkItem
     /// <summary>Where it stands on a shared sheet; null: it has a page of its own.</summary>
     public SheetRow? Together { get; init; }
 
+    /// <summary>Of a restricted vote: its place at a sitting.</summary>
+    public SittingLink? Sitting { get; init; }
+
+    /// <summary>The day to which a sitting has put the vote off.</summary>
+    public DateOnly? PutOffTo { get; init; }
+
+    /// <summary>Null: nobody is being asked in writing.</summary>
+    public WrittenRound? InWriting { get; init; }
+
+    /// <summary>A member who was asked in writing wants a discussion, so nobody asks again.</summary>
+    public bool MustBeDiscussed { get; init; }
+
     /// <summary>The bodies as the competence table named them when the item opened.</summary>
     public CompetentBodies? Bodies { get; init; }
 }
@@ -278,6 +293,9 @@ public sealed record PendingSheet(
 {
     /// <summary>The outcome that he chose; null: the step finds it.</summary>
     public string? Outcome { get; init; }
+
+    /// <summary>The sitting at which the vote was taken; null: it was taken alone.</summary>
+    public SittingLink? Sitting { get; init; }
 }
 
 public sealed record CompetentBodies(
@@ -328,6 +346,9 @@ public sealed record Visit(int Count, string Outcome, DateOnly EventDate, Instan
     /// <summary>The same in words, with its arithmetic.</summary>
     public Text? Words { get; init; }
     public Seat? Seat { get; init; }
+
+    /// <summary>The sitting at which the vote was taken; null: it was taken alone.</summary>
+    public SittingLink? Sitting { get; init; }
 
     /// <summary>The body that acted; null: a person did.</summary>
     [JsonIgnore]

@@ -77,6 +77,9 @@ public sealed record CompleteWorkItem(
     /// <summary>It comes as a row of a shared sheet.</summary>
     public bool OnSheet { get; init; }
 
+    /// <summary>The sitting that has called this vote. <see cref="Data"/> is then the item's entry. Only the host sets it.</summary>
+    public SittingCall? Sitting { get; init; }
+
     public override bool FitsIn(CaseState seen) => base.FitsIn(seen) && Dossier.Keys.All(seen.Dossier.ContainsKey);
 }
 

@@ -29,6 +29,10 @@ public sealed record Needs(ImmutableArray<FactKey> Keys) : Decision;
 public sealed record Answer(string? Outcome, Text? Explanation, int? ConfirmWorkItem = null)
 {
     public const string Rerouted = "rerouted";
+
+    /// <summary>Of a vote that a sitting has called: what the minutes say of it.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public ItemResult? AtSitting { get; init; }
 }
 
 /// <summary>An expected "no", with a sentence that says what to do. Codes are stable; refusals do not know HTTP.</summary>

@@ -102,6 +102,11 @@ public static class Engine
             CompleteWorkItem done => run.Complete(done),
             AnswerAlike alike => run.FollowAnswer(alike),
             VoidPart @void => run.VoidPart(@void),
+            ChangeAgenda change => run.ChangeAgenda(change),
+            PlaceAtSitting place => run.PlaceAtSitting(place),
+            AskInWriting ask => run.AskInWriting(ask),
+            AnswerInWriting answer => run.AnswerInWriting(answer),
+            StopAskingInWriting stop => run.StopAskingInWriting(stop),
             PutOff put => run.PutOff(put),
             _ => throw new InvalidOperationException($"Nobody decides {command.GetType().Name}."),
         };

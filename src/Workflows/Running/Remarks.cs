@@ -30,6 +30,7 @@ public static class Remarks
             CorrectPaper correct => TooLong(correct.Wrong, "wrong")
                 ?? TooLong(correct.Right, "right")
                 ?? TooLong(correct.Reason),
+            AnswerInWriting answer => TooLong(answer.Remark, "remark"),
             AnswerCorrection answer => TooLong(answer.Reason),
             ChangeCampaign change => TooLong(change.Reason),
             Discard discard => TooLong(discard.Reason),

@@ -94,6 +94,15 @@ public abstract partial record HumanStep
     /// <summary>The body that acts here on <see cref="Look.On"/>; null: persons act by their posts.</summary>
     internal virtual Seat? Seat(Look look) => null;
 
+    /// <summary>The body that votes here on this case alone; null: the step is no such vote.</summary>
+    internal virtual VotingBody? Voters => null;
+
+    /// <summary>Who of <see cref="Voters"/> counts when the case has a ballot of its own.</summary>
+    internal virtual Votes.VoteBase BaseOfOwnBallot(Look look) => look.Base(Voters!);
+
+    /// <summary>Fields that other cases have taken over, and that no correction may change.</summary>
+    internal virtual ImmutableArray<string> Uncorrectable => [];
+
     /// <summary>The form starts with what the same body has typed of the same day's meeting in another case.</summary>
     public bool SharesMeeting { get; init; }
 

@@ -19,4 +19,7 @@ public sealed record Part(string Id, Text Label)
 
     /// <summary>Others have gone on with it as soon as it is done: it is not voided.</summary>
     public bool Stands { get; init; }
+
+    /// <summary>Its own due day; null: it runs under the step's deadline.</summary>
+    public Definitions.Term? Due { get; init; }
 }

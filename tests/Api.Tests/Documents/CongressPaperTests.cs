@@ -28,7 +28,10 @@ public sealed class CongressPaperTests
     [Fact]
     public void A_secretary_who_is_elected_again_is_not_new()
     {
-        var report = ToldPapers.Of("branch-congress/scenarios/01-from-calendar-to-ratified-committee.json").First(paper => paper.Template == "result-report").Html;
+        var report = ToldPapers
+            .Of("branch-congress/scenarios/01-from-calendar-to-ratified-committee.json")
+            .First(paper => paper.Template == "result-report")
+            .Html;
 
         report.ShouldMatch("<td>Đảng viên 0001</td>.*<td>tái cử</td>");
         report.ShouldContain("<td>mới</td>");

@@ -3,6 +3,7 @@ using System.Net.Http.Headers;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Sittings;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Designing;
@@ -190,6 +191,16 @@ internal sealed class AnOffice : IAsyncDisposable
         var scenes = new List<Scene>();
         foreach (var (who, _, person) in outsiders)
             scenes.Add(await BeginAsync(secretary, $"Người được xét {scenes.Count + 1}", person));
+        outsiders =
+        [
+            .. outsiders,
+            (
+                "who holds a sitting",
+                Host.UserWith(Roles.StandingDeputySecretary, DemoProvince.MainCommittee.Value),
+                null
+            ),
+        ];
+        scenes.Add(await SittingAsync(plain, concerned));
         if (wholeCase)
         {
             var (open, past) = hasCase
@@ -237,6 +248,40 @@ internal sealed class AnOffice : IAsyncDisposable
         }
         Outsiders = found;
         Campaign = await LaunchAsync();
+    }
+
+    /// <summary>A sitting with one ordinary item. With a secret case, a restricted item comes before it.</summary>
+    private async Task<Scene> SittingAsync(int praised, int concerned)
+    {
+        var prepare = new Preparation(Host.Factory.Services);
+        var committee = DemoProvince.MainCommittee;
+        var ordinary = new OwnVote("praise", Bodies.FullCommittee);
+        var restricted = ordinary with
+        {
+            Id = "blame",
+            Holder = Roles.InspectionOfficer,
+            Head = """ "class": "C", "circle": { "never": [] } """,
+        };
+        await prepare.PublishAsync(ordinary);
+        await prepare.PublishAsync(restricted);
+        var vote = await prepare.OpenAboutAsync(
+            ordinary.Id,
+            prepare.Holder(ordinary.Holder, committee),
+            DemoProvince.MainCell,
+            praised
+        );
+        var sitting = await prepare.SittingAsync(committee, [vote], Bodies.FullCommittee);
+        if (hasCase)
+        {
+            var inspector = prepare.Holder(restricted.Holder, committee);
+            var secret = await prepare.OpenAboutAsync(restricted.Id, inspector, DemoProvince.MainCell, concerned);
+            var commands = Host.Factory.Services.GetRequiredService<SittingCommands>();
+            (
+                await commands.AddAsync(prepare.Viewer(inspector), sitting.Case, new([secret], Typed, Before: 1))
+            ).ShouldBeNull();
+        }
+        var deadline = (await prepare.ReadAsync(sitting.Case)).State.WorkItems[sitting.Item].Deadline;
+        return new(sitting.Case.Value, sitting.Item, deadline!.Value);
     }
 
     private async Task<string> LaunchAsync()

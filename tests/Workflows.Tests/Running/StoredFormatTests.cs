@@ -26,6 +26,8 @@ public sealed class StoredFormatTests
         InlineData("format-1"),
         InlineData("format-1-migration"),
         InlineData("format-1-parts"),
+        InlineData("format-1-sitting"),
+        InlineData("format-1-item"),
         InlineData("format-1-period"),
         InlineData("format-1-sheet"),
         InlineData("format-1-disclosed"),
@@ -45,8 +47,12 @@ public sealed class StoredFormatTests
         var stored = JsonSerializer.Deserialize<Stored>(File.ReadAllText(Fixture(format)), CaseJson.Options)!;
         var state = CaseJson.ReadState(stored.State.GetRawText());
         CaseJson.Write(CaseEntry.Fold(stored.Entries)).ShouldBe(CaseJson.Write(state));
-        var end =
-            format == "format-1-discarded" ? (CaseStatus.Withdrawn, CaseEnds.Discarded) : (CaseStatus.Finished, "done");
+        var end = format switch
+        {
+            "format-1-discarded" => (CaseStatus.Withdrawn, CaseEnds.Discarded),
+            "format-1-sitting" => (CaseStatus.Finished, "held"),
+            _ => (CaseStatus.Finished, "done"),
+        };
         ((state.Status, state.Outcome), state.Version).ShouldBe((end, stored.Entries.Count));
     }
 
@@ -58,6 +64,8 @@ public sealed class StoredFormatTests
             "format-1",
             "format-1-migration",
             "format-1-parts",
+            "format-1-sitting",
+            "format-1-item",
             "format-1-period",
             "format-1-sheet",
             "format-1-disclosed",

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Running;
@@ -20,6 +21,9 @@ public sealed record ActResult(
 )
 {
     public bool IsDone => Refusal is null;
+
+    /// <summary>Of a sitting: the items whose counts were refused.</summary>
+    public IReadOnlyList<UnrecordedLine> Unrecorded { get; init; } = [];
 
     public static ActResult No(Refusal refusal) => new(null, refusal, null);
 }

@@ -51,6 +51,10 @@ public sealed record CaseView
     public required IReadOnlyList<ProgressView> Progress { get; init; }
     public required IReadOnlyList<VoteResultView> Votes { get; init; }
 
+    /// <summary>It is a sitting whose agenda was sent.</summary>
+    [JsonIgnore]
+    public bool HasAgenda { get; init; }
+
     /// <summary>Only those who need to may know it: GET /api/cases/{id}/circle says who.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasCircle { get; init; }
@@ -100,6 +104,9 @@ public sealed record ProgressView(
     bool EnteredLater
 );
 
+/// <param name="Id">of its case; null: the viewer does not see the committee's cases</param>
+public sealed record SittingReference(string? Id, string Number);
+
 /// <summary>What a vote found, in words with its arithmetic.</summary>
 public sealed record VoteResultView(
     string Step,
@@ -117,6 +124,10 @@ public sealed record VoteResultView(
     /// <summary>The register says otherwise of that day by now; the vote stands as it was counted.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool BaseChanged { get; init; }
+
+    /// <summary>The sitting at which it was taken.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public SittingReference? Sitting { get; init; }
 }
 
 /// <summary>The verbs that a page offers and the API accepts from this viewer. TakeBack is the work item that he may take back.</summary>

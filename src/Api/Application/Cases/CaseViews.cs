@@ -99,6 +99,7 @@ internal static class CaseViews
                 : null,
             Progress = ProgressViews.Of(@case, entries, definition, context),
             Votes = Votes(@case, entries, definition, context),
+            HasAgenda = @case.Agenda is not null,
             WaitingCorrections = correcting.Waiting.Count(),
             HasCircle = @case.Circle is not null && found.Drawings.Only is null,
             May = CaseActsViews.Of(@case, definition, context) with
@@ -243,6 +244,14 @@ internal static class CaseViews
         };
 
     /// <summary>Every vote that was counted, the lapsed and repeated ones too, in the order in which they were entered.</summary>
+    private static SittingReference? SittingOf(WorkItemCompleted vote, ViewContext context)
+    {
+        if (vote is not { Sitting: { } sitting, Body: { } body })
+            return null;
+        var seesIt = context.Viewer.Sees(context.Organisations.ReachAt(body.Organisation, context.Today));
+        return new(seesIt ? sitting.Case.ToString() : null, sitting.Number);
+    }
+
     private static VoteResultView[] Votes(
         CaseState @case,
         IReadOnlyList<CaseEntry> entries,
@@ -281,7 +290,10 @@ internal static class CaseViews
                         needed,
                         @for,
                         replaced
-                    );
+                    )
+                    {
+                        Sitting = SittingOf(done, context),
+                    };
                 }
             ),
         ];

@@ -91,6 +91,33 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
                 why,
                 moved.Step
             ),
+            AgendaChanged { Added: > 0 } agenda => Line(
+                "agenda-changed",
+                $"Đưa {agenda.Added} hồ sơ vào chương trình.",
+                $"Put {agenda.Added} cases on the agenda.",
+                agenda.Reason
+            ),
+            PlacedAtSitting placed => Line(
+                "placed-at-sitting",
+                $"Đưa vào chương trình hội nghị {placed.Sitting.Number}.",
+                $"Put on the agenda of the sitting {placed.Sitting.Number}.",
+                placed.Reason,
+                placed.Step
+            ),
+            VotePutOff put => Line(
+                "vote-put-off",
+                $"Hội nghị {put.Sitting.Number} hoãn “{Step(put.Step)}” đến ngày {context.Day(put.To)}.",
+                $"The sitting {put.Sitting.Number} put “{Step(put.Step)}” off to {context.Day(put.To)}.",
+                put.Reason,
+                put.Step
+            ),
+            WrittenRoundChanged round => Line(
+                "written-round-changed",
+                round.Words.Vi,
+                round.Words.En,
+                round.Reason,
+                round.Item.Step
+            ),
             DossierTicked ticked => Ticked(ticked),
             Lapsed { Codes.IsEmpty: false } lapsed => Line(
                 "lapsed",
@@ -407,6 +434,8 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
             (vi, en) = ($"{vi}, trở lại bước “{Step(to)}”", $"{en}, back to “{Step(to)}”");
         if (done.How == Holder.OnBehalf)
             (vi, en) = ($"{vi} (nhập thay)", $"{en} (entered on behalf)");
+        if (done.Sitting is { } sitting)
+            (vi, en) = ($"{vi}, tại hội nghị {sitting.Number}", $"{en}, at the sitting {sitting.Number}");
         if (done.OnSheet)
             (vi, en) = (
                 $"{vi}, theo phiếu chung ngày {context.Day(done.On)}",

@@ -1,7 +1,7 @@
-using Procedures.Steps;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Papers;
 

@@ -40,7 +40,7 @@ public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
         foreach (var ((line, _), refusal) in lines.Zip(refusals))
             if (refusal is not null)
                 unrecorded.Add(new(KeyOf(line), line.Item, refusal));
-        return new(result, unrecorded);
+        return new(result, [.. unrecorded, .. result.Unrecorded]);
     }
 
     /// <summary>Completes with what the draft holds: a confirmation page posts nothing but the draft's version.</summary>

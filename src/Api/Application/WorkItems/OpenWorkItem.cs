@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Sittings;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
@@ -73,6 +74,8 @@ internal sealed class OpenWorkItem(
             Deadline = OwnDeadline() ?? SpanThatEndsHere(),
             Vote = offer.Vote is { } vote ? VoteViews.Of(vote, context) : null,
             Sheet = SheetView.Of(@case, offer, context),
+            InWriting = item.InWriting is { } round ? WrittenRoundView.Of(round, Viewer) : null,
+            MayAskInWriting = MayAskInWriting(),
             FindsOutcome = offer.FindsOutcome,
             StandsAlone = step.StandsAlone && offer.Part?.Act is null,
             Decides = step.Decides,
@@ -91,6 +94,13 @@ internal sealed class OpenWorkItem(
             DraftVersion = draft?.Version,
         };
     }
+
+    private bool MayAskInWriting() =>
+        offer.Vote is { Committee: true } vote
+        && item is { Pending: null, InWriting: null, MustBeDiscussed: false }
+        && @case.Subject.Person != Viewer
+        && WaitingVote.MayBeOpen(@case, step, VoteSheetFields.WrittenOpinion)
+        && WrittenRound.MayAsk(Viewer, vote.Organisation, context.Organisations, context.Today);
 
     private FormSources Sources(FormDraft? draft, bool demo) =>
         new(

@@ -5,6 +5,7 @@ using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Signing;
+using Procedures.Api.Application.Sittings;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
@@ -56,6 +57,7 @@ public sealed class WorkItemCommands(
     QuotaGuard quota,
     ApprovalGuard approvals,
     CampaignPreview launches,
+    SittingCommands sittings,
     Views views
 )
 {
@@ -311,7 +313,7 @@ public sealed class WorkItemCommands(
             $"You saved this in another window at {at.InVietnam:HH:mm}. What you typed here is kept."
         );
 
-    private async Task<ActResult> DoAsync(
+    internal async Task<ActResult> DoAsync(
         Viewer viewer,
         WorkItemKey key,
         Func<Actor, Command> command,
@@ -322,6 +324,12 @@ public sealed class WorkItemCommands(
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is { } open)
         {
             var asked = command(Actor(viewer, open.State, open.Item, context));
+            if (
+                asked is CompleteWorkItem completion
+                && Sitting.Of(open.State, views.Definition(open.State)) is { } sitting
+                && sitting.HasItemsAt(open.Item)
+            )
+                return await sittings.CompleteAsync(sitting, open.Item, completion, context, idempotency);
             if (await launches.RefuseEmptyAsync(open, asked) is { } empty)
                 return ActResult.No(empty);
             if (await approvals.RefusalOfAsync(viewer, open.State, asked) is { } unapproved)

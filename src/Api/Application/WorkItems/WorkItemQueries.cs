@@ -3,6 +3,7 @@ using System.Text.Json;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Application.Sittings;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Running;
@@ -23,7 +24,8 @@ public sealed class WorkItemQueries(
     MemberStore members,
     DemoMode demo,
     ImpactPreview foreseen,
-    QuotaGuard quota
+    QuotaGuard quota,
+    SittingForms sittingForms
 )
 {
     // more than one meeting deals with; the rest stands on the sheet
@@ -72,6 +74,11 @@ public sealed class WorkItemQueries(
             context
         );
         item = item with { AskedBy = AskedBy(found.State, context) };
+        if (item.Mine && Sitting.Of(found.State, definition) is { } sitting)
+            item = item with
+            {
+                Sitting = await sittingForms.OfAsync(sitting, found.Item, draft?.Data ?? offer.Prefill, by, context),
+            };
         if (!offer.Foreseen.IsEmpty)
             item = item with { Foreseen = await foreseen.OfAsync(offer.Foreseen, context) };
         if (definition.Step(found.Item.Step).Agenda is not { } sheet)

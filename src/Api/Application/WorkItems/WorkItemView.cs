@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Sittings;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -98,6 +99,16 @@ public sealed record WorkItemView
 
     /// <summary>Null at steps that are no vote.</summary>
     public required VoteView? Vote { get; init; }
+
+    /// <summary>Of work in a sitting: the items beside its fields.</summary>
+    [JsonIgnore]
+    public SittingFormView? Sitting { get; init; }
+
+    /// <summary>Of a vote whose members are being asked in writing; null else.</summary>
+    public WrittenRoundView? InWriting { get; init; }
+
+    /// <summary>The viewer may ask the members for this vote in writing.</summary>
+    public bool MayAskInWriting { get; init; }
 
     /// <summary>The sheet that a second person is asked to confirm; null else.</summary>
     public required VoteToConfirmView? ToConfirm { get; init; }

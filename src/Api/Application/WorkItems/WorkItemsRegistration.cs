@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Sittings;
 
 namespace Procedures.Api.Application.WorkItems;
 
@@ -14,6 +15,13 @@ internal static class WorkItemsRegistration
             .AddSingleton<BulkCommands>()
             .AddSingleton<SheetCommands>()
             .AddSingleton<AgendaCommands>()
+            .AddSingleton<OpenVotes>()
+            .AddSingleton<ItemCalls>()
+            .AddSingleton<SittingQueries>()
+            .AddSingleton<SittingForms>()
+            .AddSingleton<SittingPacks>()
+            .AddSingleton<SittingCommands>()
+            .AddSingleton<WrittenRounds>()
             .AddSingleton<QuotaGuard>()
             .AddSingleton<QuotaLists>()
             .AddSingleton<SuggestedWork>()

@@ -21,6 +21,9 @@ internal static class DoneWords
                 "Đã lấy lại nội dung đồng chí gõ trước đó. Tệp thì đề nghị chọn lại.",
                 "What you typed before is back. Choose the files again."
             ),
+            "agenda" => new("Đã thêm vào chương trình.", "Added to the agenda."),
+            "asked" => new("Đã gửi câu hỏi đến từng đồng chí.", "Each member was asked."),
+            "answered" => new("Đã ghi ý kiến.", "The answer is recorded."),
             "withdraw" => new("Đã rút hồ sơ.", "The case is withdrawn."),
             "corrected" => new(
                 "Đã đính chính. Bản cũ vẫn nằm trong lịch sử.",

@@ -152,6 +152,21 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
         return [.. results.Cast<OfferedLine>()];
     }
 
+    /// <summary>For which body each of these votes waits.</summary>
+    public async Task<IReadOnlyList<WaitingVote>> VotesAsync(IReadOnlyList<(CaseState Case, WorkItem Item)> votes)
+    {
+        var current = await register.RefreshAsync(default);
+        var facts = current.Facts();
+        var found = new List<WaitingVote>(votes.Count);
+        foreach (var (@case, item) in votes)
+        {
+            OfferResult Look(Facts known) =>
+                WaitingVote.Look(@case, VersionOf(@case, current), known, item.Id, clock.Now);
+            found.Add((WaitingVote)await LookAsync(current, @case.Id, Actor.Clock, Look, default, facts));
+        }
+        return found;
+    }
+
     /// <summary>How cases that have a step behind them count in its quota.</summary>
     public async Task<IReadOnlyList<OfferedLine>> DecidedAsync(
         IReadOnlyList<(CaseState State, string Step)> rows,
@@ -226,6 +241,12 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
     public async Task<IReadOnlyList<Refusal?>> RefusalsOfAsync(
         IReadOnlyList<(CaseState Case, Command Command)> commands,
         CancellationToken cancel = default
+    ) => [.. (await TryManyAsync(commands, cancel)).Select(decision => (decision as Refused)?.Refusal)];
+
+    /// <summary>What each of these commands would do now.</summary>
+    public async Task<IReadOnlyList<Decision>> TryManyAsync(
+        IReadOnlyList<(CaseState Case, Command Command)> commands,
+        CancellationToken cancel = default
     )
     {
         var (current, now, known) = (
@@ -234,27 +255,25 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
             new Dictionary<FactKey, object?>()
         );
         Task ReadAsync(Query[] queries) => database.ReadAsync(cancel, queries);
-        var refusals = new List<Refusal?>(commands.Count);
+        var decisions = new List<Decision>(commands.Count);
         foreach (var (@case, command) in commands)
         {
             var definition = Deciding.DefinitionFor(command, @case, current.Definitions);
             var loader = new FactLoader(ReadAsync, now) { Case = @case.Id, Known = known };
-            refusals.Add(
-                (
-                    await Deciding.DecideAsync(
-                        @case,
-                        definition,
-                        loader.Knowing(current.Facts()),
-                        command,
-                        now,
-                        current,
-                        loader,
-                        ReadAsync
-                    ) as Refused
-                )?.Refusal
+            decisions.Add(
+                await Deciding.DecideAsync(
+                    @case,
+                    definition,
+                    loader.Knowing(current.Facts()),
+                    command,
+                    now,
+                    current,
+                    loader,
+                    ReadAsync
+                )
             );
         }
-        return refusals;
+        return decisions;
     }
 
     /// <summary>Which drawn interrupt a withdrawal, a move or an event would be, and what its fields offer.</summary>

@@ -250,7 +250,7 @@ public sealed partial class CaseRunner
         public bool Lost { get; private set; }
 
         /// <summary>The reference data as earlier steps of the same transaction have left it; null: as it is stored.</summary>
-        public ReferenceData? ReferenceData { get; init; }
+        public ReferenceData? ReferenceData { get; set; }
 
         /// <summary>The reference data after the rows that were sent last; null: none were sent.</summary>
         public ReferenceData? LeftBehind { get; private set; }

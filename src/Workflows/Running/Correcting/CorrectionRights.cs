@@ -106,7 +106,11 @@ public sealed class CorrectionRights(
 
     /// <summary>The fields that were asked with the step's outcome, and that people type.</summary>
     public static IEnumerable<Field> FieldsOf(HumanStep step, SentForm sent) =>
-        step.Fields.Where(field => IsTyped(field) && (step.OnlyWith(field) ?? sent.Done.Outcome) == sent.Done.Outcome);
+        step.Fields.Where(field =>
+            IsTyped(field)
+            && !step.Uncorrectable.Contains(field.Id)
+            && (step.OnlyWith(field) ?? sent.Done.Outcome) == sent.Done.Outcome
+        );
 
     /// <summary>Files stay as they were sent, and so do rows that the system has filled in.</summary>
     private static bool IsTyped(Field field) =>

@@ -49,7 +49,10 @@ internal sealed partial class Run
         ]);
         var asked = new Look(this, definition.Step(done.Step), before.WorkItems[done.WorkItem]).Step;
         RefuseUnless(
-            settled is { Next: null } && settled.Outcome == done.Outcome && !changedIds.Contains(asked.EventDate),
+            settled is { Next: null }
+                && settled.Outcome == done.Outcome
+                && !changedIds.Contains(asked.EventDate)
+                && !changedIds.Intersect(asked.Uncorrectable).Any(),
             ChangesOutcome
         );
 

@@ -18,6 +18,8 @@ internal sealed partial class Run
     {
         if (step.Deadline is not { } drawn)
             return;
+        if (step.Part(State.WorkItems[item].Part)?.Due is { } ofPart)
+            drawn = drawn with { Rule = null, From = null, Due = ofPart };
         if (
             State.Deadlines.Values.FirstOrDefault(one =>
                 one.Of == step.Id

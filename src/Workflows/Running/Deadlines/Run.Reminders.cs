@@ -66,6 +66,11 @@ internal sealed partial class Run
                 DoByItself(waiting);
             return;
         }
+        if (mail.Reminder == WrittenRound.Closing)
+        {
+            CloseRound(mail);
+            return;
+        }
         if (mail.Reminder == Deadline.Closing)
         {
             ClosePeriod(mail);

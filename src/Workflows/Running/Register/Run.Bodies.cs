@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Rules;
 using Procedures.Steps;
@@ -83,7 +84,11 @@ internal sealed partial class Run
         if (body.CompetentAs is not { } part)
         {
             var at = PlaceOf(body.Of ?? Places.Cell) ?? State.Organisation;
-            return new(at, facts.Organisations.ActingBody(at, body.Kind, on));
+            var chosen =
+                body.ChosenAt is { } step && State.Visits.TryGetValue(step, out var visit)
+                    ? Value.TextAt(visit.Data, SittingFields.Body)
+                    : null;
+            return new(at, facts.Organisations.ActingBody(at, chosen ?? body.Kind, on));
         }
         var table = CompetenceOn(on);
         return part == Places.Proposer

@@ -227,7 +227,7 @@ internal sealed partial class Run
     private void Relocate(OrganisationId to, string reason, DateOnly on)
     {
         Emit(new CaseMoved(State.Organisation, to, reason, on));
-        foreach (var item in State.WorkItems.Values.Where(item => item.Pending is null))
+        foreach (var item in State.WorkItems.Values.Where(item => item is { Pending: null, InWriting: null }))
         {
             Emit(
                 new WorkItemAssigned(

@@ -188,6 +188,7 @@ internal sealed partial class Run
                         ClaimedBy = mine ? item.ClaimedBy : null,
                         DelegatedBy = mine ? item.DelegatedBy : null,
                         Pending = keeps ? item.Pending : null,
+                        InWriting = null,
                         Bodies = BodiesFor(step),
                         Part = step.Part(item.Part)?.Id,
                         Together = RowOf(step, State.Tokens[token.Id], item.Together),

@@ -113,11 +113,7 @@ internal sealed partial class Run
                     OpenedOn = Today,
                     Returned = returned,
                     Bodies = BodiesFor(step),
-                    Part = (
-                        State.Parts?.GetValueOrDefault(step.Id) is { } begun
-                            ? step.Part(begun.Next)
-                            : step.First(new Look(this, step))
-                    )?.Id,
+                    Part = NextPartOf(step)?.Id,
                     Prefill = start ?? (State.Visits.IsEmpty ? prefill : null),
                     Together = RowOf(step, token),
                 }

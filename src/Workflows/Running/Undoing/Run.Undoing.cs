@@ -62,10 +62,11 @@ internal sealed partial class Run
             item with
             {
                 Version = item.Version + 1,
-                Assignees = item.Pending?.First ?? item.Assignees,
+                Assignees = item.Pending?.First ?? item.InWriting?.Holders ?? item.Assignees,
                 ClaimedBy = null,
                 DelegatedBy = null,
                 Pending = null,
+                InWriting = null,
                 Prefill = visit.Data,
                 Returned = new Returned(item.Step, by.Name, reason, now),
             };

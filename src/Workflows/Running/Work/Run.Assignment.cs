@@ -69,6 +69,7 @@ internal sealed partial class Run
     internal Decision Reassign(Reassign reassign)
     {
         var item = Open(reassign.WorkItem);
+        RefuseUnless(item.InWriting is null, BeingAsked);
         var hasWork = item.Assignees.Any(one => one.Person == by.Person);
         var leads = reassign.AsLeader && LeadsHandOver(item, reassign.To);
         RefuseUnless(by.Administrator || hasWork || leads, Refusal.NotAllowed);
@@ -143,7 +144,7 @@ internal sealed partial class Run
         }
         if (reroute.Moved && MovedAway() is { } cell && FollowsTo(cell, reroute.Reason))
             return Accept(Nothing);
-        foreach (var item in State.WorkItems.Values.Where(item => item.Pending is null))
+        foreach (var item in State.WorkItems.Values.Where(item => item is { Pending: null, InWriting: null }))
         {
             var step = definition.Step(item.Step);
             foreach (var told in step.FollowRoll(new Look(this, step, item)))

@@ -14,7 +14,10 @@ internal sealed partial class Run
         RefuseUnless(State.WorkItems.TryGetValue(done.WorkItem, out var item), Refusal.AlreadyDone);
         RefuseUnless(done.Version is null || done.Version == item!.Version, Refusal.StaleVersion);
         var step = definition.Step(item!.Step);
+        if (done.Sitting is { } call)
+            return VoteAtSitting(item, step, done, call);
         var how = RightTo(item, step);
+
         return item.Pending is { } pending ? Confirm(item, step, pending, done, how) : Enter(item, step, done, how);
     }
 
@@ -59,7 +62,12 @@ internal sealed partial class Run
         if (second is { } person && facts.HasAccount(person))
             return AskToConfirm(item, done with { Data = data }, person, settled!);
         Write(item, look, settled!, done, data, how);
-        return Accept(new Answer(OutcomeOf(look, settled!).Id, settled!.Words));
+        return Accept(
+            new Answer(OutcomeOf(look, settled!).Id, settled!.Words)
+            {
+                AtSitting = done.Sitting is null ? null : ItemResult.Of(settled),
+            }
+        );
     }
 
     /// <summary>The outcome that somebody chose; null when the step finds it, or a part of it is finished.</summary>
@@ -270,7 +278,7 @@ internal sealed partial class Run
         if (outcome.Supplement)
             RestForSupplement(item, on);
         // put off to another day it is counted from there
-        else if (again && outcome is not { ReturnsToItself: true, Unfinished: true })
+        else if (again && look.Part?.Due is null && outcome is not { ReturnsToItself: true, Unfinished: true })
             KeepDeadline(item);
         else
             EndDeadlineOf(item, on, reason);
@@ -296,6 +304,7 @@ internal sealed partial class Run
                 Seat = settled.Vote is null ? seat : null,
                 Handler = HandledAt(item, step, seat),
                 OnSheet = done.OnSheet && item.Together is not null,
+                Sitting = SittingOfVote(item, done, on),
             }
         );
         NameCase(step);

@@ -54,13 +54,19 @@ internal sealed partial class Run
                 )
                 {
                     Outcome = done.Outcome,
+                    Sitting = done.Sitting?.Link,
                 },
                 [new Assignee(second, name, Roles.Teller, State.Organisation, AsPerson)]
             )
         );
         foreach (var (code, tick) in done.Dossier)
             TickLine(code, tick);
-        return Accept(new Answer(null, settled.Words, item.Id));
+        return Accept(
+            new Answer(null, settled.Words, item.Id)
+            {
+                AtSitting = done.Sitting is null ? null : ItemResult.Of(settled),
+            }
+        );
     }
 
     private Decision Confirm(WorkItem item, HumanStep step, PendingSheet pending, CompleteWorkItem done, string how)

@@ -151,6 +151,7 @@ internal sealed partial class Run
             data[field] = value?.DeepClone();
         if (meeting is not null)
             step.TakeOver(data, meeting.Sheet);
+        TakeOverSitting(data, look);
         // A new meeting has its own counts, a new paper its own number; any other form starts with what was last written in it.
         if (!step.StandsAlone && State.Visits.TryGetValue(step.Id, out var visit))
             Lay(data, visit.Data, step, item.Returned is null ? step.EventDate : null);

@@ -16,7 +16,10 @@ internal sealed partial class Run
         var restricted = step.Class.IsNeedToKnow();
         ImmutableArray<Assignee> found =
         [
-            .. step.Who.SelectMany(who => Assignees(who, acting, before, restricted)).DistinctBy(one => one.Person),
+            .. step
+                .Who.Where(who => who.Part is null || who.Part == PartDueAt(step, token))
+                .SelectMany(who => Assignees(who, acting, before, restricted))
+                .DistinctBy(one => one.Person),
         ];
         return found.IsEmpty
             ? Holders(
@@ -27,6 +30,14 @@ internal sealed partial class Run
             )
             : found;
     }
+
+    /// <summary>The part of the token's open work, or the part that opens next.</summary>
+    private string? PartDueAt(HumanStep step, Token token) =>
+        State.WorkItems.Values.FirstOrDefault(item => item.Token == token.Id && item.Step == step.Id)?.Part
+        ?? NextPartOf(step)?.Id;
+
+    private Part? NextPartOf(HumanStep step) =>
+        State.Parts?.GetValueOrDefault(step.Id) is { } begun ? step.Part(begun.Next) : step.First(new Look(this, step));
 
     /// <param name="acting">from which "above" is counted</param>
     /// <param name="before">who handled the step before</param>
@@ -220,6 +231,7 @@ internal sealed partial class Run
     /// <summary>Through which right the person acts on a work item; refuses when there is none.</summary>
     private string RightTo(WorkItem item, HumanStep step)
     {
+        RefuseUnless(item.InWriting is null, BeingAsked);
         RefuseUnless(by.Person is null || by.Person != Concerned || step.IsForConcerned, Refusal.PersonConcerned);
         if (item.Assignees.FirstOrDefault(one => one.Person == by.Person) is { } assignee)
         {

@@ -44,30 +44,32 @@ internal sealed partial class Run
         RefuseUnless(put.Version is null || put.Version == item!.Version, Refusal.StaleVersion);
         RightTo(item!, definition.Step(item!.Step));
         RefuseUnless(item.Together is not null, NotOnASheet);
+        CheckPutOff(item, put.Reason, put.NewDate);
+        Emit(new SheetRowMoved(item.Id, item.Step, item.Together! with { PutOff = put.NewDate }, put.Reason.Trim()));
+        return Accept(Nothing);
+    }
+
+    private void CheckPutOff(WorkItem item, string reason, DateOnly day)
+    {
         var errors = new Errors([]);
-        if (string.IsNullOrWhiteSpace(put.Reason))
+        if (string.IsNullOrWhiteSpace(reason))
             errors.Add("reason", new("Đồng chí ghi lý do hoãn.", "Give the reason."));
-        if (put.NewDate == default)
+        if (day == default)
             errors.Add(
                 "newDate",
                 new("Đồng chí ghi ngày họp mới, ví dụ 05/02/2026.", "Give the new day, e.g. 05/02/2026.")
             );
-        else if (put.NewDate < Today)
-            errors.Add(
-                "newDate",
-                new($"Ngày họp {put.NewDate:dd/MM/yyyy} đã qua.", $"{put.NewDate:dd/MM/yyyy} is past.")
-            );
-        else if (LastDayOf(item) is { } last && put.NewDate > last)
+        else if (day < Today)
+            errors.Add("newDate", new($"Ngày họp {day:dd/MM/yyyy} đã qua.", $"{day:dd/MM/yyyy} is past."));
+        else if (LastDayOf(item) is { } last && day > last)
             errors.Add(
                 "newDate",
                 new(
-                    $"Ngày họp {put.NewDate:dd/MM/yyyy} sau hạn của đợt là {last:dd/MM/yyyy}; đồng chí chọn ngày sớm hơn.",
-                    $"{put.NewDate:dd/MM/yyyy} is after the campaign's limit of {last:dd/MM/yyyy}; choose an earlier day."
+                    $"Ngày họp {day:dd/MM/yyyy} sau hạn của đợt là {last:dd/MM/yyyy}; đồng chí chọn ngày sớm hơn.",
+                    $"{day:dd/MM/yyyy} is after the campaign's limit of {last:dd/MM/yyyy}; choose an earlier day."
                 )
             );
         RefuseOn(errors);
-        Emit(new SheetRowMoved(item.Id, item.Step, item.Together! with { PutOff = put.NewDate }, put.Reason.Trim()));
-        return Accept(Nothing);
     }
 
     /// <summary>The fixed day by which the step is due: of a case in a campaign its milestone. A time that is counted from the opening ties no meeting.</summary>

@@ -22,8 +22,11 @@ internal sealed partial class Run
         );
         var token = State.Tokens[item.Token];
         EndReminders(item);
-        KeepDeadline(item);
-        Emit(new PartVoided(item.Id, step.Id, part!.Part, part.Number, @void.Reason.Trim()));
+        if (step.Part(part!.Part)?.Due is null)
+            KeepDeadline(item);
+        else
+            EndDeadlineOf(item, null, null);
+        Emit(new PartVoided(item.Id, step.Id, part.Part, part.Number, @void.Reason.Trim()));
         OpenWorkItem(token, step, null, part.Data);
         return Accept(Nothing);
     }

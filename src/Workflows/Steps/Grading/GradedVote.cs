@@ -86,6 +86,19 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             : null;
 
     internal override bool ListsEverybody => Together is not null;
+
+    internal override VotingBody Voters => Body;
+
+    internal override Votes.VoteBase BaseOfOwnBallot(Look look)
+    {
+        var counted = look.Threshold(Threshold, Body).Threshold.Base;
+        return look.Base(
+            Body,
+            counted == Votes.WhoCounts.Present ? look.Rule(Quorum).Threshold.Base : counted,
+            everybody: false
+        );
+    }
+
     public override ImmutableArray<string> OfRow =>
         IsList
             ?
@@ -258,7 +271,8 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     internal override OfferedQuota? QuotaOf(Look look) =>
         Quota?.Offer(
             look,
-            Value.TextAt(look.Typed, GradedFields.Listed) ?? new GradedBallot(this, look).Count()?.Result?.Grade.Id,
+            Value.TextAt(look.Typed, GradedFields.Listed)
+                ?? new GradedBallot(this, look with { Typed = Fill(look) }).Count()?.Result?.Grade.Id,
             refuses: true
         );
 

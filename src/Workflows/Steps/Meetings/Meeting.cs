@@ -51,6 +51,22 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     public string? Lines { get; init; }
     public bool Confirmed { get; init; }
 
+    /// <summary>Of a sitting: the step at which the votes of other cases are put on its agenda. Null: it decides none.</summary>
+    public string? AgendaStep { get; init; }
+
+    public bool IsSitting => AgendaStep is not null;
+
+    internal override ImmutableArray<string> Uncorrectable =>
+        IsSitting
+            ?
+            [
+                .. SittingFields.OfAllItems,
+                .. SittingFields.Added.Select(added => added.Id),
+                MeetingFields.Roll,
+                MeetingFields.Rest,
+            ]
+            : [];
+
     /// <summary>The members of a cell meet, and not a committee or those whom a step names.</summary>
     internal bool IsOfCell => Rows is null && Body.IsCell;
 
@@ -67,13 +83,18 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
                     [
                         new(Convene, new("Chuẩn bị, triệu tập", "Convened"))
                         {
-                            Fields = MeetingFields.OfConvening,
+                            Fields = IsSitting
+                                ? SittingFields.Fitted(MeetingFields.OfConvening)
+                                : MeetingFields.OfConvening,
+                            Due = Convening.Due,
                             Act = new("Triệu tập", "Convene"),
                         },
                     ],
             new(Hold, new("Kết quả buổi họp", "Result of the meeting"))
             {
-                Fields = MeetingFields.OfHolding(this),
+                Fields = IsSitting
+                    ? [.. SittingFields.Fitted(MeetingFields.OfHolding(this)), .. SittingFields.Added]
+                    : MeetingFields.OfHolding(this),
                 EventDate = MeetingFields.MeetingDate,
             },
         ];
@@ -110,6 +131,8 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             .. Use.Rule<CountRule>("minutes", Minutes),
             .. Use.Rule<CountRule>("minutesCombined", MinutesCombined),
             .. Use.Term("convening.planned", Convening?.Planned),
+            .. Use.Term("convening.due", Convening?.Due),
+            .. Use.Step("agendaStep", AgendaStep),
             .. Use.Rule<DurationRule>("convening.notice", Convening?.Notice),
             .. Use.Rule<DurationRule>("convening.byItself", Convening?.ByItself),
             .. Motions.SelectMany(motion =>
@@ -118,8 +141,11 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             ),
         ];
 
-    internal override JsonObject Prefill(Look look) =>
-        IsConvened(look) ? MeetingForm.Holding(this, look) : MeetingForm.Convening(this, look);
+    internal override JsonObject Prefill(Look look)
+    {
+        var start = IsConvened(look) ? MeetingForm.Holding(this, look) : MeetingForm.Convening(this, look);
+        return IsSitting ? SittingForm.Start(this, look, start) : start;
+    }
 
     internal override void TakeOver(JsonObject start, JsonElement meeting)
     {
@@ -128,18 +154,26 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             MeetingForm.TakeOver(start, away);
     }
 
-    internal override JsonObject Example(Look look) =>
-        IsConvened(look) ? MeetingForm.EverybodyCame(this, look) : MeetingForm.Announced(this, look);
+    internal override JsonObject Example(Look look)
+    {
+        if (!IsConvened(look))
+            return MeetingForm.Announced(this, look);
+        var example = MeetingForm.EverybodyCame(this, look);
+        return IsSitting ? SittingForm.Example(example) : example;
+    }
 
     internal override JsonElement Fill(Look look) =>
         IsConvened(look) && look.Chosen is null ? MeetingForm.Filled(this, look) : look.Typed;
 
     internal override OfferedSheet? Offer(Look look) => IsConvened(look) ? MeetingOffer.Of(this, look) : null;
 
-    internal override Settled? Settle(Look look, JsonElement data, Errors errors) =>
-        look.Chosen is { } chosen && (IsConvened(look) || chosen.Id == NotHeld) ? CallOff(look, data, chosen, errors)
-        : IsConvened(look) ? Count(look, data, errors)
-        : Invite(look, data, errors);
+    internal override Settled? Settle(Look look, JsonElement data, Errors errors)
+    {
+        if (look.Chosen is { } chosen && (IsConvened(look) || chosen.Id == NotHeld))
+            return CallOff(look, data, chosen, errors);
+        var settled = IsConvened(look) ? Count(look, data, errors) : Invite(look, data, errors);
+        return IsSitting && settled is not null ? SittingForm.WithAgenda(settled, this, look, data) : settled;
+    }
 
     internal override void Lay(JsonObject example, JsonObject told)
     {
@@ -277,6 +311,12 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         var roll = MeetingForm.Roll(this, look, data, errors);
         if (!errors.IsEmpty)
             return null;
+        if (IsSitting)
+        {
+            var comingAndGoing = new SittingRoll(data);
+            comingAndGoing.Check(look.Case.Agenda?.Length ?? 0, errors);
+            roll = comingAndGoing.WithLatecomers(roll);
+        }
         MeetingDuties.Check(roll, data, errors);
         var quorum = Quorum is { } share ? look.Rule(share).Threshold : null;
         var summoned = MeetingForm.Base(this, look, quorum?.Base, roll);
@@ -288,6 +328,8 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             quorum?.Threshold,
             Minimum is { } least ? look.Rule(least).Count : 0
         );
+        if (IsSitting)
+            count = SittingForm.Counted(count, look);
         var motions = Motions
             .Select(motion => (Motion: motion, Count: MeetingForm.Counted(this, look, motion, data, roll, summoned)))
             .Where(one => one.Count is not null)
@@ -316,7 +358,11 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 /// <param name="Planned">the day that it begins with</param>
 /// <param name="Notice">rule: the least time between invitation and meeting</param>
 /// <param name="ByItself">rule: so long before the day an untouched invitation goes out</param>
-public sealed record Convening(Term Planned, string? Notice, string? ByItself);
+public sealed record Convening(Term Planned, string? Notice, string? ByItself)
+{
+    /// <summary>The day by which the invitation goes out. The step's own deadline then begins after it.</summary>
+    public Term? Due { get; init; }
+}
 
 /// <summary>Something a meeting decides by member card.</summary>
 /// <param name="Threshold">rule of the share that it needs</param>
@@ -425,6 +471,14 @@ internal static class MeetingKind
                     "Ngày điền sẵn trong giấy mời",
                     "The day that the invitation begins with"
                 ),
+                StepInput.Json(
+                    "Due",
+                    InputEditor.Term,
+                    "Hạn gửi giấy mời",
+                    "Invitation due",
+                    "Để trống: theo thời hạn của bước",
+                    "Empty: the deadline of the step"
+                ),
                 StepInput.Text("Notice", InputEditor.Rule, "Báo trước ít nhất", "Notice", "Mã quy định", "A rule id"),
                 StepInput.Text(
                     "ByItself",
@@ -460,6 +514,14 @@ internal static class MeetingKind
                 "Việc của phiếu này là nội dung họp",
                 "Its open work is the agenda"
             ),
+            StepInput.Text(
+                "AgendaStep",
+                InputEditor.Step,
+                "Bước lập chương trình xét hồ sơ",
+                "Step of the agenda",
+                "Hội nghị biểu quyết các hồ sơ được chọn ở bước đó",
+                "The meeting votes on the cases that are chosen there"
+            ),
             StepInput.YesNo(
                 "Confirmed",
                 "Người thứ hai xác nhận",
@@ -483,12 +545,19 @@ internal static class MeetingKind
     {
         var rows = activity["body"].Input["rows"].Text;
         var convening = activity["convening"].Input;
+        var agendaStep = activity["agendaStep"].Input.Text is { Length: > 0 } named ? named : null;
         return StepReader.Human(
             activity,
             new Meeting(id, label)
             {
-                Body = rows is null ? VotingBody.Read(activity) : new VotingBody(VotingBody.CellMeeting, null),
+                Body = rows is null
+                    ? VotingBody.Read(activity) with
+                    {
+                        ChosenAt = agendaStep,
+                    }
+                    : new VotingBody(VotingBody.CellMeeting, null),
                 Rows = rows,
+                AgendaStep = agendaStep,
                 Quorum = activity["quorum"].Input.Text,
                 Minimum = activity["minimum"].Input.Text,
                 Represented = activity["represented"].Input.Text,
@@ -500,10 +569,14 @@ internal static class MeetingKind
                         convening["notice"].Text,
                         convening["byItself"].Text
                     )
+                    {
+                        Due = convening["due"].Term,
+                    }
                     : null,
                 Motions = [.. activity["motions"].Input.Items.Select(Motion)],
                 Lines = activity["lines"].Input.Text,
-                Confirmed = activity["confirmed"].Input.Flag,
+                // every vote needs a second person
+                Confirmed = activity["confirmed"].Input.Flag || agendaStep is not null,
                 SharesMeeting = activity["sharesMeeting"].Input.Flag,
             },
             Kind!

@@ -212,6 +212,7 @@ public static class MeetingFields
             .. meeting.Rows is null ? [] : (RecordPath[])[MeetingRecord.OfSessions],
             .. meeting.Motions.SelectMany(motion => OfMotions.Select(path => path.Of(motion.Id, motion.Label))),
             .. MeetingPack.PathsOf(meeting),
+            .. meeting.IsSitting ? (RecordPath[])[SittingFields.Agenda] : [],
         ];
 
     private static readonly ImmutableArray<FieldOption> Reasons =

@@ -89,7 +89,11 @@ internal static class MeetingOffer
                     ]
                 ),
             ],
-            Result = errors.IsEmpty ? meeting.Measured(look, look.Typed, count.Words) : null,
+            // the items of a sitting have their own quorums
+            Result =
+                errors.IsEmpty && look.Case.Agenda is not { IsEmpty: false }
+                    ? meeting.Measured(look, look.Typed, count.Words)
+                    : null,
         };
     }
 

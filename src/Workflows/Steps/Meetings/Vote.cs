@@ -26,6 +26,24 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>Rule id of the smallest base that may meet; a smaller one gives no-meeting.</summary>
     public string? Minimum { get; init; }
 
+    /// <summary>The permitted forms of voting; empty: all.</summary>
+    public ImmutableArray<string> Forms { get; init; } = [];
+
+    public bool Permits(string form) => Forms.IsEmpty || Forms.Contains(form);
+
+    internal override VotingBody Voters => Body;
+
+    internal override ImmutableArray<Field> Sheet(Look look) =>
+        Forms.IsEmpty ? Fields : [.. Fields.Select(WithPermittedForms)];
+
+    private Field WithPermittedForms(Field field) =>
+        field.Id == VoteSheetFields.Form
+            ? field with
+            {
+                Options = [.. field.Options.Where(form => Permits(form.Id))],
+            }
+            : field;
+
     internal override ImmutableArray<Field> OwnFields => VoteSheetFields.Of(Body);
     public override bool IsConfirmed => true;
     public override bool StandsAlone => true;
@@ -99,6 +117,11 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
                 ? (int)known
                 : vote.Base.Size;
         var sheet = VoteSheetFields.Unanimous(vote.Base, came);
+        if (!Permits(VoteSheetFields.SecretBallot))
+        {
+            sheet[VoteSheetFields.Form] = Forms[0];
+            sheet[VoteSheetFields.NoOpinion] = 0;
+        }
         if (
             look.Members(Body).FirstOrDefault(one => one.Person != look.By.Person && one.Person != look.Concerned) is
             { } second
@@ -230,6 +253,7 @@ internal static class VoteKind
                     Quorum = activity["quorum"].Input.Text ?? "",
                     Reroute = activity["reroute"].Input.Text,
                     Minimum = activity["minimum"].Input.Text,
+                    Forms = FormsIn(activity["forms"].Input),
                     SharesMeeting = activity["sharesMeeting"].Input.Flag,
                     EventDate = VoteSheetFields.MeetingDate,
                 },
@@ -291,6 +315,15 @@ internal static class VoteKind
                 "Bước tiếp theo khi ngày họp thuộc thẩm quyền tập thể khác",
                 "The step to go to when another body is competent on the day of the meeting"
             ),
+            StepInput.Choice(
+                "Forms",
+                "Chỉ biểu quyết bằng",
+                "Only by",
+                "Để trống: hội nghị tự chọn hình thức",
+                "Empty: the meeting chooses the form",
+                (VoteSheetFields.SecretBallot, new("Bỏ phiếu kín", "Secret ballot")),
+                (VoteSheetFields.MemberCard, new("Giơ tay, giơ thẻ", "Show of hands or cards"))
+            ),
             StepInput.YesNo(
                 "SharesMeeting",
                 "Chung phiên họp",
@@ -302,4 +335,19 @@ internal static class VoteKind
             StepKind.DrawnOutcomes,
         ],
     };
+
+    /// <summary>One form, or a list of them.</summary>
+    private static ImmutableArray<string> FormsIn(Source source)
+    {
+        var forms = source.Texts;
+        foreach (
+            var unknown in forms.Except([
+                VoteSheetFields.SecretBallot,
+                VoteSheetFields.MemberCard,
+                VoteSheetFields.WrittenOpinion,
+            ])
+        )
+            source.Error($"Không có hình thức biểu quyết “{unknown}”.", $"There is no form of voting “{unknown}”.");
+        return forms;
+    }
 }

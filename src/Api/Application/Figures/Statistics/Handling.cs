@@ -46,6 +46,15 @@ public sealed record Handling(
             ByMonth => ($"{Time.OpenedOn:yyyy-MM}", $"{Time.OpenedOn:MM/yyyy}"),
             _ => (Time.Step, StepName),
         };
+
+    /// <summary>Tells bars apart without writing their names: a province has thousands of handlings.</summary>
+    internal (int Number, string? Step) BarOf(string by) =>
+        by switch
+        {
+            ByUnit => (Unit.Id, null),
+            ByMonth => (Time.OpenedOn.Year * 12 + Time.OpenedOn.Month, null),
+            _ => (0, Time.Step),
+        };
 }
 
 /// <summary>The handlings of a step, a unit or a month. Days are means over those that are done, so the two add up.</summary>
@@ -64,17 +73,25 @@ public sealed record TimeBarView(
     internal static TimeBarView[] Of(IEnumerable<Handling> handlings, string by, StatisticsQuery query)
     {
         var bars = handlings
-            .GroupBy(handling => handling.GroupBy(by))
-            .OrderBy(group => group.Key.Key, StringComparer.Ordinal)
-            .Select(group => new TimeBarView(
-                Name: group.Key.Name,
-                Count: group.Count(),
-                WaitingDays: group.Average(handling => (decimal?)handling.WaitingDays),
-                WorkingDays: group.Average(handling => (decimal?)handling.WorkingDays),
-                Late: group.Count(handling => handling.Time.Late),
-                Returns: group.Count(handling => handling.Time.ReturnReason is not null),
-                Address: query.AddressOf(by, group.Key.Key)
-            ));
+            .GroupBy(handling => handling.BarOf(by))
+            .OrderBy(group => group.Key.Number)
+            .ThenBy(group => group.Key.Step, StringComparer.Ordinal)
+            .Select(group => OfOneBar([.. group], by, query));
         return [.. by == Handling.ByMonth ? bars : bars.OrderByDescending(bar => bar.WaitingDays + bar.WorkingDays)];
+    }
+
+    private static TimeBarView OfOneBar(Handling[] handlings, string by, StatisticsQuery query)
+    {
+        var (key, name) = handlings[0].GroupBy(by);
+        decimal done = handlings.Count(handling => handling.WaitingDays is not null);
+        return new(
+            Name: name,
+            Count: handlings.Length,
+            WaitingDays: done == 0 ? null : handlings.Sum(handling => handling.WaitingDays) / done,
+            WorkingDays: done == 0 ? null : handlings.Sum(handling => handling.WorkingDays) / done,
+            Late: handlings.Count(handling => handling.Time.Late),
+            Returns: handlings.Count(handling => handling.Time.ReturnReason is not null),
+            Address: query.AddressOf(by, key)
+        );
     }
 }

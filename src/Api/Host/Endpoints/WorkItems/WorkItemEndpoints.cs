@@ -285,7 +285,7 @@ internal static class WorkItemEndpoints
             : Problems.Of(People.Unknown, http);
 
     /// <summary>Does it and shows the work item as it stands then; the case when the item is not there any more (taken back).</summary>
-    private static async Task<Results<Ok<WorkItemView>, Ok<CaseView>, ProblemHttpResult>> Act(
+    internal static async Task<Results<Ok<WorkItemView>, Ok<CaseView>, ProblemHttpResult>> Act(
         string id,
         Asking asking,
         WorkItemQueries reads,

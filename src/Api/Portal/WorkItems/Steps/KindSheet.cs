@@ -27,6 +27,12 @@ public abstract class KindSheet : PortalComponent
 
     private protected IReadOnlyList<FieldView> Fields => Item.Form.Fields;
 
-    /// <summary>The component that shows the form of a kind.</summary>
-    public static Type For(string kind) => OfKinds.GetValueOrDefault(kind, typeof(PlainSheet));
+    /// <summary>The component that shows the form of a work item.</summary>
+    public static Type For(WorkItemView item) =>
+        item.Sitting switch
+        {
+            { Waiting: not null } => typeof(Sittings.AgendaForm),
+            { Items: not null } => typeof(Sittings.ResultForm),
+            _ => OfKinds.GetValueOrDefault(item.Step.Kind, typeof(PlainSheet)),
+        };
 }

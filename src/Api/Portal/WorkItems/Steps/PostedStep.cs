@@ -3,6 +3,7 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Api.Portal.Sittings;
 
 namespace Procedures.Api.Portal.WorkItems.Steps;
 
@@ -24,7 +25,7 @@ internal sealed record PostedStep(
     {
         var outcome = Word(form, "outcome");
         return new(
-            PostedForm.Read(item.Form.Fields, form),
+            PostedItems.AddTo(PostedForm.Read(item.Form.Fields, form), item.Sitting, form),
             Lines(item, form),
             outcome,
             outcome is null ? null : Word(form, $"returnTo.{outcome}"),

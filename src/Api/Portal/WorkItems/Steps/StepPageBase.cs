@@ -3,8 +3,10 @@ using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Signing;
+using Procedures.Api.Application.Sittings;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Api.Portal.Sittings;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
 using Procedures.Steps;
@@ -35,6 +37,9 @@ public abstract class StepPageBase : PortalPage
 
     [Inject]
     internal AgendaCommands Agenda { get; set; } = default!;
+
+    [Inject]
+    internal SittingCommands Sittings { get; set; } = default!;
 
     [Inject]
     internal Uploads Uploads { get; set; } = default!;
@@ -153,6 +158,15 @@ public abstract class StepPageBase : PortalPage
                     $"{Here}#{FieldPath.Id(path)}"
                 );
                 return;
+            case ["way", var path, var way]:
+                await KeepAsync(
+                    typed with
+                    {
+                        Data = FormEdits.Put(data, FieldPath.Under(path, ItemWays.Field), way),
+                    },
+                    $"{Here}#{FieldPath.Id(path)}"
+                );
+                return;
             case ["pick", var path]:
                 await KeepAsync(typed, Addresses.With($"{Here}/pick", ("field", path)));
                 return;
@@ -210,6 +224,11 @@ public abstract class StepPageBase : PortalPage
         if (!errors.Any && View is { Lines.Count: > 0 } meeting && request is { Outcome: null, Data: { } said })
             foreach (var (path, sentence) in await Agenda.WrongAsync(Viewer, meeting, said, Language))
                 errors = errors.With(path, T(sentence));
+        if (!errors.Any && View?.Sitting is { Items: not null } or { Waiting: not null })
+        {
+            var (items, refused) = await Sittings.TryAsync(Viewer, Key, request, Language);
+            errors = refused is null ? PostedItems.ErrorsOf(items, Language) : FormErrors.Of(refused, Language);
+        }
         return errors.Any ? errors.InOrderOf(View!.Form.Fields) : null;
     }
 

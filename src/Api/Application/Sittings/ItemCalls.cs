@@ -1,0 +1,162 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.Running;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Sittings;
+
+/// <summary>An item of a sitting and the command that records it.</summary>
+/// <param name="Command">null: nothing is given to its case, and the item has its result already</param>
+internal sealed record ItemCall(AgendaItem Item, CaseState? Case = null, CompleteWorkItem? Command = null);
+
+/// <summary>Turns the items of a sitting into commands to their cases, and the answers into results.</summary>
+public sealed class ItemCalls(OpenVotes votes, QuotaGuard quota, CaseDryRun dryRun)
+{
+    /// <param name="sitting">with the entries of its items</param>
+    /// <param name="form">the sitting's own form, as the engine has read it</param>
+    /// <param name="typist">who has entered the results</param>
+    internal async Task<ItemCall[]> PlanAsync(Sitting sitting, JsonElement form, Actor typist, ViewContext context)
+    {
+        var day = Value.At(form, MeetingFields.MeetingDate).Day!.Value;
+        var seat = sitting.SeatOn(day, context.Organisations);
+        var states = await votes.CasesOfAsync(sitting, seat);
+        var open = votes.StillOpenIn(states);
+        ItemCall[] calls = [.. sitting.Items.Select(CallOf)];
+        await HoldToQuotasAsync(calls, context);
+        return calls;
+
+        ItemCall CallOf(AgendaItem item, int index)
+        {
+            var link = new SittingLink(sitting.Case.Id, sitting.Case.Number, index + 1);
+            if (!open.TryGetValue(item.Key(), out var vote))
+            {
+                // a sitting that was reopened keeps what it has written
+                var wasVotedHere =
+                    states.GetValueOrDefault(item.Case)?.Visits.Values.Any(visit => visit.Sitting == link) == true;
+                return new(wasVotedHere ? item : item with { Result = ItemResult.Gone });
+            }
+            if (ItemRows.WayOf(item.Entry) == ItemWays.NotCalled)
+                return new(item with { Result = ItemResult.NotCalled });
+            var request = new CompleteRequest(null, ItemRows.OnDay(item.Entry, day), null, null, null, null);
+            return new(
+                item,
+                vote.Case,
+                WorkItemCommands.Command(vote.Key, request, typist) with
+                {
+                    Sitting = new(link, seat, form),
+                }
+            );
+        }
+    }
+
+    /// <summary>The results as they would be now. Nothing is written.</summary>
+    internal async Task<ImmutableArray<AgendaItem>> TryAsync(ItemCall[] calls)
+    {
+        var given = calls.Where(call => call.Command is not null).Select(call => (call.Case!, (Command)call.Command!));
+        var decisions = new Queue<Decision>(await dryRun.TryManyAsync([.. given]));
+        return
+        [
+            .. calls.Select(call =>
+                call.Command is null ? call.Item : call.Item with { Result = ResultOf(decisions.Dequeue()) }
+            ),
+        ];
+    }
+
+    /// <summary>Writes the items in their order. Whoever confirms the sitting confirms each item that names him.</summary>
+    internal static async Task<ImmutableArray<AgendaItem>> WriteAsync(
+        ItemCall[] calls,
+        Actor confirmer,
+        GiveCommand give
+    )
+    {
+        var items = ImmutableArray.CreateBuilder<AgendaItem>(calls.Length);
+        foreach (var (item, _, command) in calls)
+            items.Add(
+                item with
+                {
+                    Entry = null,
+                    Result = command is null ? item.Result : await WriteAsync(item, command, confirmer, give),
+                }
+            );
+        return items.MoveToImmutable();
+    }
+
+    private static async Task<ItemResult> WriteAsync(
+        AgendaItem item,
+        CompleteWorkItem command,
+        Actor confirmer,
+        GiveCommand give
+    )
+    {
+        var answer = await give(item.Case, command);
+        if (answer is not RunResult.Done entered)
+            return ItemResult.Of(CaseCommands.Result(answer).Refusal!);
+        var result = ResultOf(entered.Answer);
+        if (
+            entered.Case.WorkItems.GetValueOrDefault(item.WorkItem)
+            is not { Pending: not null, Assignees: [var second] }
+        )
+            return result;
+
+        var confirmation = command with
+        {
+            Outcome = "confirm",
+            Data = CaseJson.Empty,
+            Sitting = null,
+            By = confirmer with { Role = second.Role, Organisation = second.Organisation },
+        };
+        if (second.Person == confirmer.Person && await give(item.Case, confirmation) is RunResult.Done)
+            return result;
+        return result with
+        {
+            Note = new(
+                $"Đồng chí {second.Name} xác nhận riêng mục này.",
+                $"{second.Name} confirms this item separately."
+            ),
+        };
+    }
+
+    private static ItemResult ResultOf(Decision decision) =>
+        decision is Accepted accepted ? ResultOf(accepted.Answer) : ItemResult.Of(((Refused)decision).Refusal);
+
+    private static ItemResult ResultOf(Answer answer) =>
+        answer.AtSitting
+        ?? new(
+            ItemResult.Skipped,
+            new("Không xét: thuộc thẩm quyền của tập thể khác", "Skipped: another body is competent")
+        )
+        {
+            Note = answer.Explanation,
+        };
+
+    /// <summary>A grade over the quota of its list is refused here as on the list itself.</summary>
+    private async Task HoldToQuotasAsync(ItemCall[] calls, ViewContext context)
+    {
+        var lists = calls
+            .Index()
+            .Where(call => call.Item.Command is not null)
+            .GroupBy(call =>
+                call.Item.Case!.WorkItems[call.Item.Command!.WorkItem].Together is { } row
+                    ? row.Key with
+                    {
+                        On = null,
+                    }
+                    : default
+            );
+        foreach (var list in lists)
+        {
+            var refusals = await quota.RefusalsOfAsync(
+                [.. list.Select(call => (call.Item.Case!, (Command)call.Item.Command!))],
+                context
+            );
+            foreach (var ((index, call), refusal) in list.Zip(refusals))
+                if (refusal is not null)
+                    calls[index] = new(call.Item with { Result = ItemResult.Of(refusal) });
+        }
+    }
+}

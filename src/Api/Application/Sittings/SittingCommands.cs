@@ -1,0 +1,225 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Sittings;
+
+/// <param name="Items">work items of votes that wait for the sitting's body</param>
+/// <param name="Reason">needed after the invitation</param>
+/// <param name="Before">of restricted items: the number of the item that follows them; null: they come last</param>
+public sealed record AddItemsRequest(IReadOnlyList<WorkItemKey>? Items, string? Reason, int? Before = null);
+
+/// <summary>The acts of a sitting that involve other cases: its agenda and its result. Each is one transaction.</summary>
+public sealed class SittingCommands(
+    SittingQueries sittings,
+    OpenVotes votes,
+    ItemCalls calls,
+    CaseRunner runner,
+    CaseDryRun dryRun,
+    Turns turns,
+    Views views
+)
+{
+    private static readonly Refusal NotWaiting = Refusal.At(
+        SittingFields.Items,
+        "not-waiting",
+        new(
+            "Có hồ sơ không còn chờ tập thể này biểu quyết. Đề nghị xem lại danh sách.",
+            "A case does not wait for a vote of this body. Look at the list again."
+        )
+    );
+
+    private static readonly Refusal BlockNotAsked = Refusal.At(
+        SittingFields.NoObjection,
+        "invalid",
+        new(
+            "Đề nghị đánh dấu “tất cả tán thành”, hoặc xét riêng từng hồ sơ.",
+            "Tick “all agreed”, or take each case by itself."
+        )
+    );
+
+    /// <summary>What completing a work item does to the agenda.</summary>
+    /// <param name="Calls">null: the agenda stays as it is</param>
+    /// <param name="Writes">nobody has to confirm any more, so the items are written into their cases</param>
+    private sealed record Plan(ItemCall[]? Calls = null, bool Writes = false, Refusal? Refusal = null);
+
+    /// <summary>Completes work in a sitting's case, and with it its agenda or its items.</summary>
+    internal async Task<ActResult> CompleteAsync(
+        Sitting sitting,
+        WorkItem work,
+        CompleteWorkItem command,
+        ViewContext context,
+        Idempotency? idempotency
+    )
+    {
+        command = command with { Version = command.Version ?? work.Version };
+        var plan = await PlanAsync(sitting, work, command, context);
+
+        var agenda = plan is { Calls: { } tried, Writes: false } ? await calls.TryAsync(tried) : [];
+        var result = await runner.HandleAfterAsync(ChangeAgendaAsync, sitting.Case.Id, command, idempotency);
+        var faulty = agenda.Where(item =>
+            result is RunResult.Done && item.Result is { Fate: ItemResult.Open, Note: not null }
+        );
+        return CaseCommands.Result(result) with { Unrecorded = [.. faulty.Select(UnrecordedLineOf)] };
+
+        async Task<Refusal?> ChangeAgendaAsync(GiveCommand give)
+        {
+            if (plan.Calls is null)
+                return plan.Refusal;
+            if (plan.Writes)
+                agenda = await ItemCalls.WriteAsync(plan.Calls, command.By, give);
+            return CaseCommands
+                .Result(await give(sitting.Case.Id, new ChangeAgenda(sitting.Case.Version, agenda) { By = command.By }))
+                .Refusal;
+        }
+    }
+
+    /// <summary>The items as completing would leave them, or why it would be refused. Nothing is written.</summary>
+    public async Task<(IReadOnlyList<SittingItemView> Items, Refusal? Refusal)> TryAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        CompleteRequest request,
+        Language language
+    )
+    {
+        if (
+            await sittings.FindAsync(viewer, key.Case) is not { } sitting
+            || !sitting.Case.WorkItems.TryGetValue(key.Item, out var work)
+        )
+            return ([], Refusal.AlreadyDone);
+        var context = views.Context(viewer, language);
+        var by = WorkItemCommands.Actor(viewer, sitting.Case, work, context);
+        var plan = await PlanAsync(sitting, work, WorkItemCommands.Command(key, request, by), context);
+        var items = await calls.TryAsync(plan.Calls ?? []);
+        return (
+            [
+                .. items.Select(
+                    (item, index) =>
+                        SittingItemView.Of(item, context).With(item.Result, context) with
+                        {
+                            Position = index + 1,
+                        }
+                ),
+            ],
+            plan.Refusal
+        );
+    }
+
+    /// <summary>Adds ordinary items at the end of an agenda, and gives restricted ones a place in their own cases.</summary>
+    public Task<Refusal?> AddAsync(Viewer viewer, CaseId id, AddItemsRequest request) =>
+        turns.TakeAsync($"agenda {id}", () => AddInTurnAsync(viewer, id, request));
+
+    private async Task<Refusal?> AddInTurnAsync(Viewer viewer, CaseId id, AddItemsRequest request)
+    {
+        if (await sittings.FindAsync(viewer, id) is not { } sitting)
+            return Refusals.NotFound;
+        if (!sitting.TakesItems)
+            return Sitting.AgendaClosed;
+        if (request.Items is not { Count: > 0 } wanted)
+            return Refusal.At(
+                SittingFields.Items,
+                "invalid",
+                new("Đề nghị chọn ít nhất một hồ sơ.", "Choose at least one case.")
+            );
+
+        var context = views.Context(viewer, Language.Vietnamese);
+        var seat = sitting.SeatOn(context.Today, context.Organisations);
+        var restricted = (await votes.RestrictedAsync(viewer, sitting, seat))
+            .Where(vote => wanted.Contains(vote.Key))
+            .ToArray();
+        var ordinary = wanted.Except(restricted.Select(vote => vote.Key)).Except(sitting.Items.Select(ItemRows.Key));
+        if (await ChooseAsync(seat, [.. ordinary]) is not { } added)
+            return NotWaiting;
+
+        var commands = new List<(CaseId, Command)>();
+        if (added.Length > 0)
+            commands.Add(
+                (
+                    id,
+                    new ChangeAgenda(sitting.Case.Version, [.. sitting.Items, .. added], request.Reason)
+                    {
+                        By = CaseCommands.Actor(viewer, seat.Organisation, context),
+                    }
+                )
+            );
+        foreach (var (state, item, _) in restricted)
+            commands.Add(
+                (
+                    state.Id,
+                    new PlaceAtSitting(item.Id, id, request.Before ?? int.MaxValue, request.Reason)
+                    {
+                        By = WorkItemCommands.Actor(viewer, state, item, context),
+                    }
+                )
+            );
+        return await runner.HandleAllAsync(_ => Task.FromResult(new ManyCommands(commands, [])));
+    }
+
+    private static UnrecordedLine UnrecordedLineOf(AgendaItem item) =>
+        new(item.Key(), item.Name, new("invalid", item.Result!.Note!.Vi, item.Result.Note.En));
+
+    private async Task<Plan> PlanAsync(Sitting sitting, WorkItem work, CompleteWorkItem command, ViewContext context)
+    {
+        var decision = await dryRun.TryAsync(sitting.Case, command);
+        if (decision is not Accepted accepted)
+            return new(Refusal: ((Refused)decision).Refusal);
+        var after = sitting with { Case = accepted.State };
+        var rows = ItemRows.In(command.Data);
+
+        if (work.Step == sitting.Step.AgendaStep)
+        {
+            var chosen = await ChooseAsync(after.SeatOn(context.Today, context.Organisations), [.. rows.Keys]);
+            return chosen is null ? new(Refusal: NotWaiting) : new([.. chosen.Select(item => new ItemCall(item))]);
+        }
+        var isWritten = accepted.Events.Any(@event => @event is SittingRecorded);
+        if (work != sitting.Holding || !(isWritten || after.HasResults))
+            return new();
+        if (work.Pending is { } pending)
+            return new(await calls.PlanAsync(sitting, after.Form, TypistOf(pending), context), isWritten);
+
+        if (rows.Keys.Except(sitting.Items.Select(ItemRows.Key)).Any())
+            return new(Refusal: NotWaiting);
+        if (
+            rows.Values.Any(row => ItemRows.WayOf(row) == ItemWays.Block)
+            && Value.At(after.Form, SittingFields.NoObjection).YesNo != true
+        )
+            return new(Refusal: BlockNotAsked);
+        var entered = sitting.Case with
+        {
+            Agenda =
+            [
+                .. sitting.Items.Select(item =>
+                    item with
+                    {
+                        Entry = rows.TryGetValue(item.Key(), out var row) ? row : null,
+                    }
+                ),
+            ],
+        };
+        return new(await calls.PlanAsync(sitting with { Case = entered }, after.Form, command.By, context), isWritten);
+    }
+
+    /// <summary>Null: one of them is no ordinary vote that waits for this body.</summary>
+    private async Task<AgendaItem[]?> ChooseAsync(Seat seat, WorkItemKey[] keys)
+    {
+        if (keys.Length == 0)
+            return [];
+        var waiting = (await votes.WaitingAsync(seat.Organisation))
+            .Where(found => found.Seat == seat)
+            .ToDictionary(found => found.Vote.Key, found => found.Vote);
+        return keys.All(waiting.ContainsKey) ? [.. keys.Select(key => waiting[key].ToAgendaItem())] : null;
+    }
+
+    private static Actor TypistOf(PendingSheet pending)
+    {
+        var post = pending.First.FirstOrDefault(holder => holder.Person == pending.EnteredBy);
+        return new(pending.EnteredBy, pending.EnteredByName, post?.Role, post?.Organisation);
+    }
+}

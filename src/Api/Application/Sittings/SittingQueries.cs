@@ -1,0 +1,192 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Sittings;
+
+/// <summary>The agenda of a sitting, and what may be put on it.</summary>
+public sealed class SittingQueries(
+    CaseStore cases,
+    OpenVotes votes,
+    CaseDryRun dryRun,
+    MemberStore members,
+    Views views
+)
+{
+    /// <summary>Null: the viewer sees no such case, or it is no sitting.</summary>
+    internal async Task<Sitting?> FindAsync(Viewer viewer, CaseId id) =>
+        (await cases.StatesAsync(viewer.ForReads(), [id])).GetValueOrDefault(id) is { } state
+            ? Sitting.Of(state, views.Definition(state))
+            : null;
+
+    public async Task<SittingAgendaView?> AgendaAsync(Viewer viewer, CaseId id, Language language)
+    {
+        if (await FindAsync(viewer, id) is not { } sitting)
+            return null;
+        var context = views.Context(viewer, language);
+        var seat = sitting.SeatOn(context.Today, context.Organisations);
+        var open =
+            sitting.IsRecorded || sitting.Case.IsClosed
+                ? null
+                : votes.StillOpenIn(await votes.CasesOfAsync(sitting, seat));
+        var typed = sitting.HasResults && open is not null ? await TypedAsync(sitting, open, context) : [];
+        var known = await votes.RestrictedCasesAsync(viewer, seat, sitting.Day ?? context.Today);
+
+        return new(
+            CaseViews.Reference(sitting.Case, views.Definition(sitting.Case), context),
+            context.Organisations.Bodies.NameOf(seat.Body, context.English),
+            sitting.Day,
+            Items: [.. sitting.Items.Select(ViewOf)],
+            Restricted: [.. known.SelectMany(state => PlacedIn(state, sitting, context)).OrderBy(item => item.Position)]
+        )
+        {
+            IsRecorded = sitting.IsRecorded,
+            NeedsReason = sitting.Holding is not null,
+            MayAdd =
+                sitting.TakesItems
+                && (
+                    await KeepsAgendaAsync(sitting, context)
+                    || (await votes.RestrictedAsync(viewer, sitting, seat)).Count > 0
+                ),
+        };
+
+        SittingItemView ViewOf(AgendaItem item, int index)
+        {
+            var late = item.LateReason is { } reason
+                ? context.Say($"Bổ sung: {reason}", $"Added late: {reason}")
+                : null;
+            var view = SittingItemView.Of(item, context) with
+            {
+                Position = index + 1,
+                Note = typed.GetValueOrDefault(item.Key()) ?? late,
+            };
+            if (open?.ContainsKey(item.Key()) == false)
+                return view.With(ItemResult.Gone, context);
+            return sitting.HasResults ? view.With(item.Result, context) : view;
+        }
+    }
+
+    /// <summary>Until the agenda is sent, the votes of all bodies that may be chosen. Later, those of its body that are not on it.</summary>
+    public async Task<WaitingVotesView?> WaitingAsync(Viewer viewer, CaseId id, Language language)
+    {
+        if (await FindAsync(viewer, id) is not { } sitting)
+            return null;
+        var context = views.Context(viewer, language);
+        var waiting = await KeepsAgendaAsync(sitting, context) ? await WaitingAsync(sitting, context) : [];
+        if (!sitting.TakesItems)
+            return new(waiting, []);
+
+        var seat = sitting.SeatOn(context.Today, context.Organisations);
+        var others = waiting
+            .Where(item => item.Bodies.Contains(seat.Body))
+            .ExceptBy(sitting.Items.Select(ItemRows.Key), item => item.Id);
+        var restricted = await votes.RestrictedAsync(viewer, sitting, seat);
+        return new([.. others], [.. restricted.Select(vote => Nameless(vote.Case, vote.Item.Id, context))]);
+    }
+
+    internal async Task<IReadOnlyList<SittingItemView>> WaitingAsync(Sitting sitting, ViewContext context)
+    {
+        var tree = context.Organisations;
+        var bodiesOf = tree.Bodies.All.ToLookup(body => sitting.SeatOn(context.Today, tree, body));
+        var waiting = await votes.WaitingAsync(sitting.SeatOn(context.Today, tree).Organisation);
+        return
+        [
+            .. waiting.Select(found =>
+                SittingItemView.Of(found.Vote.ToAgendaItem(), context) with
+                {
+                    Bodies = [.. bodiesOf[found.Seat]],
+                    Note = NoteOf(found.Vote, context),
+                    IsProposed = found.Vote.Step is not GradedVote { IsList: true },
+                }
+            ),
+        ];
+    }
+
+    /// <summary>All that was typed for each item with its own count. The second person confirms it.</summary>
+    private async Task<Dictionary<WorkItemKey, string>> TypedAsync(
+        Sitting sitting,
+        Dictionary<WorkItemKey, OpenVote> open,
+        ViewContext context
+    )
+    {
+        var typed = new Dictionary<WorkItemKey, string>();
+        foreach (var item in sitting.Items)
+        {
+            if (
+                item.Entry is not { } entry
+                || ItemRows.WayOf(entry) != ItemWays.Own
+                || !open.TryGetValue(item.Key(), out var vote)
+            )
+                continue;
+            var fields = vote.Step.Fields.RemoveAll(field =>
+                field.Private || SittingFields.OfAllItems.Contains(field.Id)
+            );
+            var strangers = FieldWords.Strangers([(fields, entry)], context).ToArray();
+            var naming =
+                strangers.Length == 0
+                    ? context
+                    : context with
+                    {
+                        Members = await members.NamesAsync(context.Viewer.ForReads(), strangers),
+                    };
+            var filled = FieldViews
+                .Of(fields, FormSources.None with { Values = entry }, naming)
+                .Where(field => field.ValueWords is { Length: > 0 });
+            typed[item.Key()] = string.Join("; ", filled.Select(field => $"{field.Label}: {field.ValueWords}"));
+        }
+        return typed;
+    }
+
+    private async Task<bool> KeepsAgendaAsync(Sitting sitting, ViewContext context)
+    {
+        var by = CaseCommands.Actor(context.Viewer, sitting.Case.Organisation, context);
+        return await dryRun.RefusalOfAsync(
+            sitting.Case,
+            new ChangeAgenda(sitting.Case.Version, sitting.Items) { By = by }
+        )
+            is null;
+    }
+
+    /// <summary>The votes of a restricted case that have, or had, a place at the sitting.</summary>
+    private IEnumerable<SittingItemView> PlacedIn(CaseState state, Sitting sitting, ViewContext context)
+    {
+        foreach (var item in state.WorkItems.Values.Where(item => item.Sitting?.Case == sitting.Case.Id))
+            yield return Nameless(state, item.Id, context) with
+            {
+                Position = item.Sitting!.Item,
+            };
+        if (sitting.Items.Any(item => item.Case == state.Id))
+            yield break;
+        foreach (var visit in state.Visits.Values.Where(visit => visit.Sitting?.Case == sitting.Case.Id))
+            yield return Nameless(state, 0, context) with
+            {
+                Position = visit.Sitting!.Item,
+                Result = context.Say("Đã ghi ở biên bản riêng", "Recorded in its own minutes"),
+            };
+    }
+
+    /// <summary>An agenda is often on a shared screen, so a restricted item shows only its number.</summary>
+    private SittingItemView Nameless(CaseState state, int workItem, ViewContext context) =>
+        new(
+            new(state.Id, workItem),
+            state.Number,
+            context.Say(views.Definition(state).Name),
+            context.Say("Hồ sơ hạn chế", "Restricted case")
+        );
+
+    private static string? NoteOf(OpenVote vote, ViewContext context) =>
+        vote.Item switch
+        {
+            { PutOffTo: { } day } => context.Say($"Đã hoãn đến {context.Day(day)}", $"Put off to {context.Day(day)}"),
+            { MustBeDiscussed: true } => context.Say("Có đề nghị thảo luận", "A member asks for a discussion"),
+            _ => vote.Case.Subject.Person is null ? null : context.Organisation(vote.Case.Organisation).Name,
+        };
+}

@@ -1,0 +1,103 @@
+using System.Text.Json;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Sittings;
+
+/// <param name="Data">the vote's form without its day and its counts: chair, minutes taker, second person and drawn fields</param>
+public sealed record AskInWritingRequest(JsonElement? Data);
+
+/// <param name="Answer">agree, disagree or discuss</param>
+/// <param name="Member">whose answer came on paper; null: the caller's own</param>
+public sealed record WrittenAnswerRequest(string? Answer, string? Remark = null, int? Member = null);
+
+public sealed record StopAskingRequest(string? Reason);
+
+/// <param name="Answer">only the member himself and those who keep the round see it</param>
+public sealed record AskedMemberView(
+    int Person,
+    string Name,
+    bool HasAnswered,
+    string? Answer,
+    string? Remark,
+    bool OnPaper
+);
+
+/// <summary>A vote whose members are being asked in writing.</summary>
+/// <param name="Keeps">the viewer may enter answers from paper, and stop the asking</param>
+public sealed record WrittenRoundView(
+    string AskedBy,
+    DateOnly Until,
+    bool Keeps,
+    IReadOnlyList<AskedMemberView> Members
+)
+{
+    internal static WrittenRoundView Of(WrittenRound round, PersonId viewer)
+    {
+        var keeps = round.IsKeptBy(viewer);
+        return new(round.AskedBy.Name, round.Until, keeps, [.. round.Members.Select(ViewOf)]);
+
+        AskedMemberView ViewOf(AskedMember member)
+        {
+            var shown = keeps || member.Person == viewer ? member : null;
+            return new(
+                member.Person.Value,
+                member.Name,
+                member.Answer is not null,
+                shown?.Answer,
+                shown?.Remark,
+                member.OnPaper
+            );
+        }
+    }
+}
+
+/// <summary>Asks the members of a committee for a vote in writing.</summary>
+public sealed class WrittenRounds(WorkItemCommands work)
+{
+    public Task<ActResult> AskAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        AskInWritingRequest request,
+        Idempotency? idempotency = null
+    ) =>
+        work.DoAsync(
+            viewer,
+            key,
+            by => new AskInWriting(key.Item, request.Data ?? CaseJson.Empty) { By = by },
+            idempotency
+        );
+
+    public Task<ActResult> AnswerAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        WrittenAnswerRequest request,
+        Idempotency? idempotency = null
+    )
+    {
+        var member = request.Member is { } id ? new PersonId(id) : viewer.Person;
+        return work.DoAsync(
+            viewer,
+            key,
+            by => new AnswerInWriting(key.Item, member, request.Answer ?? "", request.Remark) { By = by },
+            idempotency
+        );
+    }
+
+    public Task<ActResult> StopAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        StopAskingRequest request,
+        Idempotency? idempotency = null
+    ) =>
+        work.DoAsync(
+            viewer,
+            key,
+            by => new StopAskingInWriting(key.Item, request.Reason ?? "") { By = by },
+            idempotency
+        );
+}

@@ -1,0 +1,82 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Sittings;
+using Procedures.Api.Host.Endpoints.Papers;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Portal.Sittings;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Host.Endpoints.Sittings;
+
+/// <summary>The agenda of a sitting. Its steps are completed like all others.</summary>
+internal static class SittingEndpoints
+{
+    public static void MapSittings(this IEndpointRouteBuilder routes)
+    {
+        var agenda = routes
+            .MapGroup("/api/cases/{id:guid}/agenda")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Meetings");
+        agenda.MapGet("", Agenda).Describe("GetAgenda", "The items of a sitting, with their results");
+        agenda
+            .MapGet("waiting", Waiting)
+            .Describe("ListWaitingVotes", "The votes that the caller may put on the agenda");
+        agenda.MapPost("", Add).Describe("AddToAgenda", "Add votes to an agenda that was sent");
+
+        var pack = routes
+            .MapGroup("/cases/{id:guid}/agenda/pack")
+            .RequireAuthorization(Policies.SignedIn)
+            .ExcludeFromDescription();
+        pack.MapGet("word", PackAsFile);
+        pack.MapGet("pdf", PackAsFile).WithMetadata(PaperFormat.Pdf);
+    }
+
+    private static async Task<Results<FileStreamHttpResult, NotFound>> PackAsFile(
+        Guid id,
+        Asking asking,
+        SittingPacks packs,
+        HttpContext http
+    )
+    {
+        if (await packs.OfAsync(asking.Viewer, new(id)) is not { } pack)
+            return TypedResults.NotFound();
+        return await PaperFiles.DownloadAsync<SittingPack>(
+            http,
+            $"Tài liệu họp {pack.Agenda.Case.Number}",
+            new() { [nameof(SittingPack.Pack)] = pack }
+        );
+    }
+
+    private static async Task<Results<Ok<SittingAgendaView>, ProblemHttpResult>> Agenda(
+        Guid id,
+        Asking asking,
+        SittingQueries sittings,
+        HttpContext http
+    ) =>
+        await sittings.AgendaAsync(asking.Viewer, new(id), asking.Language) is { } agenda
+            ? TypedResults.Ok(agenda)
+            : Problems.Of(Refusals.NotFound, http);
+
+    private static async Task<Results<Ok<WaitingVotesView>, ProblemHttpResult>> Waiting(
+        Guid id,
+        Asking asking,
+        SittingQueries sittings,
+        HttpContext http
+    ) =>
+        await sittings.WaitingAsync(asking.Viewer, new(id), asking.Language) is { } waiting
+            ? TypedResults.Ok(waiting)
+            : Problems.Of(Refusals.NotFound, http);
+
+    private static async Task<Results<Ok<SittingAgendaView>, ProblemHttpResult>> Add(
+        Guid id,
+        AddItemsRequest request,
+        Asking asking,
+        SittingCommands commands,
+        SittingQueries sittings,
+        HttpContext http
+    ) =>
+        await commands.AddAsync(asking.Viewer, new(id), request) is { } refusal
+            ? Problems.Of(refusal, http)
+            : await Agenda(id, asking, sittings, http);
+}

@@ -1,0 +1,71 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Sittings;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Endpoints.WorkItems;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+
+namespace Procedures.Api.Host.Endpoints.Sittings;
+
+/// <summary>A vote in writing. Each call answers with the work item as it stands then.</summary>
+internal static class WrittenRoundEndpoints
+{
+    public static void MapWrittenRounds(this IEndpointRouteBuilder routes)
+    {
+        var round = routes
+            .MapGroup("/api/work-items/{id}/written")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Work items");
+        round
+            .MapPost(
+                "",
+                (
+                    string id,
+                    AskInWritingRequest request,
+                    Asking asking,
+                    WrittenRounds rounds,
+                    WorkItemQueries work,
+                    CaseQueries cases,
+                    HttpContext http
+                ) =>
+                    WorkItemEndpoints.Act(id, asking, work, cases, http, (viewer, key, idempotency) =>
+                        rounds.AskAsync(viewer, key, request, idempotency)
+                    )
+            )
+            .Describe("AskInWriting", "Ask the members of a committee for a vote in writing");
+        round
+            .MapPost(
+                "answer",
+                (
+                    string id,
+                    WrittenAnswerRequest request,
+                    Asking asking,
+                    WrittenRounds rounds,
+                    WorkItemQueries work,
+                    CaseQueries cases,
+                    HttpContext http
+                ) =>
+                    WorkItemEndpoints.Act(id, asking, work, cases, http, (viewer, key, idempotency) =>
+                        rounds.AnswerAsync(viewer, key, request, idempotency)
+                    )
+            )
+            .Describe("AnswerInWriting", "Answer a question that was asked in writing");
+        round
+            .MapPost(
+                "stop",
+                (
+                    string id,
+                    StopAskingRequest request,
+                    Asking asking,
+                    WrittenRounds rounds,
+                    WorkItemQueries work,
+                    CaseQueries cases,
+                    HttpContext http
+                ) =>
+                    WorkItemEndpoints.Act(id, asking, work, cases, http, (viewer, key, idempotency) =>
+                        rounds.StopAsync(viewer, key, request, idempotency)
+                    )
+            )
+            .Describe("StopAskingInWriting", "Stop asking in writing");
+    }
+}

@@ -1,0 +1,44 @@
+using System.Text.Json;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>A vote of another case on the agenda of a sitting. A restricted vote is never one: its own case notes its place.</summary>
+/// <param name="Number">the number of its case</param>
+/// <param name="Matter">the name of its procedure</param>
+/// <param name="Name">what its case is called</param>
+public sealed record AgendaItem(CaseId Case, int WorkItem, string Number, Text Matter, string Name)
+{
+    /// <summary>So many items fit on one agenda.</summary>
+    public const int Most = 300;
+
+    /// <summary>Why it was added after the invitation.</summary>
+    public string? LateReason { get; init; }
+
+    /// <summary>What was typed for it: its <see cref="ItemWays"/> and its counts.</summary>
+    public JsonElement? Entry { get; init; }
+
+    public ItemResult? Result { get; init; }
+}
+
+/// <summary>How a sitting deals with an item.</summary>
+public static class ItemWays
+{
+    /// <summary>The field of an entry that names the way.</summary>
+    public const string Field = "way";
+
+    public const string Block = "block",
+        Own = "own",
+        PutOff = "put-off",
+        NotCalled = "not-called";
+}
+
+/// <summary>The sitting at which a vote is, or was, taken.</summary>
+/// <param name="Number">the number of the sitting's case</param>
+/// <param name="Item">the vote's number on the agenda. A restricted vote comes before the item with this number</param>
+public sealed record SittingLink(CaseId Case, string Number, int Item);
+
+/// <summary>A sitting calls one of its items.</summary>
+/// <param name="Form">the sitting's own form, with its day, its people and its roll</param>
+public sealed record SittingCall(SittingLink Link, Seat Seat, JsonElement Form);

@@ -1,0 +1,73 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>What became of an item at a sitting.</summary>
+/// <param name="Words">as the minutes say it</param>
+public sealed record ItemResult(string Fate, Text Words)
+{
+    public const string Adopted = "adopted",
+        Rejected = "rejected",
+        NoQuorum = "no-quorum",
+        PutOff = "put-off",
+        Open = "open",
+        Skipped = "skipped";
+
+    public static readonly ItemResult NotCalled = new(Open, new("Chưa xét", "Not called"));
+
+    public static readonly ItemResult Gone = new(
+        Skipped,
+        new(
+            "Không xét: hồ sơ đã được xử lý riêng, trả lại hoặc rút",
+            "Skipped: the case was decided alone, returned or withdrawn"
+        )
+    );
+
+    /// <summary>Why its count was refused, or what it still waits for.</summary>
+    public Text? Note { get; init; }
+
+    [JsonIgnore]
+    public bool HadQuorum => Fate is Adopted or Rejected;
+
+    public static ItemResult Of(Refusal refusal)
+    {
+        if (refusal.Code == Refusal.AlreadyDone.Code || refusal.Code == Refusal.CaseClosed.Code)
+            return Gone;
+        Text[] sentences =
+        [
+            .. refusal.Errors.SelectMany(error => error.Value).Distinct().DefaultIfEmpty(refusal.Sentence),
+        ];
+        return new(Open, new("Chưa ghi được kết quả", "No result was recorded"))
+        {
+            Note = new(
+                string.Join(' ', sentences.Select(text => text.Vi)),
+                string.Join(' ', sentences.Select(text => text.En))
+            ),
+        };
+    }
+
+    internal static ItemResult Of(Settled settled)
+    {
+        if (!settled.TookPlace)
+            return new(NoQuorum, new("Không đủ số người dự họp để biểu quyết", "Too few were present to vote"));
+        if (settled.Vote is not { } vote)
+            return OfGrades(settled.Outcome, settled.Record!.Value);
+        var count = $"{vote.For}/{vote.Base}";
+        return settled.Outcome == Vote.Reached
+            ? new(Adopted, new($"Thông qua, {count} tán thành", $"Adopted, {count} in favour"))
+            : new(Rejected, new($"Không thông qua, {count} tán thành", $"Not adopted, {count} in favour"));
+    }
+
+    private static ItemResult OfGrades(string? outcome, JsonElement record)
+    {
+        if (Value.TextAt(record, "gradeName") is not { } grade)
+            return new(Rejected, new("Không đủ số phiếu để quyết định", "Too few votes for a decision"));
+        var count = $"{Value.At(record, "sum").Print()}/{Value.At(record, "base").Print()}";
+        return outcome == GradedVote.Proposes
+            ? new(Adopted, new($"Đề nghị: {grade}, {count} phiếu", $"Proposed: {grade}, {count} votes"))
+            : new(Adopted, new($"{grade}, {count} phiếu", $"{grade}, {count} votes"));
+    }
+}

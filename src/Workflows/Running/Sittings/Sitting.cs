@@ -1,0 +1,66 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>A case whose meeting decides the votes of other cases.</summary>
+public sealed record Sitting(CaseState Case, Meeting Step)
+{
+    public static readonly Refusal AgendaClosed = new(
+        "agenda-closed",
+        "Lúc này không thêm được hồ sơ vào chương trình của hội nghị.",
+        "The agenda of this sitting takes no items now."
+    );
+
+    /// <summary>Null: the procedure has no such meeting.</summary>
+    public static Sitting? Of(CaseState @case, Definition definition) =>
+        definition.Nodes.Values.OfType<Meeting>().FirstOrDefault(step => step.IsSitting) is { } meeting
+            ? new(@case, meeting)
+            : null;
+
+    public ImmutableArray<AgendaItem> Items => Case.Agenda ?? [];
+
+    /// <summary>The work in which the result is typed or confirmed; null: it is not due.</summary>
+    public WorkItem? Holding =>
+        Case.WorkItems.Values.FirstOrDefault(item => item.Step == Step.Id && item.Part == Meeting.Hold);
+
+    public bool IsRecorded =>
+        Holding is null && Case.Visits.GetValueOrDefault(Step.Id)?.Outcome is Meeting.Held or Meeting.NoMeeting;
+
+    /// <summary>Its result is typed. A second person may still have to confirm it.</summary>
+    public bool HasResults => IsRecorded || Holding?.Pending is { Outcome: null };
+
+    /// <summary>The agenda was sent, and items may still be added to it.</summary>
+    public bool TakesItems =>
+        !Case.IsClosed
+        && !HasResults
+        && Case.Visits.ContainsKey(Step.AgendaStep!)
+        && Case.WorkItems.Values.All(item => item.Step != Step.AgendaStep);
+
+    /// <summary>The last form that says when and where the body meets.</summary>
+    public JsonElement Form =>
+        Holding?.Pending is { Outcome: null } pending
+            ? JsonElement.Parse(pending.Data)
+            : Case.Written.GetValueOrDefault(Step.Id)?.Data ?? AgendaForm;
+
+    public DateOnly? Day =>
+        Value.At(Form, MeetingFields.NewDate).Day
+        ?? Value.At(Form, MeetingFields.MeetingDate).Day
+        ?? Value.At(Form, MeetingFields.PlannedOn).Day;
+
+    internal JsonElement AgendaForm => Case.Visits.GetValueOrDefault(Step.AgendaStep!)?.Data ?? CaseJson.Empty;
+
+    /// <summary>Whether items are chosen or recorded with this work.</summary>
+    public bool HasItemsAt(WorkItem work) => work.Step == Step.AgendaStep || work == Holding;
+
+    /// <param name="body">null: the one that the agenda names</param>
+    public Seat SeatOn(DateOnly day, OrganisationDirectory tree, string? body = null)
+    {
+        var organisation = tree.Place(Step.Body.Of ?? Places.Cell, Case.Organisation, day) ?? Case.Organisation;
+        body ??= Value.TextAt(AgendaForm, SittingFields.Body) ?? Step.Body.Kind;
+        return new(organisation, tree.ActingBody(organisation, body, day));
+    }
+}

@@ -1,0 +1,40 @@
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>An open vote as a sitting sees it.</summary>
+/// <param name="Seat">the body that votes; null: the rules cannot say</param>
+/// <param name="FitsBlock">"no objection" is enough to record it</param>
+public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
+{
+    /// <summary>Whether a committee, and not a cell, may vote at a step.</summary>
+    public static bool IsAt(Node step) => step is HumanStep { Voters.IsCell: false };
+
+    /// <summary>Whether only a circle may know of the vote, or of its outcome.</summary>
+    public static bool IsRestricted(CaseState @case, HumanStep step) =>
+        @case.Circle is not null
+        || @case.Class.IsNeedToKnow()
+        || step.Class.IsNeedToKnow()
+        || step.Outcomes.Any(outcome => outcome.Class.IsNeedToKnow());
+
+    /// <summary>Whether members may show their hands, or answer by name.</summary>
+    public static bool MayBeOpen(CaseState @case, HumanStep step, string form) =>
+        step is Vote vote && IsAt(vote) && vote.Permits(form) && !IsRestricted(@case, step);
+
+    public static OfferResult Look(CaseState @case, Definition definition, Facts facts, int workItem, Instant now)
+    {
+        try
+        {
+            return new Run(@case, definition, facts, Actor.Clock, now).AsWaitingVote(@case.WorkItems[workItem]);
+        }
+        catch (FactMissing missing)
+        {
+            return new OfferNeeds(missing.Keys);
+        }
+        catch (Rules.RuleFaultException)
+        {
+            return new WaitingVote(null, false);
+        }
+    }
+}

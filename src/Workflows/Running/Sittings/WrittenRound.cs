@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>The members of a committee are asked for their votes in writing.</summary>
+/// <param name="Until">the last day for an answer</param>
+/// <param name="Form">the vote's form without its day and its counts</param>
+/// <param name="Holders">who has the vote as work</param>
+public sealed record WrittenRound(
+    Actor AskedBy,
+    DateOnly Until,
+    JsonElement Form,
+    ImmutableArray<Assignee> Holders,
+    ImmutableArray<AskedMember> Members
+)
+{
+    public const string Agree = "agree",
+        Disagree = "disagree",
+        Discuss = "discuss";
+
+    /// <summary>The rule for the time to answer.</summary>
+    public const string Rule = "sitting.written";
+
+    /// <summary>The <see cref="Deadline.Reminder"/> that closes the round.</summary>
+    internal const string Closing = "written-closing";
+
+    /// <summary>The secretary and the standing deputy of a committee may ask its members.</summary>
+    public static bool MayAsk(PersonId person, OrganisationId committee, OrganisationDirectory tree, DateOnly day) =>
+        tree.PostsOf(person, day)
+            .Any(post =>
+                post.Organisation == committee && post.Role is Roles.CommitteeSecretary or Roles.StandingDeputySecretary
+            );
+
+    public bool IsKeptBy(PersonId? person) =>
+        person == AskedBy.Person || Holders.Any(holder => holder.Person == person);
+
+    /// <summary>The vote's whole form. Whoever is silent was not present.</summary>
+    internal JsonElement SheetOn(DateOnly day)
+    {
+        var agreeing = Members.Count(member => member.Answer == Agree);
+        var disagreeing = Members.Count(member => member.Answer == Disagree);
+        var sheet = JsonNode.Parse(Form.GetRawText())!.AsObject();
+        sheet.Remove(VoteSheetFields.Excluded);
+        sheet[VoteSheetFields.MeetingDate] = Value.Of(day).ToJson();
+        sheet[VoteSheetFields.Form] = VoteSheetFields.WrittenOpinion;
+        sheet[VoteSheetFields.For] = agreeing;
+        sheet[VoteSheetFields.Against] = disagreeing;
+        foreach (
+            var count in (string[])
+                [VoteSheetFields.Present, VoteSheetFields.Issued, VoteSheetFields.Collected, VoteSheetFields.Valid]
+        )
+            sheet[count] = agreeing + disagreeing;
+        if (Members.Select(member => member.Remark).OfType<string>().ToArray() is { Length: > 0 } remarks)
+            sheet[VoteSheetFields.Dissent] = string.Join('\n', remarks);
+        return JsonSerializer.SerializeToElement(sheet);
+    }
+}
+
+/// <param name="Answer">null: he has not answered</param>
+public sealed record AskedMember(PersonId Person, string Name, string? Answer = null, string? Remark = null)
+{
+    /// <summary>The holder of the vote has entered the answer.</summary>
+    public bool OnPaper { get; init; }
+}

@@ -1,0 +1,93 @@
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Votes;
+using static Procedures.Steps.VoteSheetFields;
+
+namespace Procedures.Steps;
+
+/// <summary>Fills in the form of a vote from the form of its sitting.</summary>
+/// <param name="look">at the vote, with the sitting's form as what is typed</param>
+/// <param name="number">the item's number on the agenda</param>
+internal sealed class ItemSheet(Look look, int number)
+{
+    private readonly SittingRoll roll = new(look.Typed);
+
+    /// <summary>The day, the people and how many are present.</summary>
+    public void FillHead(JsonObject form, Errors errors)
+    {
+        foreach (var field in SittingFields.OfAllItems)
+            form.Remove(field);
+        foreach (var field in (string[])[MeetingDate, Place, MinutesKeptAt, GradedFields.Tellers])
+            form[field] = Value.At(look.Typed, field).ToJson();
+
+        var inRoom = roll.PresentAt(number);
+        foreach (var duty in (string[])[Chair, MinutesTaker, SecondPerson])
+            form[duty] = HolderOf(duty, inRoom, errors)?.Value;
+
+        var @base = look.Step.BaseOfOwnBallot(look);
+        form[Present] = @base.Counted.Count(member => inRoom.Contains(member.Member));
+
+        // On a shared sheet the person concerned would count, but here he has a ballot of his own.
+        if (
+            look.Step.ListsEverybody
+            && @base.Excluded.FirstOrDefault(member => member.Reason == ExclusionReasons.PersonConcerned)
+                is { } concerned
+        )
+            form[Excluded] = new JsonArray(
+                new JsonObject
+                {
+                    [MeetingFields.Member] = concerned.Member.Value,
+                    [MeetingFields.Reason] = concerned.Reason,
+                }
+            );
+    }
+
+    /// <summary>Counts that nobody typed: everybody present got a ballot and gave a valid one back, and nobody was against.</summary>
+    public void FillCounts(JsonObject form, bool withoutObjection, Errors errors)
+    {
+        if (withoutObjection)
+        {
+            form[Form] = MemberCard;
+            form[For] = form[Present]!.DeepClone();
+        }
+        if (look.Step is Vote vote)
+            form[Form] ??= vote.Permits(MemberCard) ? MemberCard : SecretBallot;
+        if (form[Form]?.ToString() == WrittenOpinion)
+            errors.Add(
+                Form,
+                new(
+                    "Tại hội nghị chỉ giơ tay hoặc bỏ phiếu kín.",
+                    "A sitting votes by show of hands or by secret ballot."
+                )
+            );
+
+        form[Against] ??= 0;
+        form[NoOpinion] ??= 0;
+        form[Issued] ??= form[Present]!.DeepClone();
+        form[Collected] ??= form[Issued]!.DeepClone();
+        form[Valid] ??= form[Collected]!.DeepClone();
+    }
+
+    /// <summary>The person whom the sitting names for a duty, or the stand-in.</summary>
+    private PersonId? HolderOf(string duty, HashSet<PersonId> inRoom, Errors errors)
+    {
+        var field = look.Step.Field(duty)!;
+        foreach (var named in (string[])[duty, GradedFields.StandIn])
+        {
+            if (GradedFields.PersonIn(look.Typed, named) is not { } person || person == look.Concerned)
+                continue;
+            var mayAsGuest = !roll.Lists(person) && field.OptionsFrom is null;
+            if (inRoom.Contains(person) || mayAsGuest)
+                return person;
+        }
+        errors.Add(
+            duty,
+            new(
+                $"{field.Label.Vi} là người được xét hoặc không tham gia mục này. Đề nghị chọn một người thay đang có mặt.",
+                $"{field.Label.En}: this person is concerned, or takes no part in this item. Choose a stand-in who is present."
+            )
+        );
+        return null;
+    }
+}

@@ -1,0 +1,116 @@
+using System.Collections.Immutable;
+using Procedures.Organisations;
+
+namespace Procedures.Steps;
+
+/// <summary>The fields that a sitting has beside those of every meeting.</summary>
+public static class SittingFields
+{
+    /// <summary>In the form of the agenda: the body that sits.</summary>
+    public const string Body = "body";
+
+    /// <summary>Sent beside the fields of the agenda and of the result: rows that name a work item in <see cref="Item"/>.</summary>
+    public const string Items = "items",
+        Item = "item";
+
+    public const string NoObjection = "noObjection",
+        RollChanges = "rollChanges";
+
+    /// <summary>Columns of the changes of the roll, beside the member.</summary>
+    public const string Now = "now",
+        Before = "before";
+
+    public const string Came = "came",
+        Left = "left";
+
+    private const string Members = "committee-members";
+
+    /// <summary>The fields of a vote that the sitting fills in for all its items.</summary>
+    public static readonly ImmutableArray<string> OfAllItems =
+    [
+        VoteSheetFields.MeetingDate,
+        VoteSheetFields.Place,
+        VoteSheetFields.Chair,
+        VoteSheetFields.MinutesTaker,
+        VoteSheetFields.SecondPerson,
+        VoteSheetFields.MinutesKeptAt,
+        VoteSheetFields.Present,
+        VoteSheetFields.Excluded,
+        GradedFields.StandIn,
+        GradedFields.Tellers,
+        GradedFields.Listed,
+        GradedFields.ListFor,
+        GradedFields.ListAgainst,
+    ];
+
+    internal static readonly RecordPath Agenda = new(
+        Items,
+        RecordPath.Rows,
+        new("Hồ sơ trong chương trình", "Items of the agenda")
+    )
+    {
+        Columns =
+        [
+            new("no", RecordPath.Number, new("Mục", "Item")),
+            new("matter", RecordPath.Text, new("Việc", "Matter")),
+            new("name", RecordPath.Text, new("Tên hồ sơ", "Name of the case")),
+            new("number", RecordPath.Text, new("Số hồ sơ", "Number of the case")),
+            new("lateReason", RecordPath.Text, new("Lý do bổ sung", "Why it was added")),
+            new("result", RecordPath.Text, new("Kết quả", "Result")),
+        ],
+    };
+
+    internal static readonly ImmutableArray<Field> Added =
+    [
+        new(RollChanges, FieldType.Repeat, new("Đến muộn, về sớm", "Arrivals and departures"))
+        {
+            Fields =
+            [
+                Member(MeetingFields.Member, new("Đồng chí", "Member")) with
+                {
+                    Required = true,
+                },
+                new(Now, FieldType.Choice, new("Đến hay về", "Came or left"))
+                {
+                    Required = true,
+                    Options = [new(Came, new("đến", "came")), new(Left, new("về", "left"))],
+                },
+                new(Before, FieldType.Number, new("Trước mục số", "Before item"))
+                {
+                    Required = true,
+                    Whole = true,
+                    Min = 1,
+                },
+            ],
+        },
+        Member(GradedFields.StandIn, new("Người thay", "Stand-in")) with
+        {
+            Help = new(
+                "Thay người chủ trì, thư ký hoặc người xác nhận ở mục mà đồng chí đó ra ngoài",
+                "Chairs, takes the minutes or confirms while the holder of that duty is outside"
+            ),
+        },
+        new(GradedFields.Tellers, FieldType.Repeat, new("Người kiểm phiếu", "Tellers"))
+        {
+            Help = new("Cần khi bỏ phiếu nhiều mức, như xếp loại", "Needed for a ballot with several grades"),
+            Fields = [Member(MeetingFields.Member, new("Đồng chí", "Member")) with { Required = true }],
+        },
+        new(
+            NoObjection,
+            FieldType.YesNo,
+            new("Chủ trì đã hỏi từng hồ sơ, tất cả tán thành", "The chair put each case, and all agreed")
+        ),
+    ];
+
+    /// <summary>A meeting's fields as a sitting asks them.</summary>
+    internal static ImmutableArray<Field> Fitted(ImmutableArray<Field> ofMeeting) =>
+        [
+            .. ofMeeting
+                .Where(field =>
+                    field.Id is not (MeetingFields.InvitedElsewhere or MeetingFields.Lines or MeetingFields.EndedOn)
+                )
+                .Select(field => field.Id == MeetingFields.SecondPerson ? field with { OptionsFrom = Members } : field),
+        ];
+
+    private static Field Member(string id, Text label) => new(id, FieldType.Member, label) { OptionsFrom = Members };
+}

@@ -1,0 +1,94 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Votes;
+
+namespace Procedures.Steps;
+
+/// <summary>What a sitting does differently from other meetings.</summary>
+internal static class SittingForm
+{
+    /// <summary>The invitation and the result start with what the agenda says. Everybody is present until somebody is unticked.</summary>
+    public static JsonObject Start(Meeting meeting, Look look, JsonObject ofMeeting)
+    {
+        var agenda = new Sitting(look.Case, meeting).AgendaForm;
+        var invitation = look.Finished.LastOrDefault()?.Data ?? MeetingForm.Earlier(meeting, look);
+        foreach (var field in (string[])[MeetingFields.Time, MeetingFields.Place, MeetingFields.Agenda])
+            if (Value.At(invitation, field).IsEmpty && Value.At(agenda, field) is { IsEmpty: false } planned)
+                ofMeeting[field] = planned.ToJson();
+
+        if (ofMeeting[MeetingFields.Roll] is not JsonArray roll)
+            return ofMeeting;
+        foreach (var row in roll.OfType<JsonObject>())
+            row[MeetingFields.State] ??= RollStates.Present;
+        ofMeeting[MeetingFields.MinutesTaker] ??= look.By.Person?.Value;
+        return ofMeeting;
+    }
+
+    /// <summary>In an example nobody comes late or stands in, and nobody objects.</summary>
+    public static JsonObject Example(JsonObject ofMeeting)
+    {
+        foreach (var field in SittingFields.Added)
+            ofMeeting[field.Id] = null;
+        ofMeeting[SittingFields.NoObjection] = true;
+        return ofMeeting;
+    }
+
+    /// <summary>The sitting is held when any item had its quorum. When no item came to a vote, the roll decides.</summary>
+    public static MeetingCount Counted(MeetingCount byRoll, Look look)
+    {
+        ItemResult[] results = [.. (look.Case.Agenda ?? []).Select(item => item.Result).OfType<ItemResult>()];
+        if (!results.Any(result => result.HadQuorum || result.Fate == ItemResult.NoQuorum))
+            return byRoll;
+
+        var attended = $"{byRoll.Present}/{byRoll.Summoned.Size}";
+        var adopted = $"{results.Count(result => result.Fate == ItemResult.Adopted)}/{results.Length}";
+        return results.Any(result => result.HadQuorum)
+            ? byRoll with
+            {
+                IsValid = true,
+                Words = new(
+                    $"Dự họp {attended}; thông qua {adopted} hồ sơ.",
+                    $"{attended} attended; {adopted} items were adopted."
+                ),
+            }
+            : byRoll with
+            {
+                IsValid = false,
+                Words = new("Không mục nào đủ số người dự họp.", "No item had its quorum."),
+            };
+    }
+
+    /// <summary>Adds the items to what the invitation or the result records, and names the case by body and day.</summary>
+    public static Settled WithAgenda(Settled settled, Meeting meeting, Look look, JsonElement data)
+    {
+        var isResult = settled.Next is null;
+        var record = JsonNode.Parse((settled.Record ?? CaseJson.Empty).GetRawText())!.AsObject();
+        record[SittingFields.Items] = new JsonArray([
+            .. (look.Case.Agenda ?? []).Select(
+                (item, index) =>
+                    new JsonObject
+                    {
+                        ["no"] = index + 1,
+                        ["matter"] = item.Matter.Vi,
+                        ["name"] = item.Name,
+                        ["number"] = item.Number,
+                        ["lateReason"] = item.LateReason,
+                        ["result"] = isResult ? item.Result?.Words.Vi : null,
+                    }
+            ),
+        ]);
+
+        var body = look.Facts.Organisations.Bodies.NameOf(look.Seat(meeting.Body).Body);
+        var day = Value.At(data, isResult ? MeetingFields.MeetingDate : MeetingFields.PlannedOn).Print();
+        var title = $"{body} họp ngày {day}";
+        var brings = settled.Brings;
+        if (title != look.Case.Title)
+            brings = brings.Add(new CaseNamed(title));
+        if (isResult)
+            brings = brings.Add(new SittingRecorded());
+        return settled with { Record = Settled.Recorded(record), Brings = brings };
+    }
+}

@@ -1,0 +1,90 @@
+using System.Text.Json;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Votes;
+
+namespace Procedures.Steps;
+
+/// <summary>Who is in the room at each item: the roll says who was there at first, and its changes who came and left.</summary>
+internal sealed class SittingRoll(JsonElement form)
+{
+    private sealed record Change(PersonId Member, bool Came, int Before, int Row);
+
+    private IEnumerable<PersonId> AtFirst =>
+        Rows(MeetingFields.Roll)
+            .Where(row => Value.TextAt(row, MeetingFields.State) == RollStates.Present)
+            .Select(MemberIn);
+
+    private IEnumerable<Change> Changes =>
+        Rows(SittingFields.RollChanges)
+            .Select(
+                (row, index) =>
+                    new Change(
+                        MemberIn(row),
+                        Value.TextAt(row, SittingFields.Now) == SittingFields.Came,
+                        Value.At(row, SittingFields.Before).Whole ?? 0,
+                        index
+                    )
+            )
+            .OrderBy(change => change.Before);
+
+    public bool Lists(PersonId person) => Rows(MeetingFields.Roll).Any(row => MemberIn(row) == person);
+
+    public HashSet<PersonId> PresentAt(int item)
+    {
+        var present = AtFirst.ToHashSet();
+        foreach (var change in Changes.Where(change => change.Before <= item))
+            Apply(change, present);
+        return present;
+    }
+
+    /// <summary>Whoever came late has attended too.</summary>
+    public MeetingRoll WithLatecomers(MeetingRoll roll)
+    {
+        var late = Changes.Where(change => change.Came).Select(change => change.Member).ToHashSet();
+        return new([
+            .. roll.Rows.Select(row =>
+                late.Contains(row.Member.Person) ? new RollRow(row.Member, RollStates.Present) : row
+            ),
+        ]);
+    }
+
+    /// <param name="items">how many the agenda has. The other topics follow them</param>
+    public void Check(int items, Errors errors)
+    {
+        var present = AtFirst.ToHashSet();
+        foreach (var change in Changes)
+        {
+            var path = $"{SittingFields.RollChanges}[{change.Row}]";
+            if (change.Before > items + 1)
+                errors.Add(
+                    $"{path}.{SittingFields.Before}",
+                    new($"Chương trình chỉ có {items} mục.", $"The agenda has only {items} items.")
+                );
+            if (Apply(change, present))
+                continue;
+            errors.Add(
+                $"{path}.{SittingFields.Now}",
+                change.Came
+                    ? new(
+                        "Đồng chí này đang được ghi có mặt. Người đến muộn thì bỏ dấu ở phần điểm danh.",
+                        "This member is present already. Untick a latecomer on the roll."
+                    )
+                    : new(
+                        "Đồng chí này không có mặt lúc đó nên không ghi về sớm được.",
+                        "This member is not present then, and so cannot leave."
+                    )
+            );
+        }
+    }
+
+    /// <returns>false when it changes nothing</returns>
+    private static bool Apply(Change change, HashSet<PersonId> present) =>
+        change.Came ? present.Add(change.Member) : present.Remove(change.Member);
+
+    private IEnumerable<JsonElement> Rows(string field) =>
+        Value.At(form, field).Items.OfType<ObjectValue>().Select(row => row.Json);
+
+    private static PersonId MemberIn(JsonElement row) => GradedFields.PersonIn(row, MeetingFields.Member) ?? default;
+}

@@ -1,0 +1,390 @@
+using System.Text.Json;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Records;
+using Procedures.Api.Tests.Ways;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Simulation;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Sittings;
+
+/// <summary>The eight scenarios of a sitting. Each is also run case by case, and the records must be equal.</summary>
+public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(office)
+{
+    [Fact]
+    public async Task Scenario_1_Dates()
+    {
+        await BeginAsync(day: 5);
+        var votes = await VotesAsync(2);
+        var sitting = (await Prepare.SittingAsync(SceneTree.Commune, votes[..1], day: April(20))).Case;
+        await ShouldWaitAsync(E, until: April(14));
+        await Prepare.StepAsync(sitting, new { place = "Hội trường" });
+        await ShouldWaitAsync(B, until: April(27));
+
+        await Office.WaitUntilAsync(April(15));
+        var agenda = $"/api/cases/{sitting}/agenda";
+        await PostAsync(E, agenda, new { items = votes[1..] }).ProblemAsync(422, "reason-missing");
+        await PostAsync(E, agenda, new { items = votes[1..], reason = "Sắp hết hạn" }).JsonAsync();
+
+        await Office.WaitUntilAsync(April(20));
+        string[] titles = ["Rà soát nguồn kết nạp", "Báo cáo quý"];
+        var tasks = titles.Select(title => new
+        {
+            title,
+            organisation = SceneTree.Cell.Value,
+            dueOn = "2027-05-20",
+        });
+        await ShouldEqualAsync(
+            votes,
+            alone: () => EachAsync(votes, Preparation.Merged(ByHands(9, 9), new { place = "Hội trường" })),
+            together: async () =>
+                await RecordAsync(
+                    await Prepare.WorkInAsync(sitting),
+                    Roll(9),
+                    Items(votes.Select(InBlock)),
+                    new { tasks }
+                )
+        );
+        await ShouldWaitAsync(E, until: April(23));
+
+        await Prepare.StepAsync(sitting);
+        await Office.WaitUntilAsync(April(20));
+        (await Office.BusySubCasesAsync(sitting)).Length.ShouldBe(2);
+        var ended = await GetAsync(E, $"/api/cases/{sitting}");
+        ended.Items("papers").Select(paper => paper.Text("code")).ShouldBe(["GM-HN", "BB-HN", "TB-KL"]);
+
+        async Task ShouldWaitAsync(int holder, DateOnly until)
+        {
+            var state = (await Office.ReadAsync(sitting)).State;
+            var work = state.WorkItems.Values.Single();
+            (work.Assignees.Single().Person.Value, state.Deadlines[work.Deadline!.Value].Due).ShouldBe((holder, until));
+        }
+    }
+
+    [Fact]
+    public async Task Scenario_2_Block()
+    {
+        await BeginAsync();
+        var votes = await Prepare.AdmissionsAsync(12, SceneTree.Cell);
+        var contested = votes[6];
+        var block = votes.Except([contested]).ToArray();
+        var ballot = new
+        {
+            form = "secret-ballot",
+            valid = 7,
+            @for = 4,
+            against = 3,
+        };
+        var sitting = await SittingAsync(votes);
+
+        await ShouldEqualAsync(
+            votes,
+            alone: async () =>
+            {
+                await EachAsync(block, ByHands(8, 8));
+                await RecordAsync(
+                    contested,
+                    ballot,
+                    new
+                    {
+                        present = 8,
+                        issued = 8,
+                        collected = 8,
+                    }
+                );
+            },
+            together: () =>
+                RecordAsync(
+                    sitting,
+                    Roll(8),
+                    Items([.. block.Select(InBlock), Preparation.Merged(ballot, new { item = contested })])
+                )
+        );
+
+        foreach (var vote in block)
+            await ShouldCountAsync(vote, "reached", @base: 9, present: 8, @for: 8);
+        await ShouldCountAsync(contested, "not-reached", @base: 9, present: 8, @for: 4);
+        (await VoteOfAsync(contested)).Sitting.ShouldBe(new(sitting.Case, "HN 2027/0001", 7));
+    }
+
+    [Theory, InlineData(5, "reached"), InlineData(4, "not-reached")]
+    public async Task Scenario_3_Chair_concerned(int inFavour, string outcome)
+    {
+        await BeginAsync();
+        WorkItemKey[] votes = [.. await VotesAsync(1, about: A), .. await VotesAsync(1)];
+        var sitting = await SittingAsync(votes);
+        var items = Items(Counted(votes[0], inFavour, 5 - inFavour), InBlock(votes[1]));
+        Unrecorded(await TryAsync(() => RecordAsync(sitting, Roll(6), items)))
+            .ShouldStartWith("Chủ trì là người được xét");
+
+        await ShouldEqualAsync(
+            votes,
+            alone: async () =>
+            {
+                await RecordAsync(votes[0], ByHands(5, inFavour, 5 - inFavour), new { chair = B });
+                await RecordAsync(votes[1], ByHands(6, 6));
+            },
+            together: () => RecordAsync(sitting, Roll(6), items, new { standIn = B })
+        );
+
+        await ShouldCountAsync(votes[0], outcome, @base: 8, present: 5, inFavour);
+        await ShouldCountAsync(votes[1], "reached", @base: 9, present: 6, @for: 6);
+    }
+
+    [Fact]
+    public async Task Scenario_4_Coming_and_going()
+    {
+        await BeginAsync();
+        var votes = await VotesAsync(3);
+        var sitting = await SittingAsync(votes);
+        var changes = new
+        {
+            rollChanges = new[]
+            {
+                new
+                {
+                    member = E,
+                    now = "left",
+                    before = 2,
+                },
+                new
+                {
+                    member = F,
+                    now = "came",
+                    before = 3,
+                },
+                new
+                {
+                    member = G,
+                    now = "came",
+                    before = 3,
+                },
+            },
+        };
+        Unrecorded(await TryAsync(() => RecordAsync(sitting, Roll(5), changes, Items(Counted(votes[0], 6)))))
+            .ShouldContain("phải bằng số có mặt 5");
+
+        await ShouldEqualAsync(
+            votes,
+            alone: async () =>
+            {
+                await RecordAsync(votes[0], ByHands(5, 5));
+                await RecordAsync(votes[1], ByHands(4, 4));
+                await RecordAsync(votes[2], ByHands(6, 5, 1));
+            },
+            together: () =>
+                RecordAsync(
+                    sitting,
+                    Roll(5),
+                    changes,
+                    Items(InBlock(votes[0]), InBlock(votes[1]), Counted(votes[2], 5, 1))
+                )
+        );
+
+        (await FatesAsync(sitting)).ShouldBe(["adopted", "no-quorum", "adopted"]);
+        await ShouldCountAsync(votes[1], "no-meeting", @base: 9, present: 4, @for: 4);
+        var held = await VoteOfAsync(sitting);
+        (held.Outcome, held.Record!.Value.Id("attended")).ShouldBe(("held", 7));
+    }
+
+    [Fact]
+    public async Task Scenario_5_Two_thresholds()
+    {
+        await BeginAsync();
+        WorkItemKey[] votes =
+        [
+            .. await VotesAsync(1, new("admit", Bodies.FullCommittee, "vote.grassroots.propose")),
+            .. await VotesAsync(1, new("usual", Bodies.FullCommittee, "vote.full-committee")),
+        ];
+        var ofStanding = await VotesAsync(1);
+        var sitting = await Prepare.SittingAsync(SceneTree.Commune, votes, Bodies.FullCommittee);
+        (await GetAsync(E, $"/api/cases/{sitting.Case}/agenda/waiting")).Items().ShouldBeEmpty();
+        await PostAsync(E, $"/api/cases/{sitting.Case}/agenda", new { items = ofStanding, reason = "Gấp" })
+            .ProblemAsync(422, "not-waiting");
+
+        await ShouldEqualAsync(
+            votes,
+            alone: () => EachAsync(votes, ByHands(11, 9, 2)),
+            together: () => RecordAsync(sitting, Roll(11, of: 15), Items(votes.Select(vote => Counted(vote, 9, 2))))
+        );
+
+        await ShouldCountAsync(votes[0], "not-reached", @base: 15, present: 11, @for: 9, needed: 10);
+        await ShouldCountAsync(votes[1], "reached", @base: 15, present: 11, @for: 9, needed: 8);
+    }
+
+    [Fact]
+    public async Task Scenario_6_Five_fates()
+    {
+        await BeginAsync(day: 19);
+        var votes = await VotesAsync(5);
+        var sitting = await SittingAsync(votes);
+        await RecordAsync(votes[1], ByHands(9, 9));
+        await PostAsync(B, $"/api/cases/{votes[2].Case}/withdraw", new { reason = "Chi bộ rút", on = April(19) })
+            .JsonAsync();
+        await Office.WaitUntilAsync(April(20));
+        var putOff = new
+        {
+            item = votes[0],
+            way = "put-off",
+            reason = "Chờ ý kiến",
+            newDate = "27/4/2027",
+        };
+        var items = Items(putOff, InBlock(votes[1]), InBlock(votes[2]), Counted(votes[3], 5, 2), Counted(votes[4], 8));
+
+        await ShouldEqualAsync(
+            votes[1..],
+            alone: async () =>
+            {
+                await SendAsync(B, votes[3], Head, ByHands(8, 5, 2)).ProblemAsync(422, "invalid");
+                await RecordAsync(votes[4], ByHands(8, 8));
+            },
+            together: async () =>
+            {
+                Unrecorded(await RecordAsync(sitting, Roll(8), items)).ShouldContain("= 7, phải bằng số có mặt 8");
+                await SendAsync(B, sitting, Head, Roll(8), items).ProblemAsync(409, "already-done");
+            }
+        );
+
+        (await FatesAsync(sitting)).ShouldBe(["put-off", "skipped", "skipped", "open", "adopted"]);
+        (await Office.ReadAsync(votes[0].Case)).State.Visits.ShouldBeEmpty();
+        var offered = (await GetAsync(E, $"/api/cases/{(await SittingAsync()).Case}/agenda/waiting")).Items();
+        offered.Select(item => item.Text("id")).ShouldBe([$"{votes[0]}", $"{votes[3]}"]);
+        offered[0].Text("note").ShouldBe("Đã hoãn đến 27/04/2027");
+    }
+
+    [Fact]
+    public async Task Scenario_7_Restricted()
+    {
+        await BeginAsync(subject: new(Official: 5, Post: "organisation-head@commune"));
+        var votes = await VotesAsync(6);
+        var inspector = Prepare.Holder(Roles.InspectionOfficer, SceneTree.Commune);
+        var opened = await Prepare.OpenAboutAsync("member-discipline", inspector, SceneTree.Cell, member: 5);
+        await Prepare.BringAsync(opened.Case, "screen");
+        await Prepare.StepAsync(opened.Case, new { conflicts = Array.Empty<object>() });
+        var discipline = await Prepare.BringAsync(opened.Case, "decision-vote");
+        var sitting = await SittingAsync(votes);
+        var agenda = $"/api/cases/{sitting.Case}/agenda";
+        // E issues the decision and so comes into the circle. The clerk above never does.
+        var outsider = Prepare.Holder(Roles.Clerk, SceneTree.Province).Value;
+        var seenBefore = await SeenByClerkAsync();
+
+        var third = new
+        {
+            items = new[] { discipline },
+            reason = "Đủ hồ sơ",
+            before = 3,
+        };
+        await PostAsync(E, agenda, third).ProblemAsync(422, "not-waiting");
+        (await PostAsync(A, agenda, third).JsonAsync()).Items("restricted").Single().Id("position").ShouldBe(3);
+        (await GetAsync(E, agenda)).Items("restricted").ShouldBeEmpty();
+        (await SeenByClerkAsync()).ShouldBe(seenBefore);
+        await SendAsync(B, sitting, Head, Roll(9), Items(InBlock(discipline))).ProblemAsync(422, "not-waiting");
+
+        await ShouldEqualAsync(
+            [.. votes, discipline],
+            alone: async () =>
+            {
+                await EachAsync(votes, ByHands(9, 9));
+                await BallotAsync(Preparation.Merged(Head, new { present = 9 }));
+            },
+            together: async () =>
+            {
+                await RecordAsync(sitting, Roll(9), Items(votes.Select(InBlock)));
+                seenBefore = await SeenByClerkAsync();
+                var form = (await GetAsync(A, $"/api/work-items/{discipline}")).GetProperty("form").Items("fields");
+                await BallotAsync(form.ToDictionary(field => field.Text("id"), field => field.GetProperty("value")));
+            }
+        );
+
+        var ballot = await VoteOfAsync(discipline);
+        var found = ballot.Record!.Value;
+        (found.Text("grade"), found.Text("how"), found.Id("sum"), found.Id("needed")).ShouldBe(
+            ("reprimand", "accumulated", 7, 5)
+        );
+        ballot.Sitting!.Case.ShouldBe(sitting.Case);
+        (await SeenByClerkAsync()).ShouldBe(seenBefore);
+        (await GetAsync(outsider, agenda)).Items().Select(item => item.Id("position")).ShouldBe([1, 2, 3, 4, 5, 6]);
+
+        async Task<string> SeenByClerkAsync() =>
+            $"{await GetAsync(outsider, agenda)}{await GetAsync(outsider, $"/api/cases/{sitting.Case}/events")}";
+
+        async Task BallotAsync(object head)
+        {
+            var counts = new
+            {
+                @for = 9,
+                against = 0,
+                noOpinion = 0,
+                votes = new
+                {
+                    warning = 4,
+                    reprimand = 3,
+                    none = 2,
+                },
+                tellers = new[] { new { member = F } },
+                secondPerson = C,
+            };
+            await SendAsync(A, discipline, head, counts).JsonAsync();
+            await ConfirmAsync(discipline);
+        }
+    }
+
+    [Theory, InlineData(5, 0, "reached"), InlineData(4, 2, "not-reached"), InlineData(4, 0, "no-meeting")]
+    public async Task Scenario_8_In_writing(int agree, int disagree, string outcome)
+    {
+        await BeginAsync(day: 28);
+        var vote = (await VotesAsync(1))[0];
+        var written = $"/api/work-items/{vote}/written";
+        var answers = agree + disagree;
+        var alone = await TryAsync(async () =>
+        {
+            await Office.WaitUntilAsync(new(2027, 5, 6));
+            await RecordAsync(
+                vote,
+                new
+                {
+                    meetingDate = "2027-05-05",
+                    form = "written-opinion",
+                    present = answers,
+                    issued = answers,
+                    collected = answers,
+                    valid = answers,
+                    @for = agree,
+                    against = disagree,
+                }
+            );
+            return await RecordOfVoteAsync();
+        });
+
+        (await PostAsync(B, written, new { data = Head }).JsonAsync())
+            .GetProperty("inWriting")
+            .Text("until")
+            .ShouldBe("2027-05-05");
+        await Office.WaitUntilAsync(new(2027, 5, 5));
+        for (var index = 0; index < answers; index++)
+            await PostAsync(A + index, $"{written}/answer", new { answer = index < agree ? "agree" : "disagree" })
+                .JsonAsync();
+        await Office.WaitUntilAsync(new(2027, 5, 6));
+        await PostAsync(I, $"{written}/answer", new { answer = "agree" }).ProblemAsync(422, "answers-closed");
+        await ConfirmAsync(vote);
+
+        await ShouldCountAsync(vote, outcome, @base: 9, present: answers, @for: agree);
+        (await RecordOfVoteAsync()).ShouldBe(alone);
+        await Office.ShouldVerifyAsync();
+
+        // the answers are entries of the case, so the vote has a later number
+        async Task<string> RecordOfVoteAsync() =>
+            WithoutLink(
+                JsonSerializer.SerializeToElement(await VoteOfAsync(vote) with { Number = 0 }, CaseJson.Options)
+            );
+    }
+
+    private async Task EachAsync(IEnumerable<WorkItemKey> votes, object counts)
+    {
+        foreach (var vote in votes)
+            await RecordAsync(vote, counts);
+    }
+}

@@ -1,0 +1,134 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Tests;
+
+/// <summary>Brings cases to the step at which a test begins, through the program's own commands and with the examples of the forms.</summary>
+internal sealed class Preparation(IServiceProvider services)
+{
+    private OrganisationDirectory Tree => Get<ReferenceDataCache>().Current.Directory;
+    private DateOnly Today => Get<CaseClock>().Today;
+
+    public Viewer Viewer(PersonId person) =>
+        Api.Application.Access.Viewer.Of("", person, "", Tree.NameOf(person) ?? "", Tree, Today);
+
+    public PersonId Holder(string role, OrganisationId at) => Tree.Holders(role, at, Today)[0].Person;
+
+    public Task PublishAsync(OwnVote drawing) => Get<DefinitionStore>().ImportAsync(drawing.Json, publish: true);
+
+    public async Task<FoundCase> ReadAsync(CaseId id) => (await Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!;
+
+    public async Task<WorkItemKey> WorkInAsync(CaseId id) =>
+        new(id, (await ReadAsync(id)).State.WorkItems.Keys.First());
+
+    public async Task<WorkItemKey> OpenAsync(
+        string procedure,
+        PersonId by,
+        OrganisationId at,
+        SubjectRequest? about = null
+    )
+    {
+        var opened = await Get<CaseCommands>().OpenAsync(Viewer(by), new(procedure, at.Value, about, null));
+        // the calendar may have opened it already
+        if (opened.Other is { } existing)
+            return await WorkInAsync(existing);
+        ShouldBeDone(opened);
+        return await WorkInAsync(opened.Case!.Value);
+    }
+
+    public Task<WorkItemKey> OpenAboutAsync(string procedure, PersonId by, OrganisationId cell, int member) =>
+        OpenAsync(procedure, by, cell, new(Subject.Member, member, null, null));
+
+    /// <summary>Admissions of a cell, each at the vote of the body that decides.</summary>
+    public async Task<WorkItemKey[]> AdmissionsAsync(int count, OrganisationId cell, string step = "decision-vote")
+    {
+        var votes = new List<WorkItemKey>();
+        for (var number = 1; number <= count; number++)
+        {
+            var applicant = new SubjectRequest(Subject.Applicant, null, $"Quần chúng Mẫu {number:00}", "1998-05-17");
+            var opened = await OpenAsync("admission", Holder(Roles.CellSecretary, cell), cell, applicant);
+            votes.Add(await BringAsync(opened.Case, step));
+        }
+        return [.. votes];
+    }
+
+    public async Task<WorkItemKey> BringAsync(CaseId id, string step)
+    {
+        for (var moves = 0; moves < 60; moves++)
+        {
+            if ((await ReadAsync(id)).State.WorkItems.Values.FirstOrDefault(item => item.Step == step) is { } there)
+                return new(id, there.Id);
+            await StepAsync(id);
+        }
+        throw new InvalidOperationException($"The case does not come to {step}.");
+    }
+
+    /// <summary>A sitting whose agenda is approved.</summary>
+    public async Task<WorkItemKey> SittingAsync(
+        OrganisationId committee,
+        IEnumerable<WorkItemKey> votes,
+        string body = Bodies.StandingCommittee,
+        DateOnly? day = null
+    )
+    {
+        var agenda = await OpenAsync("committee-sitting", Holder(Roles.Clerk, committee), committee);
+        await StepAsync(
+            agenda.Case,
+            new
+            {
+                body,
+                plannedOn = day ?? Today,
+                items = votes.Select(item => new { item }),
+            }
+        );
+        return await BringAsync(agenda.Case, "sit");
+    }
+
+    /// <summary>The first holder does the first open work, with these values over the examples.</summary>
+    public async Task StepAsync(CaseId id, object? typed = null, string? outcome = null)
+    {
+        var state = (await ReadAsync(id)).State;
+        var item = state.WorkItems.Values.First();
+        var holder = item.Assignees[0];
+        var offer = await Get<CaseDryRun>()
+            .OfferAsync(state, item.Id, new(holder.Person, holder.Name, holder.Role, holder.Organisation));
+        var papers = offer.Step!.Dossier.ToDictionary(
+            line => line.Code,
+            _ => new DossierTickRequest(DossierState.Checked, Today)
+        );
+        outcome ??= offer.FindsOutcome ? null : offer.Outcomes[0].Outcome.Id;
+        var request = new CompleteRequest(outcome, Merged(offer.Examples, typed), papers, null, null, null);
+        ShouldBeDone(await Get<WorkItemCommands>().CompleteAsync(Viewer(holder.Person), new(id, item.Id), request));
+    }
+
+    /// <summary>One form of several objects. Later values win.</summary>
+    public static JsonElement Merged(params object?[] parts)
+    {
+        var form = new JsonObject();
+        foreach (
+            var (name, value) in parts
+                .OfType<object>()
+                .SelectMany(part => JsonSerializer.SerializeToNode(part)!.AsObject())
+        )
+            form[name] = value?.DeepClone();
+        return JsonSerializer.SerializeToElement(form);
+    }
+
+    private static void ShouldBeDone(ActResult result) =>
+        result.Refusal.ShouldBeNull(result.Refusal is { } refusal ? ItemResult.Of(refusal).Note?.En : null);
+
+    private T Get<T>()
+        where T : notnull => services.GetRequiredService<T>();
+}
