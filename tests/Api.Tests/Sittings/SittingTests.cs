@@ -358,6 +358,27 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
         (await VoteOfAsync(vote)).Data.Text("dissent").ShouldBe("Còn sớm");
     }
 
+    [Fact]
+    public async Task A_member_finds_another_members_written_answer_neither_in_the_work_nor_in_the_events()
+    {
+        await BeginAsync();
+        var vote = (await VotesAsync(1))[0];
+        var work = $"/api/work-items/{vote}";
+        await PostAsync(B, $"{work}/written", new { data = Head }).JsonAsync();
+        await PostAsync(I, $"{work}/written/answer", new { answer = "disagree", remark = "Too early" }).JsonAsync();
+
+        foreach (var address in new[] { work, $"/api/cases/{vote.Case}/events" })
+        {
+            var forTheHolder = (await GetAsync(B, address)).GetRawText();
+            var forAnother = (await GetAsync(H, address)).GetRawText();
+            foreach (var secret in new[] { "\"disagree\"", "Too early" })
+            {
+                forTheHolder.ShouldContain(secret);
+                forAnother.ShouldNotContain(secret);
+            }
+        }
+    }
+
     /// <summary>The engine's StoredFormatTests read these two cases, which have every event of sittings.</summary>
     [Fact(Explicit = true)]
     public async Task Write_the_fixtures_of_the_events()

@@ -38,12 +38,9 @@ internal static class PrivateFields
             {
                 Data = Visible(done.Data, FieldsOf(done.Step, definition), MaySee(viewer, done.By, @case)),
             },
-            WorkItemOpened { Item: { Prefill: { } given } item } => new WorkItemOpened(
-                item with
-                {
-                    Prefill = Visible(given, FieldsOf(item.Step, definition), MaySee(viewer, null, @case)),
-                }
-            ),
+            WorkItemOpened opened => opened with { Item = Visible(opened.Item, definition, viewer, @case) },
+            WorkItemRedrawn redrawn => redrawn with { Item = Visible(redrawn.Item, definition, viewer, @case) },
+            WrittenRoundChanged changed => changed with { Item = Visible(changed.Item, definition, viewer, @case) },
             StepCorrected corrected => Visible(corrected, definition, viewer, @case),
             CorrectionProposed proposed => proposed with
             {
@@ -81,12 +78,26 @@ internal static class PrivateFields
             visits = visits.SetItem(step, visit with { Data = data });
         }
         var items = before.WorkItems;
-        foreach (var item in before.WorkItems.Values.Where(item => item.Prefill is not null))
-        {
-            var prefill = Visible(item.Prefill!.Value, FieldsOf(item.Step, definition), MaySee(viewer, null, @case));
-            items = items.SetItem(item.Id, item with { Prefill = prefill });
-        }
+        foreach (var item in before.WorkItems.Values)
+            items = items.SetItem(item.Id, Visible(item, definition, viewer, @case));
         return before with { Visits = visits, WorkItems = items };
+    }
+
+    /// <summary>A work item without private values, and without the written answers of other members.</summary>
+    private static WorkItem Visible(WorkItem item, Definition definition, PersonId viewer, CaseState @case)
+    {
+        var fields = FieldsOf(item.Step, definition);
+        var seesPrivate = MaySee(viewer, null, @case);
+        if (item.Prefill is { } prefill)
+            item = item with { Prefill = Visible(prefill, fields, seesPrivate) };
+        if (item.InWriting is not { } round)
+            return item;
+        var visibleRound = round with
+        {
+            Form = Visible(round.Form, fields, seesPrivate),
+            Members = [.. round.Members.Select(member => round.ShownTo(viewer, member))],
+        };
+        return item with { InWriting = visibleRound };
     }
 
     public static ImmutableArray<Field> FieldsOf(string step, Definition definition) =>

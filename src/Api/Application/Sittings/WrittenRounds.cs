@@ -43,13 +43,13 @@ public sealed record WrittenRoundView(
 
         AskedMemberView ViewOf(AskedMember member)
         {
-            var shown = keeps || member.Person == viewer ? member : null;
+            var shown = round.ShownTo(viewer, member);
             return new(
                 member.Person.Value,
                 member.Name,
                 member.Answer is not null,
-                shown?.Answer,
-                shown?.Remark,
+                shown.Answer,
+                shown.Remark,
                 member.OnPaper
             );
         }

@@ -39,6 +39,10 @@ public sealed record WrittenRound(
     public bool IsKeptBy(PersonId? person) =>
         person == AskedBy.Person || Holders.Any(holder => holder.Person == person);
 
+    /// <summary>Only the member himself and those who keep the round see his answer.</summary>
+    public AskedMember ShownTo(PersonId viewer, AskedMember member) =>
+        IsKeptBy(viewer) || member.Person == viewer ? member : member with { Answer = null, Remark = null };
+
     /// <summary>The vote's whole form. Whoever is silent was not present.</summary>
     internal JsonElement SheetOn(DateOnly day)
     {
