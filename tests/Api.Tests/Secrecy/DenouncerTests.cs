@@ -30,7 +30,7 @@ public sealed class DenouncerTests
                 $"\"definitionId\": \"{Procedure}\"",
                 StringComparison.Ordinal
             )
-            .Replace("\"id\": \"denunciation-2\"", $"\"id\": \"{Procedure}-1\"", StringComparison.Ordinal)
+            .Replace("\"id\": \"denunciation-", $"\"id\": \"{Procedure}-", StringComparison.Ordinal)
             .Replace("\"byOrder\": true", "\"byOrder\": false", StringComparison.Ordinal);
         await host.Get<DefinitionStore>().ImportAsync(drawn, publish: true);
 
