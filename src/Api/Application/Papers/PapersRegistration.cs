@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Papers.Books;
+using Procedures.Api.Application.Setup;
 using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Papers;
@@ -21,6 +22,7 @@ public static class PapersRegistration
             .AddSingleton<SimulatedPapers>()
             .AddSingleton<TemplateTrials>()
             .AddSingleton<PaperSummaries>()
+            .AddSingleton<PaperBookCommands>()
             .AddSingleton<PaperRegisterQueries>()
             .AddSingleton<PaperCommands>()
             .AddSingleton<ITakenList, PaperList>();

@@ -8,6 +8,5 @@ public static class SetupRegistration
             .AddSingleton<SetupQueries>()
             .AddSingleton<FirstDayCommands>()
             .AddSingleton<SwitchCommands>()
-            .AddSingleton<PaperBookCommands>()
             .AddSingleton<MailTrial>();
 }
