@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
@@ -23,10 +24,9 @@ internal static class IdempotencyKeys
                 )
                 {
                     http.Request.EnableBuffering();
-                    using var body = new MemoryStream();
-                    await http.Request.Body.CopyToAsync(body, http.RequestAborted);
+                    var hash = await SHA256.HashDataAsync(http.Request.Body, http.RequestAborted);
                     http.Request.Body.Position = 0;
-                    http.Items[typeof(Idempotency)] = body.ToArray();
+                    http.Items[typeof(Idempotency)] = Convert.ToHexStringLower(hash);
                 }
                 await next(http);
             }
@@ -37,7 +37,7 @@ internal static class IdempotencyKeys
     /// <summary>The key of this request, if it has one; the route and the case are part of it.</summary>
     public static Idempotency? IdempotencyOf(this HttpContext http, Viewer viewer) =>
         http.Request.Headers[Header].ToString() is { Length: > 0 and <= LongestKey } key
-        && http.Items.TryGetValue(typeof(Idempotency), out var body)
-            ? Idempotency.Of(viewer.Person, http.Request.Path.Value ?? "", key, (byte[])body!)
+        && http.Items.TryGetValue(typeof(Idempotency), out var hash)
+            ? new Idempotency(viewer.Person, http.Request.Path.Value ?? "", key, (string)hash!)
             : null;
 }

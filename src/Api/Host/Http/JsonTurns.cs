@@ -28,7 +28,7 @@ internal static class JsonTurns
                 await turns.WaitAsync(http.RequestAborted);
                 try
                 {
-                    await next(http);
+                    await (turns == single ? ReadOnOwnThreadAsync(http, next) : next(http));
                 }
                 finally
                 {
@@ -37,5 +37,27 @@ internal static class JsonTurns
             }
         );
         return app;
+    }
+
+    /// <summary>
+    /// The JSON reader borrows buffers, and every thread keeps those that it gave back: some 40 MB after one body of
+    /// a megabyte. A thread that ends frees them. The body is in memory, so the reading never moves to another thread.
+    /// </summary>
+    private static async Task ReadOnOwnThreadAsync(HttpContext http, RequestDelegate next)
+    {
+        var onDisk = http.Request.Body;
+        var bytes = new byte[onDisk.Length];
+        await onDisk.ReadExactlyAsync(bytes, http.RequestAborted);
+        http.Request.Body = new MemoryStream(bytes);
+        await Task
+            .Factory.StartNew(
+                () => next(http),
+                CancellationToken.None,
+                TaskCreationOptions.LongRunning,
+                TaskScheduler.Default
+            )
+            .Unwrap();
+        // an idle connection keeps its last request
+        http.Request.Body = onDisk;
     }
 }
