@@ -92,6 +92,16 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         };
     }
 
+    /// <summary>How many of these ratings somebody is looking at again.</summary>
+    public async Task<int> UnderReviewAsync(Viewer viewer, RatingQuery query, CancellationToken cancel)
+    {
+        var context = views.Context(viewer, Language.Vietnamese);
+        if (TopOf(viewer, query, context) is not { } top)
+            return 0;
+        var places = await OwnAsync(viewer, query, query.Year, top, context, cancel);
+        return places.Sum(place => place.Count.UnderReview);
+    }
+
     /// <summary>Counts of one kind of rating in the places that the viewer sees, as the tree stands today.</summary>
     internal async Task<(string Path, RatingCount Count)[]> OwnAsync(
         Viewer viewer,

@@ -38,6 +38,10 @@ public sealed class SearchQueries(
             return new($"{number.Prefix} {number.Rest}".Trim(), null, null, numbered.Count > 0 ? [numbered] : []);
         }
 
+        // reading all names takes longest, so it runs while the places are looked for
+        var hasNumber = plain.What.Any(char.IsDigit);
+        var findingMembers = hasNumber || search.Text.Paper is not null ? null : MembersAsync(plain, context);
+
         OrganisationId[] among = search.FilteredUnits ?? [.. OrganisationSearch.InReach(context)];
         OrganisationId[] named = plain.What.Length == 0 ? [] : [.. OrganisationSearch.Find(among, plain.What, context)];
         var onlyPlace = named.Length > 0 ? new Reading("", plain.What, named) : null;
@@ -49,13 +53,13 @@ public sealed class SearchQueries(
         // words that name a place by its number, such as "thôn 3", are not looked for in all names of the province
         var withPlace = new Lazy<Reading[]>(() => [.. Readings.WithPlace(plain.What, among, context)]);
         var namesPlace =
-            plain.What.Any(char.IsDigit)
-            && (onlyPlace is not null || withPlace.Value.Any(reading => reading.Where!.Any(char.IsDigit)));
-        var found = await ReadAsync(plain, search, onlyPlace, mayBeName: !namesPlace);
+            hasNumber && (onlyPlace is not null || withPlace.Value.Any(reading => reading.Where!.Any(char.IsDigit)));
+        findingMembers ??= namesPlace ? Task.FromResult<NamedMember[]>([]) : MembersAsync(plain, context);
+        var found = await ReadAsync(plain, search, findingMembers, onlyPlace);
         if (found.Groups.Count > 0)
             return found;
         foreach (var reading in withPlace.Value)
-            if (await ReadAsync(reading, search) is { Groups.Count: > 0 } there)
+            if (await ReadAsync(reading, search, MembersAsync(reading, context)) is { Groups.Count: > 0 } there)
                 return there;
         return found;
     }
@@ -64,12 +68,12 @@ public sealed class SearchQueries(
     private async Task<SearchView> ReadAsync(
         Reading reading,
         Asked search,
-        Reading? onlyPlace = null,
-        bool mayBeName = true
+        Task<NamedMember[]> findingMembers,
+        Reading? onlyPlace = null
     )
     {
-        var members = mayBeName ? await MembersAsync(reading, search.Context) : [];
         var procedures = ProcedureHits.Find(definitions.Published, reading, search.Context).ToArray();
+        var members = await findingMembers;
         if (members.Length == 0 && procedures.Length == 0)
             reading = onlyPlace ?? reading;
         // beside a person or a procedure, an organisation is meant only by the whole words of its own name
@@ -122,12 +126,10 @@ public sealed class SearchQueries(
     {
         if (reading.What.Length == 0)
             return [];
-        var found = await names.FindAsync(
-            context.Viewer.ForReads(),
-            reading.What,
-            reading.PathsIn(context),
-            HitGroup.Most + 1
-        );
+        var scope = context.Viewer.ForReads();
+        var places = reading.PathsIn(context);
+        // SQLite reads on the thread that asks
+        var found = await Task.Run(() => names.FindAsync(scope, reading.What, places, HitGroup.Most + 1));
         var ending = $" {Folded.Of(reading.What)}";
         return
         [

@@ -111,9 +111,17 @@ function write(area) {
   paper.addEventListener("input", take);
   paper.addEventListener("paste", event => { event.preventDefault(); document.execCommand("insertText", false, event.clipboardData.getData("text/plain")); });
   turn.addEventListener("click", () => show(!shown));
-  for (const button of place.querySelectorAll("[data-insert]")) {
-    button.hidden = false;
-    button.addEventListener("click", () => insert(button.dataset.insert));
+  for (const row of place.querySelectorAll("tr[data-name]")) {
+    const mark = row.querySelector("code");
+    const button = document.createElement("button");
+    button.type = "button";
+    button.className = "button small";
+    const name = document.createElement("span");
+    name.className = "unseen";
+    name.textContent = ` ${row.dataset.name}`;
+    button.append(say("Chèn", "Insert"), name);
+    button.addEventListener("click", () => insert(mark.textContent));
+    mark.before(button);
   }
   const narrow = place.querySelector("[data-narrow]");
   if (narrow) {

@@ -6,6 +6,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Meetings;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Figures;
@@ -79,7 +80,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache register)
     private static readonly Statement ReadSaid = new(
         $"""
         select r.kind, r.organisation, r.data from records r
-        where r.kind in ('{RecordKinds.Profile}', '{RecordKinds.Congress}') and r.kind <> 'card' and r.valid_from <= $1 and (r.valid_to is null or r.valid_to >= $1) and r.organisation is not null
+        where r.kind in ('{RecordKinds.Profile}', '{RecordKinds.Congress}') and r.{RecordRow.IsIndexedByDay} and r.valid_from <= $1 and (r.valid_to is null or r.valid_to >= $1) and r.organisation is not null
         and (r.state is null or r.state = '{RegisterRecord.UnderReview}') and not exists (select 1 from records n where n.replaces = r.id and n.valid_from <= $1) order by r.valid_from, r.id
         """,
         Day

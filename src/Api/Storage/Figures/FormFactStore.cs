@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Ratings;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Figures;
@@ -22,7 +23,7 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
         "(r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.replaces = r.id)";
 
     private static readonly Statement ReadKind = new(
-        $"select r.organisation, r.unit_path, r.data from records r where r.kind = $1 and r.valid_from >= $2 and r.valid_from <= $3 and {Standing}",
+        $"select r.organisation, r.unit_path, r.data from records r where r.kind = $1 and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $2 and r.valid_from <= $3 and {Standing}",
         Str,
         Day,
         Day

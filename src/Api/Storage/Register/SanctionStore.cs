@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Organisations;
 using static Procedures.Api.Storage.Database.Column;
 
@@ -14,7 +15,7 @@ public sealed class SanctionStore(IDatabase database)
 {
     private static readonly Statement ReadSanctions = new(
         $"""
-        select r.valid_from, r.grade, count(*) from records r where r.kind = '{RecordKinds.Sanction}' and r.valid_from >= $1 and r.valid_from < $2 and r.person is not null
+        select r.valid_from, r.grade, count(*) from records r where r.kind = '{RecordKinds.Sanction}' and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $1 and r.valid_from < $2 and r.person is not null
         and (r.state is null or r.state = '{RegisterRecord.UnderReview}') and not exists (select 1 from records n where n.replaces = r.id) group by r.valid_from, r.grade
         """,
         Day,

@@ -111,7 +111,13 @@ internal static class Gate
     public static IQueryable<T> Matching<T>(this IQueryable<T> rows, string? query, Expression<Func<T, string>> column)
     {
         foreach (var pattern in SearchPatterns.Of(query))
-            rows = rows.Where(Of(column, text => EF.Functions.Like(text, pattern, "\\")));
+        {
+            // SQLite examines the escape character anew for every row
+            Expression<Func<string, bool>> matches = pattern.Contains('\\', StringComparison.Ordinal)
+                ? text => EF.Functions.Like(text, pattern, "\\")
+                : text => EF.Functions.Like(text, pattern);
+            rows = rows.Where(Of(column, matches));
+        }
         return rows;
     }
 

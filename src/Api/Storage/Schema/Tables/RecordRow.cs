@@ -6,6 +6,9 @@ namespace Procedures.Api.Storage.Schema.Tables;
 /// <summary>Something that the register notes of a person or an organisation beside the record: a card, later a rating, a sanction, an award. Rows are only ever added; a state says that one no longer counts.</summary>
 internal sealed class RecordRow
 {
+    /// <summary>The condition of the index by kind and day. SQLite uses that index only for a query that repeats it.</summary>
+    internal const string IsIndexedByDay = "kind <> 'card'";
+
     /// <summary>Thẻ đảng viên: {number}.</summary>
     public const string Card = "card";
     public const string Annulled = "annulled";
@@ -76,7 +79,7 @@ internal sealed class RecordRow
                     row.ValidFrom,
                     row.UnitPath,
                 })
-                .HasFilter("kind <> 'card'");
+                .HasFilter(IsIndexedByDay);
             builder.HasIndex(row => row.PersonalKey).HasFilter("personal_key is not null");
             builder.HasIndex(row => row.CardKey).HasFilter("card_key is not null");
             builder.HasIndex(row => new { row.Kind, row.Number }).HasFilter("number is not null");
