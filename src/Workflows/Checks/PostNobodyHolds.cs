@@ -15,7 +15,7 @@ internal sealed class PostNobodyHolds : DefinitionCheck
     {
         if (drawing.Facts is not { Organisations: { } directory, Today: { } today })
             yield break;
-        var known = new Dictionary<(string, string), PostCoverage?>();
+        var known = new Dictionary<(string, string), Text?>();
         foreach (var (node, path, who) in UnknownRoleOrPlace.Named(drawing))
         {
             if (
@@ -26,24 +26,48 @@ internal sealed class PostNobodyHolds : DefinitionCheck
                 || !Places.IsKnown(of)
             )
                 continue;
-            if (!known.TryGetValue((role, of), out var coverage))
-                known[(role, of)] = coverage = PostCoverage.Of(
-                    role,
-                    of,
-                    drawing.Definition.Matter,
-                    directory,
-                    drawing.Facts.Competence,
-                    today
+            if (!known.TryGetValue((role, of), out var vacancy))
+                known[(role, of)] = vacancy = Vacancy(role, of, drawing, directory, today);
+            if (vacancy is not null)
+                yield return Warning(
+                    node,
+                    path,
+                    $"{At(drawing, node).Vi}: {vacancy.Vi}",
+                    $"{At(drawing, node).En}: {vacancy.En}"
                 );
-            if (coverage is not { Without: > 0 and var without, Units: var units })
-                continue;
-            yield return Warning(
-                node,
-                path,
-                $"{At(drawing, node).Vi}: ở {Print(without, "vi-VN")}/{Print(units, "vi-VN")} đơn vị hôm nay không ai giữ chức danh {directory.Roles.NameOf(role).ToLowerInvariant()}; việc sẽ chuyển cán bộ tổ chức nhập thay.",
-                $"{At(drawing, node).En}: in {Print(without, "en-GB")} of {Print(units, "en-GB")} units nobody is {directory.Roles.NameOf(role, true).ToLowerInvariant()} today; the organisation officer will enter the work on behalf."
-            );
         }
+    }
+
+    private static Text? Vacancy(
+        string role,
+        string place,
+        Drawing drawing,
+        OrganisationDirectory directory,
+        DateOnly today
+    )
+    {
+        var matter = drawing.Definition.Matter;
+        var competence = drawing.Facts.Competence;
+        var coverage = PostCoverage.Of(role, place, matter, directory, competence, today);
+        if (coverage is not { Without: > 0 and var without, Units: var units })
+            return null;
+        var standIns = PostCoverage.StandIns(role, place, matter, directory, competence, today);
+        var inVietnamese = standIns.Select(post => Vietnamese(post.Role) + (post.IsAbove ? " cấp trên" : ""));
+        var inEnglish = standIns.Select(post => English(post.Role) + (post.IsAbove ? " above" : ""));
+        Text result =
+            standIns.Length == 0
+                ? new("không ai nhận được việc", "nobody gets the work")
+                : new(
+                    $"việc sẽ chuyển {string.Join(" hoặc ", inVietnamese)} nhập thay",
+                    $"the {string.Join(" or the ", inEnglish)} will enter the work on behalf"
+                );
+        return new(
+            $"ở {Print(without, "vi-VN")}/{Print(units, "vi-VN")} đơn vị hôm nay không ai giữ chức danh {Vietnamese(role)}; {result.Vi}.",
+            $"in {Print(without, "en-GB")} of {Print(units, "en-GB")} units nobody is {English(role)} today; {result.En}."
+        );
+
+        string Vietnamese(string post) => directory.Roles.NameOf(post).ToLowerInvariant();
+        string English(string post) => directory.Roles.NameOf(post, english: true).ToLowerInvariant();
     }
 
     private static string Print(int number, string culture) =>

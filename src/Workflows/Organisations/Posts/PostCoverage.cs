@@ -4,7 +4,7 @@ namespace Procedures.Organisations;
 
 /// <summary>In how many of the units that would run a procedure somebody holds a post.</summary>
 /// <param name="Units">cells for which the place exists</param>
-/// <param name="Without">cells for which nobody holds the post there, nor stands in for its holder: their work goes to the organisation officer, on behalf</param>
+/// <param name="Without">cells for which nobody holds the post there, nor stands in for its holder: somebody else enters their work, on behalf</param>
 public sealed record PostCoverage(int Units, int Without)
 {
     /// <summary>Looks at every cell of the province on a day. Null when no cell has such a place.</summary>
@@ -30,6 +30,27 @@ public sealed record PostCoverage(int Units, int Without)
                 .Sum(each => each.Cells)
         );
     }
+
+    /// <summary>The posts that enter the work on behalf where nobody holds this one.</summary>
+    internal static (string Role, bool IsAbove)[] StandIns(
+        string role,
+        string place,
+        string matter,
+        OrganisationDirectory directory,
+        CompetenceTable? competence,
+        DateOnly on
+    ) =>
+        [
+            .. PlacesOf(place, matter, directory, competence, on)
+                .Distinct()
+                .SelectMany(id =>
+                    directory
+                        .Holders(role, id, on)
+                        .Where(holder => holder.How == Holder.OnBehalf)
+                        .Select(holder => (holder.Role, holder.Organisation != id))
+                )
+                .Distinct(),
+        ];
 
     /// <summary>What the place means for each cell, cells without one left out.</summary>
     private static IEnumerable<OrganisationId> PlacesOf(

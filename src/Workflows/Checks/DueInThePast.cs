@@ -1,0 +1,52 @@
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Rules;
+using Procedures.Steps;
+
+namespace Procedures.Checks;
+
+/// <summary>A deadline on or before a date whose field refuses the future. The step is due or late when it opens.</summary>
+internal sealed class DueInThePast : DefinitionCheck
+{
+    public override string Id => "due-in-the-past";
+
+    internal override bool OnlyWarns => true;
+
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    {
+        foreach (var step in drawing.Steps)
+        {
+            if (step.Deadline is null || LatestDay(step.Deadline, drawing.Facts) is not PathTerm day)
+                continue;
+            var mention = new Mention(step.Id, "deadline", [], step.Fields);
+            var field = NamedField.Find(drawing.Definition, mention, day.Path, []);
+            if (field is { Type: FieldType.Date, Future: false, ReadOnly: false })
+                yield return Warning(
+                    step.Id,
+                    "deadline",
+                    $"{At(step).Vi}: hạn tính theo “{field.Label.Vi}”, mà trường này không nhận ngày trong tương lai. Việc vừa giao đã hết hạn.",
+                    $"{At(step).En}: the deadline depends on “{field.Label.En}”, which takes no future date. The work is due as soon as it opens."
+                );
+        }
+    }
+
+    /// <summary>The day after which the deadline cannot lie. Null: it is counted forwards.</summary>
+    private static Term? LatestDay(StepDeadline deadline, CheckFacts facts) =>
+        deadline.Due switch
+        {
+            PathTerm day => day,
+            AddDays sum when IsNegative(sum.Days, facts) => sum.From,
+            AddWorkingDays sum when IsNegative(sum.Days, facts) => sum.From,
+            AddMonths sum when IsNegative(sum.Months, facts) => sum.From,
+            null when deadline.Rule is { } rule && IsNegative(new RuleTerm(rule), facts) => deadline.From,
+            _ => null,
+        };
+
+    private static bool IsNegative(Term amount, CheckFacts facts) =>
+        amount switch
+        {
+            LiteralTerm literal => Value.From(literal.Json).Number < 0,
+            RuleTerm rule => facts.Rule(rule.Id)?.Content is DurationRule { Duration.Amount: < 0 },
+            _ => false,
+        };
+}

@@ -1,0 +1,31 @@
+using Procedures.Definitions;
+using Procedures.Papers;
+using Procedures.Steps;
+
+namespace Procedures.Checks;
+
+/// <summary>A paper without a template of its own prints the form of its step. This form asks for no content.</summary>
+internal sealed class EmptyPaper : DefinitionCheck
+{
+    public override string Id => "empty-paper";
+
+    internal override bool OnlyWarns => true;
+
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        drawing
+            .Steps.Where(IssuesEmptyPaper)
+            .Select(step =>
+                Warning(
+                    step.Id,
+                    "document",
+                    $"{At(step).Vi}: văn bản in ra sẽ không có nội dung. Đề nghị chọn mẫu văn bản, hoặc thêm trường vào biểu mẫu của bước.",
+                    $"{At(step).En}: the printed paper will have no content. Choose a template, or add fields to the step's form."
+                )
+            );
+
+    private static bool IssuesEmptyPaper(HumanStep step) =>
+        step.Issues is { Template: null or TemplateTexts.Plain } paper
+        && step.Fields.All(field =>
+            field.Id == paper.NumberField || field.Id == paper.DateField || field.Type == FieldType.File
+        );
+}
