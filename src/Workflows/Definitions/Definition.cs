@@ -53,6 +53,9 @@ public sealed record Definition
     public string? Title { get; init; }
     public required FrozenDictionary<string, Term> Terms { get; init; }
 
+    /// <summary>What the terms are called, by their keys.</summary>
+    internal ImmutableDictionary<string, Text> TermNames { get; init; } = ImmutableDictionary<string, Text>.Empty;
+
     /// <summary>The keys of <see cref="Terms"/> that a term names itself, as often as it names them.</summary>
     internal IEnumerable<string> TermsNamedBy(Term term) =>
         term

@@ -66,6 +66,7 @@ internal sealed class DefinitionReader(Source source)
             AllowsDiscarding = Procedure["discard"].IsNothing ? !@class.IsNeedToKnow() : Procedure["discard"].Flag,
             Title = Procedure["title"].Text is { Length: > 0 } title ? title : null,
             Terms = ReadTerms(Procedure["terms"]),
+            TermNames = ReadTermNames(Procedure["termNames"]),
             RulesOn = [.. Procedure["rulesOn"].Items.Select(ReadRulesOn).OfType<RulesOn>()],
             Dossier =
             [
@@ -178,6 +179,13 @@ internal sealed class DefinitionReader(Source source)
                     terms[property.Name] = term;
         return terms.ToFrozenDictionary();
     }
+
+    private static ImmutableDictionary<string, Text> ReadTermNames(Source source) =>
+        source.IsObject
+            ? source
+                .Json.EnumerateObject()
+                .ToImmutableDictionary(term => term.Name, term => source[term.Name].Label(term.Name))
+            : ImmutableDictionary<string, Text>.Empty;
 
     private static RulesOn? ReadRulesOn(Source source)
     {

@@ -177,8 +177,7 @@ public static class DefinitionChanges
             Members("interrupts", "id", "sự việc giữa chừng", "interrupt");
             Members("related", "id", "hồ sơ liên quan", "related cases");
             foreach (var name in after.Terms.Keys.Union(before.Terms.Keys).Order(StringComparer.Ordinal))
-                if (!Same(Procedure(beforeFile)["terms"]?[name], Procedure(afterFile)["terms"]?[name]))
-                    Say(null, $"Cách tính “{name}” thay đổi.", $"The term “{name}” changed.");
+                OfTerm(name);
             foreach (
                 var (name, vi, en) in new[]
                 {
@@ -192,6 +191,20 @@ public static class DefinitionChanges
                         $"{vi}: “{Procedure(afterFile)[name]}” thay vì “{Procedure(beforeFile)[name]}”.",
                         $"{en}: “{Procedure(afterFile)[name]}” instead of “{Procedure(beforeFile)[name]}”."
                     );
+        }
+
+        private void OfTerm(string key)
+        {
+            var oldName = before.TermNames.GetValueOrDefault(key) ?? new(key);
+            var name = after.TermNames.GetValueOrDefault(key) ?? oldName;
+            if (!Same(Procedure(beforeFile)["terms"]?[key], Procedure(afterFile)["terms"]?[key]))
+                Say(null, $"Cách tính “{name.Vi}” thay đổi.", $"The term “{name.En}” changed.");
+            else if (name.Vi != oldName.Vi)
+                Say(
+                    null,
+                    $"Cách tính “{oldName.Vi}” nay có tên “{name.Vi}”.",
+                    $"The term “{oldName.En}” is now called “{name.En}”."
+                );
         }
 
         private void OfNode(Node was, Node node)

@@ -11,56 +11,45 @@ namespace Procedures.Simulation;
 /// <summary>Compares what is with what a scenario expects.</summary>
 public sealed partial class ScenarioRun
 {
+    private const string NoForm = "no form";
+
     private static readonly JsonSerializerOptions Strict = new(JsonSerializerDefaults.Web)
     {
         UnmappedMemberHandling = System.Text.Json.Serialization.JsonUnmappedMemberHandling.Disallow,
     };
 
-    private void Check(ScenarioExpectation expected)
+    private void Check(ScenarioExpectation expected, string? step)
     {
-        CheckAnswer(expected);
+        CheckAnswer(expected, step);
         CheckWork(expected);
         CheckTime(expected);
         CheckPapers(expected);
         CheckRegister(expected);
         if (expected.History is { } told)
-            foreach (var text in Many<string>(told))
+            foreach (var (at, text) in Many<string>(told).Index())
                 if (!History().Any(sentence => sentence.Contains(text, StringComparison.OrdinalIgnoreCase)))
-                    Fail($"the history does not tell “{text}”: {string.Join(" | ", History())}");
+                    Fail(
+                        $"the history does not tell “{text}”: {string.Join(" | ", History())}",
+                        $"Lịch sử hồ sơ không có câu “{text}”.",
+                        new(["history", at])
+                    );
     }
-
-    private void Same<T>(string what, T expected, T found)
-    {
-        if (!EqualityComparer<T>.Default.Equals(expected, found))
-            Fail($"{what} is {Print(found)}, not {Print(expected)}");
-    }
-
-    private void SameSet(string what, IEnumerable<string> expected, IEnumerable<string> found) =>
-        Same(
-            what,
-            string.Join(", ", expected.Order(StringComparer.Ordinal)),
-            string.Join(", ", found.Order(StringComparer.Ordinal))
-        );
-
-    private static string Print<T>(T value) =>
-        value switch
-        {
-            null => "nothing",
-            DateOnly day => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
-            _ => value.ToString() ?? "",
-        };
 
     private static ImmutableArray<T> Many<T>(JsonElement element) =>
         element.ValueKind == JsonValueKind.Array
             ? [.. element.EnumerateArray().Select(item => item.Deserialize<T>(Strict)!)]
             : [element.Deserialize<T>(Strict)!];
 
-    private void CheckAnswer(ScenarioExpectation expected)
+    private void CheckAnswer(ScenarioExpectation expected, string? step)
     {
         if (expected.Refused is { ValueKind: not JsonValueKind.False } refused)
         {
             if (decision is not Refused { Refusal: { } refusal })
-                Fail("it was accepted and should have been refused");
+                Fail(
+                    "it was accepted and should have been refused",
+                    "Hệ thống chấp nhận việc mà kịch bản ghi là phải từ chối.",
+                    new(["refused"])
+                );
             else
             {
                 if (refused.ValueKind != JsonValueKind.True)
@@ -72,25 +61,43 @@ public sealed partial class ScenarioRun
                                 .Append(refusal.Sentence)
                                 .Any(sentence => sentence.Vi.Contains(text, StringComparison.OrdinalIgnoreCase))
                         )
-                            Fail($"the refusal does not say “{text}”: {Words(refusal)}");
+                            Fail(
+                                $"the refusal does not say “{text}”: {Words(refusal)}",
+                                $"Lý do từ chối khác với kịch bản. {Names.Refused(step, refusal)}"
+                            );
                 if (expected.ErrorAt is { } path && !refusal.Errors.ContainsKey(path))
-                    Fail($"the refusal has no error at {path}: {Words(refusal)}");
+                    Fail(
+                        $"the refusal has no error at {path}: {Words(refusal)}",
+                        $"Chỗ bị báo lỗi khác với kịch bản. {Names.Refused(step, refusal)}"
+                    );
             }
         }
         var answer = (decision as Accepted)?.Answer;
         if (expected.Outcome is { } outcome && decision is not Refused)
-            Same("the outcome", outcome, answer?.Outcome);
+            Same(
+                new(["outcome"], "the outcome", "Kết quả của bước") { NameOf = id => Names.Outcome(step, id) },
+                outcome,
+                answer?.Outcome
+            );
         if (expected.Explains is { } explained && decision is not Refused)
-            foreach (var text in Many<string>(explained))
+            foreach (var (at, text) in Many<string>(explained).Index())
                 if (answer?.Explanation?.Vi.Contains(text, StringComparison.OrdinalIgnoreCase) != true)
-                    Fail($"the answer does not explain “{text}”: {answer?.Explanation?.Vi}");
+                    Fail(
+                        $"the answer does not explain “{text}”: {answer?.Explanation?.Vi}",
+                        $"Lời giải thích kết quả không có câu “{text}”.",
+                        new(["explains", at])
+                    );
         if (expected.Opened is { } procedure && opened.All(one => one.State.Procedure != procedure))
-            Fail($"no case of {procedure} was opened");
+            Fail($"no case of {procedure} was opened", "Hệ thống không tự mở hồ sơ như kịch bản ghi.", new(["opened"]));
         if (expected.LateEntry is { } late)
-            Same("a late entry that was not late", late, IsLateEntry());
+            Same(
+                new(["lateEntry"], "a late entry that was not late", "Nhập sau mà không bị tính trễ"),
+                late,
+                IsLateEntry()
+            );
         if (expected.Moves is { } moves)
             SameSet(
-                "what the calendar moves",
+                new(["moves"], "what the calendar moves", "Các hạn đổi theo lịch làm việc") { IsConverted = true },
                 moves.Select(move => $"{move.Of} {move.From:yyyy-MM-dd} {move.To:yyyy-MM-dd}"),
                 moved
                     .Where(move => moves.Any(one => one.Of == move.Of))
@@ -110,7 +117,7 @@ public sealed partial class ScenarioRun
     {
         if (expected.WaitsAt is { } waits)
             SameSet(
-                "the case waits at",
+                new(["waitsAt"], "the case waits at", "Bước đang chờ") { NameOf = Names.Step },
                 waits,
                 Current
                     .State.WorkItems.Values.Select(item => item.Step)
@@ -127,27 +134,56 @@ public sealed partial class ScenarioRun
             var (step, outcomes) in expected.Offers ?? ImmutableSortedDictionary<string, ImmutableArray<string>>.Empty
         )
             SameSet(
-                $"{step} offers",
+                new(["offers", step], $"{step} offers", $"Kết quả chọn được ở {Names.Step(step)}")
+                {
+                    NameOf = id => Names.Outcome(step, id),
+                },
                 outcomes,
                 OfferOf(step, expected.OffersOn)?.Outcomes.Select(offered => offered.Outcome.Id) ?? []
             );
         foreach (var (step, fields) in expected.Form ?? ImmutableSortedDictionary<string, JsonElement>.Empty)
         foreach (var field in fields.EnumerateObject())
             Same(
-                $"{step}.{field.Name}",
+                new(
+                    ["form", step, field.Name],
+                    $"{step}.{field.Name}",
+                    $"Giá trị điền sẵn ở {Names.Field(step, field.Name)}"
+                )
+                {
+                    IsConverted = true,
+                    NameOf = value => value == NoForm ? "bước chưa mở" : ScenarioNames.Value(value),
+                },
                 Value.From(JsonSerializer.SerializeToElement(Named(field.Value))).Print(),
-                OfferOf(step, null) is { } offer ? Value.At(offer.Prefill, field.Name).Print() : "no form"
+                OfferOf(step, null) is { } offer ? Value.At(offer.Prefill, field.Name).Print() : NoForm
             );
         foreach (var (step, times) in expected.Visits ?? ImmutableSortedDictionary<string, int>.Empty)
-            Same($"visits of {step}", times, Current.State.Visits.GetValueOrDefault(step)?.Count ?? 0);
+            Same(
+                new(["visits", step], $"visits of {step}", $"Số lần qua {Names.Step(step)}"),
+                times,
+                Current.State.Visits.GetValueOrDefault(step)?.Count ?? 0
+            );
         if (expected.State is { } state)
-            Same("the state", state, JsonNamingPolicy.KebabCaseLower.ConvertName(Current.State.Status.ToString()));
+            Same(
+                new(["state"], "the state", "Trạng thái hồ sơ") { NameOf = ScenarioNames.State },
+                state,
+                JsonNamingPolicy.KebabCaseLower.ConvertName(Current.State.Status.ToString())
+            );
         if (expected.Result is { } result)
-            Same("the result", result, Current.State.Outcome);
-        foreach (var rule in expected.RulesUsed ?? [])
+            Same(
+                new(["result"], "the result", "Kết quả hồ sơ") { NameOf = Names.Result },
+                result,
+                Current.State.Outcome
+            );
+        foreach (var (at, rule) in (expected.RulesUsed ?? []).Index())
             if (!Current.State.RulesUsed.Any(used => used.StartsWith(rule + "@", StringComparison.Ordinal)))
-                Fail($"the rule {rule} was not used: {string.Join(", ", Current.State.RulesUsed)}");
+                Fail(
+                    $"the rule {rule} was not used: {string.Join(", ", Current.State.RulesUsed)}",
+                    $"Hồ sơ không dùng quy định “{RuleName(rule)}”.",
+                    new(["rulesUsed", at])
+                );
     }
+
+    private string RuleName(string id) => Province.Rules.TryAt(id, Province.Today, out var rule) ? rule.Vi : id;
 
     private Offer? OfferOf(string step, DateOnly? on)
     {
@@ -168,8 +204,11 @@ public sealed partial class ScenarioRun
 
     private void CheckTime(ScenarioExpectation expected)
     {
-        foreach (var deadline in expected.Deadline is { } deadlines ? Many<ExpectedDeadline>(deadlines) : [])
+        foreach (
+            var (at, deadline) in expected.Deadline is { } deadlines ? Many<ExpectedDeadline>(deadlines).Index() : []
+        )
         {
+            var name = Names.Step(deadline.Of);
             var found = Current.DeadlineOf(deadline.Of)
                 ?? Current
                     .Events.OfType<DeadlineChanged>()
@@ -177,45 +216,79 @@ public sealed partial class ScenarioRun
                     ?.Deadline;
             if (found is null)
             {
-                Fail($"there is no deadline of {deadline.Of}");
+                Fail(
+                    $"there is no deadline of {deadline.Of}",
+                    $"Hồ sơ không có hạn của {name}.",
+                    new(["deadline", at])
+                );
                 continue;
             }
             if (deadline.Due is { } due)
-                Same($"the deadline of {deadline.Of}", due, found.Due);
+                Same(new(["deadline", at, "due"], $"the deadline of {deadline.Of}", $"Hạn của {name}"), due, found.Due);
             if (deadline.Statutory is { } statutory)
-                Same($"statutory, of {deadline.Of},", statutory, found.Statutory);
+                Same(
+                    new(
+                        ["deadline", at, "statutory"],
+                        $"statutory, of {deadline.Of},",
+                        $"Hạn của {name} là hạn theo quy định"
+                    ),
+                    statutory,
+                    found.Statutory
+                );
             if (deadline.Start is { } start)
-                Same($"the start of {deadline.Of}", start, found.Start);
+                Same(
+                    new(["deadline", at, "start"], $"the start of {deadline.Of}", $"Ngày bắt đầu tính hạn của {name}"),
+                    start,
+                    found.Start
+                );
             if (
                 deadline.Explains is { } text
                 && !found.Explanation.Vi.Contains(text, StringComparison.OrdinalIgnoreCase)
             )
-                Fail($"the deadline of {deadline.Of} does not explain “{text}”: {found.Explanation.Vi}");
+                Fail(
+                    $"the deadline of {deadline.Of} does not explain “{text}”: {found.Explanation.Vi}",
+                    $"Cách tính hạn của {name}: {found.Explanation.Vi}; kịch bản ghi “{text}”.",
+                    new(["deadline", at, "explains"], JsonSerializer.SerializeToElement(found.Explanation.Vi))
+                );
         }
-        foreach (var id in expected.NoDeadline ?? [])
+        foreach (var (at, id) in (expected.NoDeadline ?? []).Index())
             if (Current.DeadlineOf(id) is { } open)
-                Fail($"the deadline of {id} is still open ({open.Due:yyyy-MM-dd})");
+                Fail(
+                    $"the deadline of {id} is still open ({open.Due:yyyy-MM-dd})",
+                    $"Hạn của {Names.Step(id)} vẫn còn, đến {ScenarioNames.Value(open.Due)}.",
+                    new(["noDeadline", at])
+                );
         if (expected.Late is { } late)
+        {
+            var lateDays = Current.Events.OfType<DeadlineEnded>().LastOrDefault(ended => ended.Of == late.Of)?.LateDays;
+            ImmutableArray<object> path = lateDays is null ? ["late"] : ["late", "workingDays"];
             Same(
-                $"working days late of {late.Of}",
+                new(path, $"working days late of {late.Of}", $"Số ngày làm việc trễ của {Names.Step(late.Of)}"),
                 late.WorkingDays,
-                Current.Events.OfType<DeadlineEnded>().LastOrDefault(ended => ended.Of == late.Of)?.LateDays
+                lateDays
             );
-        foreach (var mail in expected.Mails ?? [])
+        }
+        foreach (var (at, mail) in (expected.Mails ?? []).Index())
             if (!Sent.Any(sent => Fits(mail, sent)))
                 Fail(
-                    $"no such mail {mail.Of} {mail.Rung} on {mail.On:yyyy-MM-dd} to {string.Join(", ", mail.To ?? [])}; sent: {string.Join("; ", Sent.Where(sent => mail.Of is null || sent.Of == mail.Of).Select(Describe))}"
+                    $"no such mail {mail.Of} {mail.Rung} on {mail.On:yyyy-MM-dd} to {string.Join(", ", mail.To ?? [])}; sent: {string.Join("; ", Sent.Where(sent => mail.Of is null || sent.Of == mail.Of).Select(Describe))}",
+                    $"Ngày {ScenarioNames.Value(mail.On)} không có thư như kịch bản ghi.",
+                    new(["mails", at])
                 );
         foreach (var (day, count) in expected.MailsOn ?? ImmutableSortedDictionary<string, int>.Empty)
         {
             var on = DateOnly.ParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture);
             var found = Sent.Where(mail => mail.On == on && mail.Rung is not null).ToArray();
             if (found.Length != count)
-                Fail($"{found.Length} mails on {day}, not {count}: {string.Join("; ", found.Select(Describe))}");
+                Fail(
+                    $"{found.Length} mails on {day}, not {count}: {string.Join("; ", found.Select(Describe))}",
+                    $"Số thư nhắc ngày {ScenarioNames.Value(on)}: {found.Length}; kịch bản ghi {count}.",
+                    new(["mailsOn", day], JsonSerializer.SerializeToElement(found.Length))
+                );
         }
         foreach (var (step, days) in expected.WorkingDaysAt ?? ImmutableSortedDictionary<string, int>.Empty)
             Same(
-                $"working days at {step}",
+                new(["workingDaysAt", step], $"working days at {step}", $"Số ngày làm việc ở {Names.Step(step)}"),
                 days,
                 Current.State.Visits.GetValueOrDefault(step) is { OpenedOn: { } from } visit
                     ? Province.Calendar.WorkingDaysBetween(from, visit.At.Day)
@@ -250,21 +323,37 @@ public sealed partial class ScenarioRun
 
     private void CheckPapers(ScenarioExpectation expected)
     {
-        foreach (var paper in expected.Document is { } papers ? Many<ExpectedDocument>(papers) : [])
+        foreach (var (at, paper) in expected.Document is { } papers ? Many<ExpectedDocument>(papers).Index() : [])
         {
             var found = Current.State.Papers.LastOrDefault(one => one.Code == paper.Code && one.Lapsed == paper.Lapsed);
             if (found is null)
             {
-                Fail($"there is no {(paper.Lapsed ? "lapsed " : "")}paper {paper.Code}");
+                Fail(
+                    $"there is no {(paper.Lapsed ? "lapsed " : "")}paper {paper.Code}",
+                    $"Không có văn bản {Names.Paper(paper.Code)} như kịch bản ghi.",
+                    new(["document", at])
+                );
                 continue;
             }
             if (paper.Number is { } given)
-                Same($"the number of {paper.Code}", given, found.Number);
+                Same(
+                    new(["document", at, "number"], $"the number of {paper.Code}", $"Số của {Names.Paper(paper.Code)}"),
+                    given,
+                    found.Number
+                );
             if (paper.Date is { } date)
-                Same($"the date of {paper.Code}", date, found.Date);
+                Same(
+                    new(["document", at, "date"], $"the date of {paper.Code}", $"Ngày của {Names.Paper(paper.Code)}"),
+                    date,
+                    found.Date
+                );
         }
         foreach (var (code, state) in expected.Dossier ?? ImmutableSortedDictionary<string, string>.Empty)
-            Same($"the line {code}", state, Current.State.Dossier.GetValueOrDefault(code)?.State);
+            Same(
+                new(["dossier", code], $"the line {code}", $"Tình trạng giấy tờ {Names.Paper(code)}"),
+                state,
+                Current.State.Dossier.GetValueOrDefault(code)?.State
+            );
     }
 
     private void CheckRegister(ScenarioExpectation expected)
@@ -276,15 +365,23 @@ public sealed partial class ScenarioRun
                 : null;
             foreach (var property in register.EnumerateObject())
                 Same(
-                    $"the register's {property.Name}",
+                    new(
+                        ["register", property.Name],
+                        $"the register's {property.Name}",
+                        $"Mục {ScenarioNames.RegisterField(property.Name)} của đảng viên"
+                    )
+                    {
+                        IsConverted = property.Name == "cell",
+                    },
                     property.Value.ValueKind == JsonValueKind.Null ? null
                         : property.Name == "cell" ? Place(property.Value.GetString()!)?.ToString()
                         : property.Value.ToString(),
                     row is null ? null : Registered(row, property.Name)
                 );
         }
-        foreach (var record in expected.Records ?? [])
+        foreach (var (at, record) in (expected.Records ?? []).Index())
         {
+            var name = ScenarioNames.Record(record.Record);
             var noted = Province
                 .Register.Records(
                     record.Record,
@@ -293,35 +390,58 @@ public sealed partial class ScenarioRun
                 )
                 .LastOrDefault();
             if (record.None != noted is null)
-                Fail($"the register has {(noted is null ? "no" : "a")} {record.Record}");
+                Fail(
+                    $"the register has {(noted is null ? "no" : "a")} {record.Record}",
+                    $"Mục {name} {(noted is null ? "chưa" : "đã")} được ghi vào sổ, khác với kịch bản.",
+                    new(["records", at])
+                );
             if (noted is null)
                 continue;
             if (record.From is { } from)
-                Same($"the first day of {record.Record}", from, noted.From);
+                Same(
+                    new(["records", at, "from"], $"the first day of {record.Record}", $"Ngày bắt đầu của {name}"),
+                    from,
+                    noted.From
+                );
             if (record.To is { } to)
-                Same($"the last day of {record.Record}", to, noted.To);
+                Same(
+                    new(["records", at, "to"], $"the last day of {record.Record}", $"Ngày cuối của {name}"),
+                    to,
+                    noted.To
+                );
             if (record.Values is not { } values)
                 continue;
             foreach (var value in values.EnumerateObject())
                 Same(
-                    $"{record.Record}.{value.Name}",
+                    new(
+                        ["records", at, "values", value.Name],
+                        $"{record.Record}.{value.Name}",
+                        $"Nội dung ghi ở mục {name}"
+                    )
+                    {
+                        IsConverted = true,
+                    },
                     Value.From(value.Value).Print(),
                     Value.At(noted.Data, value.Name).Print()
                 );
         }
         if (expected.Headcount is { } members)
             Same(
-                "the headcount",
+                new(["headcount"], "the headcount", "Số đảng viên của chi bộ"),
                 members,
                 Province.Register.Roll(ground.Cell, Province.Today, Province.Now).Count(member => !member.TemporaryHere)
             );
         if (expected.Base is { } @base)
         {
             var found = Province.See(Current, run => run.CellBase(@base.On, null));
-            Same($"the base on {@base.On:yyyy-MM-dd}", @base.Size, found.Size);
+            Same(
+                new(["base", "size"], $"the base on {@base.On:yyyy-MM-dd}", "Số người được tính khi biểu quyết"),
+                @base.Size,
+                found.Size
+            );
             if (@base.Counts is { } counts)
                 Same(
-                    "the subject counts",
+                    new(["base", "counts"], "the subject counts", "Người trong hồ sơ được tính khi biểu quyết"),
                     counts,
                     found.Counted.Any(one => one.Member == Current.State.Subject.Person)
                 );
@@ -331,20 +451,28 @@ public sealed partial class ScenarioRun
         var table = Province.See(Current, run => run.CompetenceOn(competence.On)) is { IsByGrade: true } byGrade
             ? byGrade
             : Province.CompetentIn(scenario.Procedure, Home, competence.On);
-        Same("the case of the competence table", competence.Case, table.Case);
+        Same(
+            new(["competence", "case"], "the case of the competence table", "Dòng của bảng thẩm quyền"),
+            competence.Case,
+            table.Case
+        );
         if (competence.Proposer is { } proposer)
             Same(
-                "the proposer",
+                new(["competence", "proposer"], "the proposer", "Tổ chức đề nghị") { IsConverted = true },
                 proposer.ValueKind == JsonValueKind.Null ? null : Place(proposer.GetString()!),
                 table.Proposer
             );
         if (competence.Decider is { } decider)
-            Same("the decider", Place(decider), table.Decider);
+            Same(
+                new(["competence", "decider"], "the decider", "Tổ chức quyết định") { IsConverted = true },
+                Place(decider),
+                table.Decider
+            );
         if (competence.Body is { } body)
-            Same("the body", body, table.DeciderBody);
+            Same(new(["competence", "body"], "the body", "Tập thể quyết định"), body, table.DeciderBody);
         if (competence.Needed is { } needed)
             Same(
-                "votes needed",
+                new(["competence", "needed"], "votes needed", "Số phiếu cần có"),
                 needed,
                 Province
                     .Rules.At(table.DeciderRule, competence.On)

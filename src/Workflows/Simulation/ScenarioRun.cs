@@ -10,12 +10,6 @@ using Procedures.Running;
 
 namespace Procedures.Simulation;
 
-/// <summary>What a scenario found wrong: the step by its number from 1, and a sentence. None: it holds.</summary>
-public sealed record ScenarioFailure(int Step, string Sentence)
-{
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"step {Step}: {Sentence}");
-}
-
 /// <summary>Runs one variant of a scenario in a province of its own. See docs/scenario-format.md.</summary>
 public sealed partial class ScenarioRun
 {
@@ -72,6 +66,9 @@ public sealed partial class ScenarioRun
     /// <summary>The province as the story leaves it.</summary>
     public SimulatedProvince Province { get; }
     public IReadOnlyList<ScenarioFailure> Failures => failures;
+
+    /// <summary>The first failure. Within its step, a refused command counts before the expectations that it spoilt.</summary>
+    public ScenarioFailure? Cause => failures.MinBy(failure => (failure.Step, failure.Change is not null));
 
     /// <summary>The case that the last step was about; null before one is opened.</summary>
     public SimulatedCase? Case => current;
@@ -157,7 +154,7 @@ public sealed partial class ScenarioRun
                     ?? throw new InvalidOperationException($"There is no case of {period}.");
             Do(step);
             if (step.Expect is { } expected)
-                Check(expected);
+                Check(expected, step.Step);
         }
         // A story is somebody's typing: whatever it names that is not there is said, not thrown.
         catch (Exception wrong)
@@ -169,19 +166,35 @@ public sealed partial class ScenarioRun
                         or JsonException
             )
         {
-            Fail($"{step.Do} {step.Step ?? step.To}: {wrong.Message}");
+            Fail($"{step.Do} {step.Step ?? step.To}: {wrong.Message}", WhyNotDone(step, wrong.Message));
             return false;
         }
         // What could not be done as told leaves the rest of the story without ground.
         if (decision is Refused refused && step.Expect?.Refused is null)
         {
-            Fail($"{step.Do} {step.Step ?? step.To} was refused: {Words(refused.Refusal)}");
+            Fail(
+                $"{step.Do} {step.Step ?? step.To} was refused: {Words(refused.Refusal)}",
+                Names.Refused(step.Step, refused.Refusal)
+            );
             return false;
         }
         return failures.Count == before || step.Do is null || decision is Accepted;
     }
 
-    private void Fail(string sentence) => failures.Add(new ScenarioFailure(number, sentence));
+    private void Fail(string sentence, string vietnamese, ExpectationChange? change = null) =>
+        failures.Add(
+            new ScenarioFailure(number, sentence) { Explanation = new(vietnamese, sentence), Change = change }
+        );
+
+    private ScenarioNames Names => new(current);
+
+    private string WhyNotDone(ScenarioStep step, string cause)
+    {
+        if (step is not { Do: "go", To: { } goal } || current is null)
+            return $"Không thực hiện được như đã ghi ({cause})";
+        var refusal = Refusal is null ? "" : $" {ScenarioNames.Of(Refusal)}";
+        return $"Hồ sơ không đi tới {Names.Step(goal)}. {Names.Standing}{refusal}";
+    }
 
     private SimulatedCase Current => current ?? throw new InvalidOperationException("No case is open yet.");
 

@@ -143,6 +143,7 @@ internal sealed partial class Walk
         ],
         ["/members/choose"] = ["?situation=death"],
         ["/campaigns"] = ["?all=true"],
+        ["/api/designer/procedures/{id}/versions/{versionid}/changes"] = [$"?since={CircleProcedure.Id}-1"],
         ["/api/deadlines"] = ["?state=open", "?state=late"],
         ["/api/work-items"] =
         [

@@ -37,6 +37,19 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output) : IClas
         drawing["root"]!["activities"]!.AsArray().Single(step => step!["id"]!.GetValue<string>() == id)!.AsObject();
 
     [Fact]
+    public async Task A_member_without_a_post_has_a_name()
+    {
+        var story = Story(
+            """{ "do": "open" }, { "do": "go", "to": "cell-vote" }""",
+            """ "clock": "2026-09-07", "subject": { "official": 5 } """
+        );
+        var administrator = await host.AsAsync(host.UserWith("administrator"));
+        var told = await administrator.PostAsJsonAsync("/api/procedures/member-discipline/simulate", story).JsonAsync();
+        Waiting(told).ShouldBe(["cell-vote"]);
+        told.GetRawText().ShouldNotMatch(@"[ ""]#\d+");
+    }
+
+    [Fact]
     public async Task A_story_shows_the_page_that_its_official_will_see()
     {
         var told = await TellAsync(""" { "do": "open" }, { "do": "go", "to": "cell-vote" } """);

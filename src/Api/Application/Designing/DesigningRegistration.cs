@@ -12,6 +12,8 @@ public static class DesigningRegistration
             .AddSingleton<VersionInForce>()
             .AddSingleton<DefinitionWork>()
             .AddSingleton<PublishingWork>()
+            .AddSingleton<VersionComparison>()
             .AddSingleton<Patterns>()
+            .AddSingleton<ScenarioReview>()
             .AddSingleton<Simulations>();
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Designing.Simulator;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
@@ -12,8 +13,6 @@ using Procedures.Rules;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing;
-
-public sealed record ChangeView(string? Node, TextView Text);
 
 public sealed record GroupStepView(string? Id, string Name);
 
@@ -34,7 +33,11 @@ public sealed record PreviewView(
     IReadOnlyList<CheckView> Problems,
     IReadOnlyList<GroupView> Cases,
     int Running
-);
+)
+{
+    /// <summary>The procedure's scenarios under the new drawing. Null while the drawing has errors.</summary>
+    public ScenarioReport? Scenarios { get; init; }
+}
 
 /// <param name="Total">how many cases were to move; those that the viewer may know of</param>
 /// <param name="UndoUntil">what ends the time for undoing it: the first act in one of its cases; null when it cannot be undone (any more)</param>
@@ -61,7 +64,9 @@ public sealed class PublishingWork(
     CaseRunner runner,
     CaseDryRun looks,
     CaseClock clock,
-    VersionInForce inForce
+    VersionInForce inForce,
+    ScenarioReview scenarios,
+    VersionComparison comparison
 )
 {
     private const int Block = 200;
@@ -125,6 +130,8 @@ public sealed class PublishingWork(
         }
         var published = current.Definitions.LatestDrawn(procedure);
         var before = published is null ? null : await versions.JsonAsync(published.VersionId, cancel);
+        var problems = DefinitionChecks.Run(document, register.CheckFacts(clock.Today));
+        var canRun = problems.All(problem => problem.Severity != Severity.Error);
         return (
             new PreviewView(
                 before is null
@@ -138,20 +145,8 @@ public sealed class PublishingWork(
                             )
                         ),
                     ]
-                    :
-                    [
-                        .. DefinitionChanges
-                            .Between(
-                                WorkflowDocument.Parse(before),
-                                document,
-                                current.Rules,
-                                clock.Today,
-                                current.Province,
-                                current.Directory.Roles
-                            )
-                            .Select(change => new ChangeView(change.Node, TextView.Of(change.Sentence))),
-                    ],
-                [.. DefinitionChecks.Run(document, register.CheckFacts(clock.Today)).Select(CheckView.Of)],
+                    : comparison.Between(WorkflowDocument.Parse(before), document),
+                [.. problems.Select(CheckView.Of)],
                 [
                     .. groups
                         .Values.OrderByDescending(group => group.View.VersionNumber)
@@ -159,9 +154,31 @@ public sealed class PublishingWork(
                         .Select(group => group.View with { Count = group.Count, BecomeOverdue = group.Overdue }),
                 ],
                 running
-            ),
+            )
+            {
+                Scenarios = canRun ? await scenarios.ReportAsync(next, cancel) : null,
+            },
             null
         );
+    }
+
+    /// <summary>Fits some scenarios to the draft of this revision.</summary>
+    public async Task<Refusal?> UpdateScenariosAsync(
+        string procedure,
+        int? revision,
+        string[] files,
+        Viewer viewer,
+        CancellationToken cancel
+    )
+    {
+        if (await work.FindAsync(procedure, VersionOptions.Latest, cancel) is not { } latest)
+            return DefinitionRefusals.NoSuchDefinition;
+        if (revision != latest.Version.Revision)
+            return DefinitionRefusals.StaleDraft;
+        if (work.Errors(latest.Json) is { IsEmpty: false } errors)
+            return DefinitionRefusals.Of(errors);
+        await scenarios.UpdateAsync(WorkflowDocument.Parse(latest.Json).ToDefinition(), files, viewer.Name, cancel);
+        return null;
     }
 
     /// <summary>Publishes the draft of this revision and moves the groups. Coming again it goes on where it was cut short.</summary>

@@ -18,7 +18,11 @@ public sealed record WordView(string Id, Text Label);
 public sealed record RecordKindView(string Id, Text Label, ImmutableArray<EffectValueView> Values);
 
 /// <param name="Kind">fraction, count, duration, flag, list, date, extension, ladder, cap, grades, bands, gates or criteria</param>
-public sealed record RuleView(string Id, Text Label, string Kind, ImmutableArray<RuleValueView> Values);
+public sealed record RuleView(string Id, Text Label, string Kind, ImmutableArray<RuleValueView> Values)
+{
+    /// <summary>Of a rule that lists grades: their names.</summary>
+    public ImmutableArray<WordView> Grades { get; init; } = [];
+}
 
 /// <param name="Short">what it holds in a few words: "60 ngày làm việc"; null when its sentence is all there is</param>
 public sealed record RuleValueView(
@@ -142,6 +146,7 @@ public sealed record Vocabulary(
     private static RuleView Rule(ImmutableArray<RuleValue> newestFirst, DateOnly today)
     {
         var shown = newestFirst.FirstOrDefault(value => value.CoversDay(today)) ?? newestFirst[0];
+        var grades = (shown.Content as GradesRule)?.Grades ?? [];
         return new RuleView(
             shown.Id,
             new(shown.Vi, shown.En),
@@ -157,7 +162,10 @@ public sealed record Vocabulary(
                     value.Scope
                 )),
             ]
-        );
+        )
+        {
+            Grades = [.. grades.Select(grade => new WordView(grade.Id, new(grade.Vi, grade.En)))],
+        };
     }
 
     private static string KindOf(RuleContent content) =>

@@ -46,7 +46,7 @@ public sealed class ScenarioStore
 
     public bool IsShipped(string procedure, string name) => shipped[procedure].Any(one => one.Name == name);
 
-    /// <summary>Those that come with the program first.</summary>
+    /// <summary>Those that come with the program first. An updated copy replaces the shipped scenario of its name.</summary>
     public async Task<ImmutableArray<StoredScenario>> OfAsync(string procedure, CancellationToken cancel = default)
     {
         var saved = new List<StoredScenario>();
@@ -56,16 +56,23 @@ public sealed class ScenarioStore
                 saved.Add(new(row.Text(0), row.Text(1), row.Text(2), row.Instant(3)))
             )
         );
-        return [.. shipped[procedure], .. saved];
+        return [.. shipped[procedure].ExceptBy(saved.Select(copy => copy.Name), file => file.Name), .. saved];
     }
 
+    /// <param name="files">the JSON of each, by its name</param>
     public Task SaveAsync(
         string procedure,
-        string name,
-        string json,
+        IReadOnlyDictionary<string, string> files,
         string author,
         CancellationToken cancel = default
-    ) => database.WriteAsync([Put.With(procedure, name, json, author, Instant.From(time.GetUtcNow()))], cancel);
+    )
+    {
+        var now = Instant.From(time.GetUtcNow());
+        return database.WriteAsync(
+            [.. files.Select(file => Put.With(procedure, file.Key, file.Value, author, now))],
+            cancel
+        );
+    }
 
     /// <returns>false when there is none</returns>
     public async Task<bool> DeleteAsync(string procedure, string name, CancellationToken cancel = default) =>

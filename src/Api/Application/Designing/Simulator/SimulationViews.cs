@@ -9,6 +9,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Deadlines;
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Simulation;
 using Procedures.Steps;
@@ -26,6 +27,13 @@ public sealed class SimulationViews(
     ReferenceData current
 )
 {
+    private readonly Dictionary<PersonId, string> memberNames = run
+        .Province.Register.Persons.Select(person =>
+            run.Province.Register.Member(person, run.Province.Today, run.Province.Now)
+        )
+        .OfType<MemberRecord>()
+        .ToDictionary(member => member.Id, member => member.Name);
+
     private SimulatedProvince Told => run.Province;
 
     public SimulationView Show(IEnumerable<DefinitionProblem> problems)
@@ -117,7 +125,10 @@ public sealed class SimulationViews(
             Told.Rules,
             Calendars.Of(Told.Calendar),
             userNames
-        );
+        )
+        {
+            Members = memberNames,
+        };
 
     private Viewer Of(Assignee one) =>
         Viewer.Of(
@@ -300,13 +311,13 @@ public sealed class SimulationViews(
                 context.Say(refusal.Sentence),
                 refusal.Errors.ToDictionary(error => error.Key, error => error.Value.Select(context.Say).ToArray())
             );
-        if (run.Failures is not [var failure, ..])
+        if (run.Cause is not { } failure)
             return null;
         return new(
             failure.Step - 1,
             "not-so",
             context.Say(
-                $"Bước {failure.Step} của kịch bản không thực hiện được như đã ghi: {failure.Sentence}",
+                $"Bước {failure.Step} của kịch bản không đúng. {failure.Explanation.Vi}",
                 $"Step {failure.Step} of the story could not be done as written: {failure.Sentence}"
             ),
             ImmutableDictionary<string, string[]>.Empty

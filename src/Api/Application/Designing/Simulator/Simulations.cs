@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Simulation;
 
@@ -32,7 +34,23 @@ public sealed class Simulations(ReferenceDataCache register, PersonStore people)
     private const int MostSteps = 500;
     private const int MostLoads = 40;
 
-    public sealed record Told(ScenarioRun Run, IReadOnlyDictionary<PersonId, string> UserNames);
+    public sealed record Told(ScenarioRun Run, IReadOnlyDictionary<PersonId, string> UserNames)
+    {
+        /// <summary>Where and why the story first fails. Null: it holds.</summary>
+        public Text? FirstFailure
+        {
+            get
+            {
+                if (Run.Cause is not { } failure)
+                    return null;
+                var day = Written.Date(Run.Moments[failure.Step - 1].Today);
+                return new(
+                    $"Thao tác {failure.Step}, ngày {day}. {failure.Explanation.Vi}",
+                    $"Step {failure.Step}, on {day}: {failure.Explanation.En}."
+                );
+            }
+        }
+    }
 
     /// <summary>Tells one variant. Refused: the place or person does not fit, or it takes too long.</summary>
     public async Task<(Told? Told, Refusal? Refusal)> TellAsync(
@@ -71,7 +89,12 @@ public sealed class Simulations(ReferenceDataCache register, PersonStore people)
         {
             return (null, TooLong);
         }
-        catch (FormatException wrong)
+        catch (RuleFaultException fault)
+        {
+            return (null, new Refusal("rule-fault", fault.Sentence.Vi, fault.Sentence.En));
+        }
+        // what is given is somebody's typing too
+        catch (Exception wrong) when (wrong is FormatException or InvalidOperationException or ArgumentException)
         {
             return (
                 null,

@@ -36,6 +36,9 @@ internal static class PublishingEndpoints
         int Revision
     );
 
+    /// <param name="Files">the names of the scenarios, as the preview gives them</param>
+    public sealed record ScenarioUpdateRequest(int? Revision, string[]? Files);
+
     public sealed record RestoreAnswer(string Id, int Version, int Revision);
 
     public static void MapPublishing(this RouteGroupBuilder designer)
@@ -45,12 +48,18 @@ internal static class PublishingEndpoints
             .MapPost("publication-preview", Preview)
             .Describe("PreviewPublication", "What publishing would change")
             .WithMetadata(LargeDrawing.Limit);
+        procedure
+            .MapPost("scenario-updates", UpdateScenarios)
+            .Describe("UpdateScenarios", "Fit failing scenarios to the draft");
         procedure.MapPost("publications", Publish).Describe("PublishProcedure", "Publish the draft");
         procedure
             .MapGet("publications/latest", Latest)
             .Describe("GetLatestPublication", "The latest publication and its moved cases");
         procedure.MapPost("publications/undo", Undo).Describe("UndoPublication", "Undo the latest publication");
         procedure.MapGet("versions", Versions).Describe("ListVersions", "The versions of a procedure");
+        procedure
+            .MapGet("versions/{versionId}/changes", Changes)
+            .Describe("CompareVersions", "How a version differs from another");
         procedure
             .MapPost("versions/{versionId}/restore", Restore)
             .Describe("RestoreVersion", "Make an earlier version the draft");
@@ -75,6 +84,35 @@ internal static class PublishingEndpoints
         );
         return refusal is null ? TypedResults.Ok(view!) : Problems.Of(refusal, http);
     }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> UpdateScenarios(
+        string id,
+        ScenarioUpdateRequest request,
+        Asking asking,
+        PublishingWork work,
+        HttpContext http
+    )
+    {
+        var refusal = await work.UpdateScenariosAsync(
+            id,
+            request.Revision,
+            request.Files ?? [],
+            asking.Viewer,
+            http.RequestAborted
+        );
+        return refusal is null ? TypedResults.NoContent() : Problems.Of(refusal, http);
+    }
+
+    private static async Task<Results<Ok<Page<ChangeView>>, ProblemHttpResult>> Changes(
+        string id,
+        string versionId,
+        string? since,
+        VersionComparison comparison,
+        HttpContext http
+    ) =>
+        await comparison.BetweenAsync(id, since ?? "", versionId, http.RequestAborted) is { } changes
+            ? TypedResults.Ok(new Page<ChangeView>(changes, null))
+            : Problems.Of(Refusals.NotFound, http);
 
     // the move goes on when the browser has gone: what was asked is stored
     private static async Task<Results<Ok<PublicationView>, ProblemHttpResult>> Publish(

@@ -42,7 +42,11 @@ internal static class SimulatorEndpoints
 
     public sealed record ScenariosAnswer(IReadOnlyList<ScenarioView> Items);
 
-    public sealed record RunItemView(string File, string Name, string Case, bool Passed, string? Failure, bool Shipped);
+    public sealed record RunItemView(string File, string Name, string Case, bool Passed, string? Failure, bool Shipped)
+    {
+        /// <summary>The failure in the reader's language.</summary>
+        public string? Explanation { get; init; } = Failure;
+    }
 
     public sealed record RunAnswer(IReadOnlyList<RunItemView> Items, CoverageView Coverage);
 
@@ -231,7 +235,13 @@ internal static class SimulatorEndpoints
                 var failure = refused is not null
                     ? refused.Sentence.In(http.Language())
                     : (told!.Run.Failures is [var first, ..] ? first.ToString() : null);
-                items.Add(new(file.Name, scenario.Name, variant.Name, failure is null, failure, file.IsShipped));
+                var explanation = told?.FirstFailure?.In(http.Language()) ?? failure;
+                items.Add(
+                    new(file.Name, scenario.Name, variant.Name, failure is null, failure, file.IsShipped)
+                    {
+                        Explanation = explanation,
+                    }
+                );
                 if (told is not null)
                     coverage = told
                         .Run.Province.Cases.Where(one => one.Definition == tried!.Definition)
@@ -252,15 +262,15 @@ internal static class SimulatorEndpoints
     {
         if (name.Length > 80 || name.Contains('/', StringComparison.Ordinal) || string.IsNullOrWhiteSpace(name))
             return Problems.Of(BadName, http);
-        if (scenarios.IsShipped(id, name))
+        if (scenarios.IsShipped(id, name.Trim()))
             return Problems.Of(ReadOnly, http);
         var (scenario, unread) = Read(id, request.Scenario, name);
         if (scenario is null)
             return Problems.Of(unread!, http);
+        var json = Whole(id, request.Scenario!.Value, name.Trim()).ToJsonString();
         await scenarios.SaveAsync(
             id,
-            name.Trim(),
-            Whole(id, request.Scenario!.Value, name.Trim()).ToJsonString(),
+            new Dictionary<string, string> { [name.Trim()] = json },
             asking.Viewer.Name,
             http.RequestAborted
         );
@@ -272,10 +282,12 @@ internal static class SimulatorEndpoints
         string name,
         ScenarioStore scenarios,
         HttpContext http
-    ) =>
-        scenarios.IsShipped(id, name) ? Problems.Of(ReadOnly, http)
-        : await scenarios.DeleteAsync(id, name, http.RequestAborted) ? TypedResults.NoContent()
-        : Problems.Of(Refusals.NotFound, http);
+    )
+    {
+        if (await scenarios.DeleteAsync(id, name, http.RequestAborted))
+            return TypedResults.NoContent();
+        return Problems.Of(scenarios.IsShipped(id, name) ? ReadOnly : Refusals.NotFound, http);
+    }
 
     /// <summary>A whole scenario file, or one variant alone: what is given, and the steps.</summary>
     private static (Scenario? Scenario, Refusal? Refusal) Read(

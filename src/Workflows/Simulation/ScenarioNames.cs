@@ -1,0 +1,92 @@
+using System.Globalization;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Simulation;
+
+/// <summary>Vietnamese names for the ids in a scenario. An id that the drawing does not know stays as it is.</summary>
+internal sealed class ScenarioNames(SimulatedCase? @case)
+{
+    public const string Nothing = "không có";
+
+    private Definition? Drawing => @case?.Definition;
+
+    /// <summary>A sentence about where the case is now.</summary>
+    public string Standing
+    {
+        get
+        {
+            if (@case is null)
+                return "Chưa có hồ sơ nào được mở.";
+            if (@case.State.IsClosed)
+                return $"Hồ sơ đã kết thúc: {Result(@case.State.Outcome ?? "")}.";
+            var steps = @case.State.Tokens.Values.Select(token => $"{Step(token.Node)} {token.Fault}".Trim());
+            return $"Hồ sơ đang ở {string.Join(", ", steps)}.";
+        }
+    }
+
+    /// <summary>A step or a span.</summary>
+    public string Step(string id)
+    {
+        var span = Drawing?.Spans.FirstOrDefault(span => span.Id == id);
+        return Quoted(Drawing?.Nodes.GetValueOrDefault(id)?.Label ?? span?.Name, id);
+    }
+
+    public string Outcome(string? step, string id) => Quoted(HumanStepOf(step)?.Outcome(id)?.Label, id);
+
+    public string Field(string step, string id) =>
+        Quoted(HumanStepOf(step)?.Fields.FirstOrDefault(field => field.Id == id)?.Label, id);
+
+    public string Result(string id)
+    {
+        var end = Drawing?.Nodes.Values.OfType<FinishNode>().FirstOrDefault(end => end.Result == id);
+        return Quoted(end?.Label ?? PeriodEnds.NameOf(id), id);
+    }
+
+    public string Paper(string code) => Quoted(Drawing?.Papers.FirstOrDefault(paper => paper.Code == code)?.Name, code);
+
+    public string Refused(string? step, Refusal refusal)
+    {
+        if (step is null)
+            return $"Hệ thống từ chối: {Of(refusal)}";
+        var why = refusal.Code == Refusal.AlreadyDone.Code ? Standing : Of(refusal);
+        return $"Không làm được bước {Step(step)}. {why}";
+    }
+
+    public static string Of(Refusal refusal)
+    {
+        var errors = refusal.Errors.Values.SelectMany(sentences => sentences);
+        return string.Join(' ', errors.DefaultIfEmpty(refusal.Sentence).Select(sentence => sentence.Vi));
+    }
+
+    public static string Record(string id) => Quoted(RecordKinds.All.FirstOrDefault(kind => kind.Id == id)?.Name, id);
+
+    public static string RegisterField(string id) =>
+        Quoted(MemberField.All.FirstOrDefault(field => field.Id == id)?.Name, id);
+
+    public static string State(string state) =>
+        state switch
+        {
+            "running" => "đang xử lý",
+            "suspended" => "tạm dừng",
+            "finished" => "đã kết thúc",
+            "withdrawn" => "đã rút",
+            _ => state,
+        };
+
+    public static string Value(object? value) =>
+        value switch
+        {
+            null or "" => Nothing,
+            true => "có",
+            false => "không",
+            DateOnly day => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture),
+            _ => $"{value}",
+        };
+
+    private HumanStep? HumanStepOf(string? id) => Drawing?.Nodes.GetValueOrDefault(id ?? "") as HumanStep;
+
+    private static string Quoted(Text? name, string id) => $"“{name?.Vi ?? id}”";
+}

@@ -1,0 +1,62 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.Json;
+using Procedures.Definitions;
+
+namespace Procedures.Simulation;
+
+/// <summary>Compares one expected value with what was found, and words the difference.</summary>
+public sealed partial class ScenarioRun
+{
+    /// <summary>One thing that a scenario expects.</summary>
+    /// <param name="Path">where it stands inside <c>expect</c></param>
+    private sealed record Topic(ImmutableArray<object> Path, string English, string Vietnamese)
+    {
+        /// <summary>The file has another notation, so the value that was found cannot be written there.</summary>
+        public bool IsConverted { get; init; }
+
+        /// <summary>Gives the name of a value that is an id.</summary>
+        public Func<string, string> NameOf { get; init; } = ScenarioNames.Value;
+
+        public string Say(object? value) =>
+            value switch
+            {
+                string id => NameOf(id),
+                string[] ids => ScenarioNames.Value(string.Join(", ", ids.Select(NameOf))),
+                _ => ScenarioNames.Value(value),
+            };
+    }
+
+    private void Same<T>(Topic topic, T expected, T found)
+    {
+        if (!EqualityComparer<T>.Default.Equals(expected, found))
+            Differs(topic, expected, found);
+    }
+
+    private void SameSet(Topic topic, IEnumerable<string> expected, IEnumerable<string> found)
+    {
+        string[] expectedIds = [.. expected.Order(StringComparer.Ordinal)];
+        string[] foundIds = [.. found.Order(StringComparer.Ordinal)];
+        if (Print(expectedIds) != Print(foundIds))
+            Differs(topic, expectedIds, foundIds);
+    }
+
+    private void Differs(Topic topic, object? expected, object? found)
+    {
+        JsonElement? written = found is null || topic.IsConverted ? null : JsonSerializer.SerializeToElement(found);
+        Fail(
+            $"{topic.English} is {Print(found)}, not {Print(expected)}",
+            $"{topic.Vietnamese}: {topic.Say(found)}; kịch bản ghi {topic.Say(expected)}.",
+            new(topic.Path, written)
+        );
+    }
+
+    private static string Print(object? value) =>
+        value switch
+        {
+            null => "nothing",
+            DateOnly day => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
+            string[] ids => string.Join(", ", ids),
+            _ => value.ToString() ?? "",
+        };
+}
