@@ -11,8 +11,29 @@ export interface CaseGroup {
   readonly becomeOverdue: number;
   readonly vanished: boolean;
 }
+export interface Change {
+  readonly node: string | null;
+  readonly text: Text;
+}
+
+export interface FailedScenario {
+  readonly file: string;
+  readonly variant: number;
+  readonly name: Text;
+  readonly explanation: Text;
+  readonly failedBefore: boolean;
+  /** What an update would change. Empty: only a person can rewrite the scenario. */
+  readonly updates: readonly Text[];
+}
+export interface ScenarioReport {
+  readonly count: number;
+  readonly failed: readonly FailedScenario[];
+}
+
 export interface Preview {
-  readonly changes: readonly { readonly node: string | null; readonly text: Text }[];
+  readonly changes: readonly Change[];
+  /** Null while the drawing has errors. */
+  readonly scenarios: ScenarioReport | null;
   readonly problems: readonly Problem[];
   readonly cases: readonly CaseGroup[];
   readonly running: number;
@@ -49,3 +70,7 @@ export const latestPublication = (id: string): Promise<Published | undefined> =>
 export const undoPublication = (id: string): Promise<void> => post(of(id, 'publications/undo'), {});
 export const restoreVersion = (id: string, version: string): Promise<void> =>
   post(of(id, `versions/${encodeURIComponent(version)}/restore`), {});
+export const updateScenarios = (id: string, revision: number | undefined, files: readonly string[]): Promise<void> =>
+  post(of(id, 'scenario-updates'), { revision, files });
+export const changesBetween = (id: string, since: string, version: string): Promise<{ items: readonly Change[] }> =>
+  get(of(id, `versions/${encodeURIComponent(version)}/changes?${new URLSearchParams({ since })}`));

@@ -191,7 +191,7 @@ export interface Ran {
     readonly name: string;
     readonly case: string;
     readonly passed: boolean;
-    readonly failure: string | null;
+    readonly explanation: string | null;
     readonly shipped: boolean;
   }[];
   readonly coverage: Coverage;

@@ -39,6 +39,8 @@ export interface RuleValue {
 export interface Rule extends Option {
   readonly kind: string;
   readonly values: readonly RuleValue[];
+  /** Of a rule that lists grades. */
+  readonly grades?: readonly Option[];
 }
 export interface EffectKind {
   readonly kind: string;

@@ -15,7 +15,8 @@ import {
   portOf,
   verticesOf,
 } from '../model/workflow';
-import { deadlineWords, doneBy } from '../words/describe';
+import { deadlineWords } from '../words/describe';
+import { doneBy } from '../words/sentences';
 import { t, words } from '../words/say';
 import { cardOf, portPlace, topOf } from './card';
 import type { LineType } from './Line';

@@ -12,21 +12,23 @@ import { stepChoices } from '../inspector/picks';
 import { enter, placesOf } from '../inspector/reach';
 import { move } from '../model/edits';
 import type { Point } from '../model/workflow';
-import { activitiesOf, activityOf, connectionsOf, labelOf, nameOf, positionOf } from '../model/workflow';
+import { activitiesOf, activityOf, connectionsOf, nameOf, positionOf } from '../model/workflow';
 import { Outline } from '../outline/Outline';
-import { doneBy } from '../words/describe';
+import { keywordsOf } from '../words/keywords';
 import { t, words } from '../words/say';
 import { actsOf, stepName } from './acts';
+import { announcementOf } from './announcement';
 import type { Autosave, Kept } from './autosave';
 import { Banners } from './Banners';
 import { commandFor, isTyping } from './commands';
+import { ConfirmRemoval } from './ConfirmRemoval';
 import { Drafts } from './Conflicts';
 import { useSession, useSessionState, useSurroundings, useWorkflow } from './context';
 import type { Asking, View } from './editorCommands';
 import { commandsOf } from './editorCommands';
 import { Help } from './Help';
 import { Palette, kindChoices } from './Palette';
-import { properties, standOn } from './panes';
+import { leaveProperties, properties, standOn } from './panes';
 import type { Choice } from './Picker';
 import { Picker } from './Picker';
 import { Problems, problemCount } from './Problems';
@@ -65,7 +67,7 @@ export function Editor({
   const heldBy = useSessionState((state) => state.heldBy);
   const canUndo = useSessionState((state) => state.history.past.length > 0);
   const canRedo = useSessionState((state) => state.history.future.length > 0);
-  const { found, known } = useChecks();
+  const { found, known } = useChecks(id);
   const { takeOver } = useLock(id);
   const [kept, setKept] = useState(keptAtFirst);
   const forget = useCallback(() => setKept(undefined), []);
@@ -248,28 +250,7 @@ export function Editor({
     session.say(spoken(next));
   };
 
-  const spoken = (step: string): string => {
-    const activity = activityOf(workflow, step);
-    if (activity === undefined) return '';
-    const kind = kinds.get(activity.type);
-    const ways = acts
-      .portsOfStep(step)
-      .filter((port) => port.kind !== 'overdue')
-      .map((port) => {
-        const to = connectionsOf(workflow).find(
-          (each) => each.source.activity === step && (each.source.port ?? 'Done') === port.id,
-        )?.target.activity;
-        return `${words(port.label)}: ${to === undefined ? (port.needsLine ? t('chưa nối', 'leads nowhere') : t('quay về', 'goes back')) : stepName(workflow, to)}`;
-      });
-    return [
-      words(labelOf(activity)),
-      kind === undefined ? '' : words(kind.name),
-      doneBy(activity, vocabulary, workflow, kinds),
-      ...ways,
-    ]
-      .filter(Boolean)
-      .join('. ');
-  };
+  const spoken = (step: string): string => announcementOf(step, workflow, surroundings);
 
   /** The dialog is gone, and the focus back where it came from, before anything else is done: who types on loses no letter. */
   const answered = () => flushSync(() => setAsking(undefined));
@@ -419,7 +400,7 @@ export function Editor({
         </div>
         <main className="stage" id="content">
           {view !== 'outline' && (
-            <div className="canvas-frame">
+            <div className="canvas-frame" onPointerDownCapture={leaveProperties}>
               {/* one stop for the keyboard: arrows go from step to step, each is said aloud; the outline reads the same */}
               <div
                 className="canvas-focus"
@@ -512,14 +493,28 @@ export function Editor({
       {asking?.kind === 'find' && (
         <Picker
           title={t('Tìm bước', 'Find a step')}
-          placeholder={t('Tên bước', 'Name of a step')}
-          choices={stepChoices({ workflow, kinds })}
+          placeholder={t('Tên bước, chức danh, trường hoặc giá trị', 'A step, post, field or value')}
+          choices={stepChoices({ workflow, kinds }).map((choice) => ({
+            ...choice,
+            keywords: keywordsOf(activityOf(workflow, choice.id), vocabulary),
+          }))}
           close={() => setAsking(undefined)}
           choose={(picked) => {
             answered();
             session.choose([picked]);
             session.say(spoken(picked));
             stand(picked);
+          }}
+        />
+      )}
+      {asking?.kind === 'removal' && (
+        <ConfirmRemoval
+          dependents={asking.dependents}
+          close={answered}
+          remove={() => {
+            answered();
+            flushSync(acts.removeChosen);
+            stand();
           }}
         />
       )}

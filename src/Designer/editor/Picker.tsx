@@ -9,6 +9,8 @@ export interface Choice {
   readonly id: string;
   readonly label: string;
   readonly detail?: string;
+  /** Words that find it and are not shown. */
+  readonly keywords?: string;
   readonly group?: string;
   readonly icon?: IconName;
   readonly keys?: string;
@@ -45,7 +47,9 @@ export function Picker({
       choices.map((choice) => ({
         choice,
         label: folded(choice.label),
-        words: folded(`${choice.label} ${choice.detail ?? ''} ${choice.group ?? ''} ${choice.id}`),
+        words: folded(
+          `${choice.label} ${choice.detail ?? ''} ${choice.group ?? ''} ${choice.id} ${choice.keywords ?? ''}`,
+        ),
         id: folded(choice.id),
       })),
     [choices],

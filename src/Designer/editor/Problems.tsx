@@ -1,3 +1,4 @@
+import { Fragment } from 'react';
 import type { Problem } from '../api/designer';
 import { Icon } from '../icons/Icon';
 import { pathOf } from '../model/json';
@@ -6,6 +7,9 @@ import { stepName } from './acts';
 import { useSession, useWorkflow } from './context';
 import { showEnglish, useEnglish } from './english';
 import type { Found } from './problems';
+import { byCheck } from './problems';
+
+const MostOfOneCheck = 3;
 
 /** What the checks found: each leads to its step and field. */
 export function Problems({ found, show }: { readonly found: Found; readonly show: () => void }) {
@@ -15,30 +19,61 @@ export function Problems({ found, show }: { readonly found: Found; readonly show
     show();
     session.choose(problem.node === null ? [] : [problem.node], pathOf(problem.path ?? 'name'));
   };
+  const row = (problem: Problem, index: number) => (
+    <li key={index}>
+      <button type="button" className={problem.severity} onClick={() => open(problem)}>
+        <span className={`tag ${problem.severity === 'error' ? 'late' : 'soon'}`}>
+          {problem.severity === 'error' ? t('Phải sửa', 'Must be mended') : t('Nên xem', 'Worth a look')}
+        </span>
+        <span className="problem-step">
+          {problem.node === null ? t('Quy trình', 'Procedure') : stepName(workflow, problem.node)}
+        </span>
+        <span className="problem-text">{words(problem.text)}</span>
+      </button>
+    </li>
+  );
+  const folded = (summary: string, problems: readonly Problem[]) =>
+    problems.length > 0 && (
+      <li>
+        <details>
+          <summary>{summary}</summary>
+          <ul>{problems.map(row)}</ul>
+        </details>
+      </li>
+    );
+  const group = ([check, problems]: readonly [string, readonly Problem[]]) => {
+    const shown = problems.length > MostOfOneCheck ? 1 : problems.length;
+    const others = problems.slice(shown);
+    return (
+      <Fragment key={check}>
+        {problems.slice(0, shown).map(row)}
+        {folded(t(`và ${others.length} chỗ tương tự`, `and ${others.length} like it`), others)}
+      </Fragment>
+    );
+  };
+  const { inherited, assumed } = found;
   return (
     <>
-      {found.all.length === 0 ? (
+      {found.all.length === 0 && (
         <p className="problems-none">
           <Icon name="circleCheck" />
-          {t('Không có điểm nào cần xem.', 'Nothing to look at.')}
+          {t('Không có điểm nào mới cần xem.', 'Nothing new to look at.')}
         </p>
-      ) : (
-        <ul className="problems-list">
-          {found.all.map((problem, index) => (
-            <li key={index}>
-              <button type="button" className={problem.severity} onClick={() => open(problem)}>
-                <span className={`tag ${problem.severity === 'error' ? 'late' : 'soon'}`}>
-                  {problem.severity === 'error' ? t('Phải sửa', 'Must be mended') : t('Nên xem', 'Worth a look')}
-                </span>
-                <span className="problem-step">
-                  {problem.node === null ? t('Quy trình', 'Procedure') : stepName(workflow, problem.node)}
-                </span>
-                <span className="problem-text">{words(problem.text)}</span>
-              </button>
-            </li>
-          ))}
-        </ul>
       )}
+      <ul className="problems-list">
+        {[...byCheck(found.all)].map(group)}
+        {folded(
+          t(
+            `${inherited.length} lưu ý đã có ở bản đang dùng`,
+            `${inherited.length} warnings that the version in use has too`,
+          ),
+          inherited,
+        )}
+        {folded(
+          t(`${assumed.length} chỗ dùng giá trị giả định, chờ xác nhận`, `${assumed.length} uses of assumed values`),
+          assumed,
+        )}
+      </ul>
       {found.untranslated > 0 && <Untranslated count={found.untranslated} />}
     </>
   );

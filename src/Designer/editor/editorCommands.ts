@@ -2,9 +2,11 @@ import type { Dispatch, SetStateAction } from 'react';
 import { flushSync } from 'react-dom';
 import type { Flow } from '../canvas/Canvas';
 import type { Place } from '../inspector/reach';
+import { dependentsOf } from '../model/dependents';
+import type { Text } from '../model/text';
 import type { Point } from '../model/workflow';
 import { activitiesOf } from '../model/workflow';
-import { exportJson, exportPng, exportSvg, printDrawing } from '../picture/exports';
+import { exportBpmn, exportJson, exportPng, exportSvg, printDrawing } from '../picture/exports';
 import { t } from '../words/say';
 import type { actsOf } from './acts';
 import type { Autosave } from './autosave';
@@ -20,6 +22,7 @@ export type Asking =
   | { readonly kind: 'commands' }
   | { readonly kind: 'find' }
   | { readonly kind: 'help' }
+  | { readonly kind: 'removal'; readonly dependents: readonly Text[] }
   | { readonly kind: 'place'; readonly places: readonly Place[] }
   | {
       readonly kind: 'add';
@@ -90,7 +93,12 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       group: groupWords.steps,
       keys: 'Del',
       bare: true,
-      run: acts.removeChosen,
+      run: () => {
+        const { history, chosen } = session.state();
+        const dependents = line === undefined ? dependentsOf(history.present, chosen) : [];
+        if (dependents.length === 0) acts.removeChosen();
+        else setAsking({ kind: 'removal', dependents });
+      },
       disabled: locked || !any,
     },
     {
@@ -350,6 +358,13 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       icon: 'download',
       group: groupWords.procedure,
       run: () => exportJson(session.state().history.present),
+    },
+    {
+      id: 'bpmn',
+      label: t('Lưu quy trình thành tệp BPMN', 'Save the procedure as BPMN'),
+      icon: 'download',
+      group: groupWords.procedure,
+      run: () => void exportBpmn(session.state().history.present, surroundings),
     },
     {
       id: 'print',

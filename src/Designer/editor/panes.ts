@@ -15,7 +15,7 @@ export function standOn(step: string | undefined): void {
 /** False where they are not shown. */
 export function standOnProblems(): boolean {
   if (part('.problems.open') === null) return false;
-  (part('.problems-list button') ?? part('.problems-bar'))?.focus();
+  (part('.problems-list :is(button, summary)') ?? part('.problems-bar'))?.focus();
   return true;
 }
 
@@ -37,4 +37,11 @@ export function standOnPane(by: 1 | -1, step: string | undefined): void {
   else if (next?.matches('.problems') === true) {
     if (!standOnProblems()) part('.problems-bar')?.focus();
   } else standOn(step);
+}
+
+/** A click on a card moves no focus by itself. Ctrl+C, Ctrl+V and Del would still go to the last field. */
+export function leaveProperties(): void {
+  const focused = document.activeElement;
+  if (focused instanceof HTMLElement && properties()?.contains(focused) === true) focused.blur();
+  getSelection()?.removeAllRanges();
 }

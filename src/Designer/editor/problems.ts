@@ -8,23 +8,52 @@ export interface Found {
   readonly warnings: number;
   /** How many words have no English. They are many and harm nobody: they are among the others only while English is shown. */
   readonly untranslated: number;
+  /** Uses of rule values that nobody has confirmed. No edit of the drawing settles them. */
+  readonly assumed: readonly Problem[];
+  /** Warnings that the version in use has too. */
+  readonly inherited: readonly Problem[];
 }
 
 const isUntranslated = (problem: Problem): boolean => problem.check === 'missing-english';
 const rankOf = (problem: Problem): number => (problem.severity === 'error' ? 0 : isUntranslated(problem) ? 2 : 1);
 
-/** The gravest first. */
-export function foundOf(problems: readonly Problem[], english = false): Found {
+const isAssumed = (problem: Problem): boolean => problem.check === 'assumed-rule';
+const keyOf = ({ check, node, text }: Problem): string => `${check} ${node} ${text.vi}`;
+
+/** What the draft itself has caused, the gravest first. `inUse`: the problems of the version in use. */
+export function foundOf(problems: readonly Problem[], english = false, inUse: readonly Problem[] = []): Found {
+  const known = new Set(inUse.map(keyOf));
+  const isInherited = (problem: Problem): boolean =>
+    problem.severity === 'warning' && !isUntranslated(problem) && !isAssumed(problem) && known.has(keyOf(problem));
   const all = problems
+    .filter((problem) => !isAssumed(problem) && !isInherited(problem))
     .filter((problem) => english || !isUntranslated(problem))
     .toSorted((a, b) => rankOf(a) - rankOf(b));
   const of = new Map<string | null, Problem[]>();
   for (const problem of all) of.set(problem.node, [...(of.get(problem.node) ?? []), problem]);
   const errors = all.filter((problem) => problem.severity === 'error').length;
-  return { all, of, errors, warnings: all.length - errors, untranslated: problems.filter(isUntranslated).length };
+  return {
+    all,
+    of,
+    errors,
+    warnings: all.length - errors,
+    untranslated: problems.filter(isUntranslated).length,
+    assumed: problems.filter(isAssumed),
+    inherited: problems.filter(isInherited),
+  };
 }
 
 export const nothingFound: Found = foundOf([]);
 
 export const worstOf = (problems: readonly Problem[]): 'error' | 'warning' | undefined =>
   problems.some((problem) => problem.severity === 'error') ? 'error' : problems.length > 0 ? 'warning' : undefined;
+
+/** One cut line makes many steps unreachable, so the list shows the problems of one check together. */
+export function byCheck(problems: readonly Problem[]): ReadonlyMap<string, readonly Problem[]> {
+  const groups = new Map<string, readonly Problem[]>();
+  for (const problem of problems) {
+    const key = `${problem.severity} ${problem.check}`;
+    groups.set(key, [...(groups.get(key) ?? []), problem]);
+  }
+  return groups;
+}

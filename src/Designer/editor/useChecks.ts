@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
+import { openVersion } from '../api/definitions';
 import type { Problem } from '../api/designer';
-import { serverChecks } from '../api/designer';
+import { serverChecks, versions } from '../api/designer';
 import { isLocal, problemsOf } from '../checks/all';
 import { useSurroundings, useWorkflow } from './context';
 import { useEnglish } from './english';
@@ -9,7 +10,7 @@ import { foundOf } from './problems';
 import { whenStill } from './still';
 
 /** What the checks say of the drawing: what the last stroke left open as soon as typing or dragging rests, everything else as soon as the host answers. What the host said stays until its next answer. */
-export function useChecks(): { readonly found: Found; readonly known: boolean } {
+export function useChecks(id: string): { readonly found: Found; readonly known: boolean } {
   const workflow = useWorkflow();
   const { kinds } = useSurroundings();
   const [answer, setAnswer] = useState<{ readonly of: unknown; readonly problems: readonly Problem[] }>({
@@ -49,9 +50,24 @@ export function useChecks(): { readonly found: Found; readonly known: boolean } 
   }, [workflow]);
   const local = useMemo(() => problemsOf(settled, kinds), [settled, kinds]);
   const english = useEnglish();
-  const found = useMemo(
-    () => foundOf([...local, ...answer.problems.filter((problem) => !isLocal(problem.check))], english),
-    [local, answer.problems, english],
-  );
-  return { found, known: answer.of !== undefined };
+  const inUse = useProblemsInUse(id);
+  const found = useMemo(() => {
+    const fromHost = inUse === undefined ? [] : answer.problems.filter((problem) => !isLocal(problem.check));
+    return foundOf([...local, ...fromHost], english, inUse);
+  }, [local, answer.problems, english, inUse]);
+  return { found, known: answer.of !== undefined && inUse !== undefined };
+}
+
+/** The problems of the version in use; undefined until the host has answered. */
+function useProblemsInUse(id: string): readonly Problem[] | undefined {
+  const [problems, setProblems] = useState<readonly Problem[]>();
+  useEffect(() => {
+    const load = async (): Promise<readonly Problem[]> => {
+      const published = (await versions(id)).find((version) => version.state === 'published');
+      return published === undefined ? [] : serverChecks(await openVersion(published.id));
+    };
+    // without an answer, every warning is shown as new
+    load().then(setProblems, () => setProblems([]));
+  }, [id]);
+  return problems;
 }

@@ -311,3 +311,17 @@ it('takes the words out of HTML', () => {
     'Chào\nanh & chị\nmai',
   );
 });
+
+it.each([
+  ['a step that races', step('RunTask', 'meet', { customProperties: { mergeMode: 'Race' } }), 'WaitAny'],
+  ['a join without a mode', step('FlowJoin', 'meet'), 'WaitAny'],
+  ['a join with a mode', step('FlowJoin', 'meet', { mode: literal('WaitAll') }), 'WaitAll'],
+  ['an ordinary step', step('RunTask', 'meet'), 'WaitAllActive'],
+])('joins two branches at %s as Elsa does', (_, meet, mode) => {
+  const file = drawn(
+    [step('Start', 'start'), step('RunTask', 'left'), step('RunTask', 'right'), meet],
+    [line('start', 'left'), line('start', 'right'), line('left', 'meet'), line('right', 'meet')],
+  );
+  const joins = activitiesOf(take(file).workflow).filter((activity) => activity.type === 'Elsa.FlowJoin');
+  expect(joins.map((join) => join['mode'])).toEqual([literal(mode)]);
+});

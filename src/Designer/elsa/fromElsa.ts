@@ -9,7 +9,7 @@ import { activitiesOf, connectionsOf, portOf, positionOf, procedureOf } from '..
 import { words } from '../words/say';
 import { answersIn } from './answers';
 import type { Nearest } from './nearest';
-import { nearestOf } from './nearest';
+import { joining, nearestOf } from './nearest';
 import { Across, Down, placed, runsAcross } from './places';
 import { asToday, shortType, waysOf, withoutScripts } from './reading';
 import type { Became } from './steps';
@@ -111,21 +111,23 @@ function fromElsa(file: Workflow, kinds: Kinds, at: string): FromElsa {
       .flatMap((piece) => piece.steps)
       .map(({ activity }): [string, string] => [activity.id, activity.type]),
   );
-  // Elsa's own word for a step that runs once for each branch
-  const cascades = new Set(
-    objectsOf(root.activities)
-      .filter((each) => objectOf(each['customProperties'])['mergeMode'] === 'Cascade')
-      .map((each) => drawn.pieces.get(stringOf(each['id']))?.first ?? ''),
-  );
+  const merging = (mode: string): ReadonlySet<string> =>
+    new Set(
+      objectsOf(root.activities)
+        .filter((step) => objectOf(step['customProperties'])['mergeMode'] === mode)
+        .map((step) => drawn.pieces.get(stringOf(step['id']))?.first ?? ''),
+    );
+  const runsForEachBranch = merging('Cascade');
+  const takesFirstBranch = merging('Race');
   const flow = drawnOut(
     drawn.lines,
     types,
-    (kind, _, ways) => {
+    (kind, step, ways) => {
       if (kind === 'join') {
         added.push(text('thêm bước gộp ở chỗ các nhánh song song gặp nhau', 'a join where parallel branches meet'));
-        return between('Elsa.FlowJoin', text('Chờ các nhánh', 'Wait for the branches'), {
-          mode: { typeName: null, expression: { type: 'Literal', value: 'WaitAllActive' } },
-        });
+        return takesFirstBranch.has(step)
+          ? between('Elsa.FlowJoin', text('Nhánh đến trước', 'The first branch'), joining('WaitAny'))
+          : between('Elsa.FlowJoin', text('Chờ các nhánh', 'Wait for the branches'), joining('WaitAllActive'));
       }
       added.push(text('thêm bước tách ở chỗ một lối dẫn đến nhiều bước', 'a fork where one way led to several steps'));
       const fork = between('Elsa.FlowFork', text('Làm song song', 'Side by side'), {
@@ -136,7 +138,7 @@ function fromElsa(file: Workflow, kinds: Kinds, at: string): FromElsa {
       );
       return { ...fork, metadata: { ...fork.metadata, ports: labels } };
     },
-    (step) => !cascades.has(step),
+    (step) => !runsForEachBranch.has(step),
   );
 
   const sketch = new Sketch([...here], [...flow.lines]);

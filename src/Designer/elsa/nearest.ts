@@ -23,6 +23,10 @@ export interface Nearest {
   readonly called?: Text;
 }
 
+export const joining = (mode: 'WaitAny' | 'WaitAllActive'): JsonObject => ({
+  mode: { typeName: null, expression: { type: 'Literal', value: mode } },
+});
+
 const same = (port: string): string => port;
 const always = (port: string) => (): string => port;
 const brief = (words: string): string => {
@@ -332,10 +336,12 @@ export function nearestOf(activity: JsonObject, type: string, ports: readonly st
             return item;
           }),
         };
+  // a join without a mode takes the first branch in Elsa, and would wait for all here
+  const mode = type === 'Elsa.FlowJoin' && own['mode'] === undefined ? joining('WaitAny') : {};
   const missing = type === 'Elsa.FlowDecision' && own['condition'] === undefined;
   return {
     type,
-    own: { ...own, ...cases },
+    own: { ...own, ...cases, ...mode },
     port: same,
     ...(scripts.length > 0 ? { did: script(scripts.join('; ')) } : {}),
     ...(scripts.length > 0 || missing

@@ -4,7 +4,7 @@ import type { Kinds } from '../model/kinds';
 import { portsOf } from '../model/kinds';
 import type { Activity } from '../model/workflow';
 import type { Nearest } from './nearest';
-import { aroundOf, beginningOf, isTrigger, nearestOf } from './nearest';
+import { aroundOf, beginningOf, isTrigger, joining, nearestOf } from './nearest';
 import { said, shortType, waysOf } from './reading';
 
 export interface Leaving {
@@ -170,11 +170,7 @@ export function unfolding(
       const any = stringOf(activity['joinMode']) === 'WaitAny' || said(activity, 'joinMode')?.words === 'WaitAny';
       const join = make(
         { type: 'Elsa.FlowJoin' },
-        {
-          type: 'Elsa.FlowJoin',
-          own: { mode: { typeName: null, expression: { type: 'Literal', value: any ? 'WaitAny' : 'WaitAllActive' } } },
-          port: (port) => port,
-        },
+        { type: 'Elsa.FlowJoin', own: joining(any ? 'WaitAny' : 'WaitAllActive'), port: (port) => port },
       );
       steps.push({ activity: join, column: 0, row: rows });
       lines.push(...exits.map((exit) => ({ ...exit, to: join.id })));

@@ -1,7 +1,8 @@
 import { Icon } from '../icons/Icon';
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, listOf, stringOf } from '../model/json';
-import { conditionWords, isRows, operatorWords, rowFieldsOf } from '../words/describe';
+import { isRows, rowFieldsOf } from '../words/describe';
+import { conditionWords, operatorWords } from '../words/sentences';
 import { t, words } from '../words/say';
 import { Field } from './fields';
 import type { Edits, Frame } from './frame';
@@ -32,7 +33,7 @@ export function ConditionField({
   readonly edits: Edits;
   readonly rows?: Frame['fields'];
 }) {
-  const { locked, paths } = useFrame();
+  const { locked, paths, vocabulary } = useFrame();
   const { value } = edits;
   return (
     <Field label={label} path={edits.path} {...(help === undefined ? {} : { help })}>
@@ -54,7 +55,7 @@ export function ConditionField({
             <Condition edits={edits} remove={() => edits.change(undefined)} {...(rows === undefined ? {} : { rows })} />
             <p className="in-words">
               {t('Nghĩa là: ', 'That is: ')}
-              {conditionWords(value, paths)}
+              {conditionWords(value, { paths, vocabulary })}
             </p>
           </div>
         )

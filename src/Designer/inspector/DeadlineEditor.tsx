@@ -2,7 +2,7 @@ import { Icon } from '../icons/Icon';
 import type { JsonObject } from '../model/json';
 import { isObject, objectsOf, stringOf } from '../model/json';
 import { textOf } from '../model/text';
-import { conditionWords } from '../words/describe';
+import { conditionWords } from '../words/sentences';
 import { t } from '../words/say';
 import { ConditionField } from './ConditionEditor';
 import { CheckField, SelectField } from './fields';
@@ -152,7 +152,7 @@ function Drawn({ edits, value }: { readonly edits: Edits; readonly value: JsonOb
 
 /** From which day it is counted, also where that depends on the case. */
 function Start({ own }: { readonly own: Edits<JsonObject> }) {
-  const { paths } = useFrame();
+  const { paths, vocabulary } = useFrame();
   const value = own.value ?? {};
   return (
     <>
@@ -168,7 +168,7 @@ function Start({ own }: { readonly own: Edits<JsonObject> }) {
           path={`${own.path}.when`}
           name={t('Các trường hợp', 'Cases')}
           change={(next, burst) => at(own, 'when').change(next.length === 0 ? undefined : next, burst)}
-          summary={(each) => conditionWords(each['when'], paths)}
+          summary={(each) => conditionWords(each['when'], { paths, vocabulary })}
           fresh={() => ({ when: { field: '', op: 'is', value: '' }, from: 'today' })}
           addLabel={t('Thêm trường hợp', 'Add a case')}
           body={(item) => (

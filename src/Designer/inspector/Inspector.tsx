@@ -14,15 +14,8 @@ import { isSpokenOf } from '../model/spoken';
 import { free, kebab, textOf, withTextIn } from '../model/text';
 import type { Activity } from '../model/workflow';
 import { activitiesOf, activityOf, labelOf, notesOf, unwrapped } from '../model/workflow';
-import {
-  conditionWords,
-  deadlineWords,
-  effectWords,
-  pathsFor,
-  ruleWords,
-  termWords,
-  whoWords,
-} from '../words/describe';
+import { deadlineWords, effectWords, pathsFor, ruleWords, whoWords } from '../words/describe';
+import { conditionWords, termWords } from '../words/sentences';
 import { t, words } from '../words/say';
 import { AreaField, TextField } from './fields';
 import type { Edits, Frame } from './frame';
@@ -442,7 +435,11 @@ function summaryOf(input: Input, activity: Activity, kind: StepKind | undefined,
         .map((effect) => effectWords(effect, vocabulary))
         .join('; ');
     case 'condition':
-      return input.asks === undefined ? conditionWords(value, paths) : value === undefined ? '' : t('đã đặt', 'set');
+      return input.asks === undefined
+        ? conditionWords(value, { paths, vocabulary })
+        : value === undefined
+          ? ''
+          : t('đã đặt', 'set');
     case 'cases':
       return count(value, t('trường hợp', 'cases'));
     case 'branches':
@@ -450,7 +447,7 @@ function summaryOf(input: Input, activity: Activity, kind: StepKind | undefined,
     case 'list':
       return count(value, t('dòng', 'rows'));
     case 'term':
-      return value === undefined ? '' : termWords(value, paths);
+      return value === undefined ? '' : termWords(value, { paths, vocabulary });
     case 'document':
       return words(textOf(value));
     case 'mail':

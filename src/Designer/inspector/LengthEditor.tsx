@@ -1,7 +1,8 @@
 import { useId } from 'react';
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, listOf, objectsOf, stringOf } from '../model/json';
-import { conditionWords, lengthWords, unitWords } from '../words/describe';
+import { lengthWords, unitWords } from '../words/describe';
+import { conditionWords } from '../words/sentences';
 import { t, words } from '../words/say';
 import { ConditionField } from './ConditionEditor';
 import { CheckField, Field } from './fields';
@@ -79,7 +80,7 @@ export const withUsual = (lasts: Json | undefined, usual: JsonObject): Json => l
 
 /** Lengths that hold in place of the usual one. */
 export function OtherLengths({ edits }: { readonly edits: Edits }) {
-  const { paths } = useFrame();
+  const { paths, vocabulary } = useFrame();
   const usual = usualOf(edits.value);
   return (
     <>
@@ -91,7 +92,7 @@ export function OtherLengths({ edits }: { readonly edits: Edits }) {
           name={t('Thời gian khác', 'Other lengths')}
           change={(next, burst) => edits.change(lastsOf(usual, next), burst)}
           summary={(each) => lengthWords(each)}
-          detail={(each) => conditionWords(each['when'], paths)}
+          detail={(each) => conditionWords(each['when'], { paths, vocabulary })}
           fresh={() => ({ amount: 5, unit: 'working-days', when: { field: '', op: 'is', value: '' } })}
           addLabel={t('Thêm thời gian khác', 'Add another length')}
           body={(item) => (

@@ -1,6 +1,6 @@
 import { isObject, objectOf, objectsOf, stringOf } from '../model/json';
 import type { JsonObject } from '../model/json';
-import { conditionWords } from '../words/describe';
+import { conditionWords } from '../words/sentences';
 import { t, words } from '../words/say';
 import { ConditionField } from './ConditionEditor';
 import { SelectField } from './fields';
@@ -29,7 +29,7 @@ const everyOf = (opening: JsonObject): string => (isObject(opening['every']) ? r
 
 /** Cases that are opened by themselves, period by period, for everybody in scope. */
 export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
-  const { paths } = useFrame();
+  const { paths, vocabulary } = useFrame();
   return (
     <ListEditor
       value={objectsOf(edits.value)}
@@ -39,7 +39,7 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
       summary={(opening) =>
         words(recurrences.find((each) => each.id === everyOf(opening))?.label ?? { vi: 'Một lần', en: 'Once' })
       }
-      detail={(opening) => conditionWords(opening[scopeOf(opening)], paths)}
+      detail={(opening) => conditionWords(opening[scopeOf(opening)], { paths, vocabulary })}
       fresh={() => ({
         organisations: { field: 'organisation.type', op: 'is', value: 'cell' },
         every: 'month',

@@ -5,7 +5,8 @@ import type { Json, JsonObject } from '../model/json';
 import { isObject, objectOf, objectsOf, stringOf } from '../model/json';
 import { free, textOf } from '../model/text';
 import { matterOf, procedureOf, withProcedure } from '../model/workflow';
-import { conditionWords, deadlineWords, whoWords } from '../words/describe';
+import { deadlineWords, whoWords } from '../words/describe';
+import { conditionWords } from '../words/sentences';
 import { t, words } from '../words/say';
 import { ConditionField } from './ConditionEditor';
 import { FeedEditor } from './FeedEditor';
@@ -171,7 +172,7 @@ export function ProcedureInspector() {
           detail={(line) =>
             [
               line['required'] === true ? t('phải có', 'required') : t('nếu có', 'if any'),
-              line['when'] === undefined ? '' : conditionWords(line['when'], paths),
+              line['when'] === undefined ? '' : conditionWords(line['when'], { paths, vocabulary }),
             ]
               .filter(Boolean)
               .join(' · ')
@@ -440,7 +441,7 @@ export function ProcedureInspector() {
         summary={counted(Object.keys(objectOf(procedure['terms'])), t('giá trị', 'values'))}
         path="terms"
       >
-        <Terms edits={at(own, 'terms')} />
+        <Terms procedure={own} />
       </Section>
       <Section title={t('Bản ghi JSON', 'As JSON')} whileOpen>
         <JsonEditor

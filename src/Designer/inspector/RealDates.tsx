@@ -4,7 +4,7 @@ import { reckonDeadline } from '../api/designer';
 import { ApiFailure } from '../api/http';
 import { whenStill } from '../editor/still';
 import type { Json, JsonObject } from '../model/json';
-import { isObject, stringOf } from '../model/json';
+import { isList, isObject, stringOf } from '../model/json';
 import { pathWords } from '../words/describe';
 import { day, t, words } from '../words/say';
 import { useFrame } from './frame';
@@ -19,6 +19,13 @@ const asked = ({ rule, due, lasts, from, ladder, remind, statutory }: JsonObject
   statutory: statutory === true,
 });
 
+/** Whether a field, a rule or an amount is still to be chosen. The host would only refuse to count. */
+function hasGap(value: Json | undefined): boolean {
+  if (isList(value)) return value.some(hasGap);
+  if (!isObject(value)) return value === '';
+  return ('unit' in value && value['amount'] === undefined) || Object.values(value).some(hasGap);
+}
+
 /** The dates that a deadline would have, counted from days that are tried out: also where a formula finds them. */
 export function RealDates({ deadline }: { readonly deadline: JsonObject }) {
   const { vocabulary, paths } = useFrame();
@@ -26,7 +33,8 @@ export function RealDates({ deadline }: { readonly deadline: JsonObject }) {
   const [given, setGiven] = useState<Readonly<Record<string, Json>>>({});
   const [reckoned, setReckoned] = useState<Reckoned | string>();
   const drawn = asked(deadline);
-  const hasLength = drawn['rule'] !== undefined || drawn['due'] !== undefined || drawn['lasts'] !== undefined;
+  const length = drawn['rule'] ?? drawn['due'] ?? drawn['lasts'];
+  const hasLength = length !== undefined && !hasGap(length);
   const asks = typeof reckoned === 'object' ? reckoned.asks : [];
   const isNumber = (path: string): boolean => paths.get(path)?.type === 'number';
   const valueOf = (path: string): Json => given[path] ?? (isNumber(path) ? 1 : start);

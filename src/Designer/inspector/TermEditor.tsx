@@ -4,6 +4,7 @@ import type { Option } from '../model/kinds';
 import { Icon } from '../icons/Icon';
 import { isRows } from '../words/describe';
 import { t, words } from '../words/say';
+import { termWords } from '../words/sentences';
 import { ConditionField } from './ConditionEditor';
 import { Field } from './fields';
 import type { Edits, Frame } from './frame';
@@ -193,28 +194,35 @@ export function Term({
   readonly rows?: Frame['fields'];
   readonly type?: string;
 }) {
-  const { locked } = useFrame();
+  const { locked, paths, vocabulary } = useFrame();
   const term = edits.value;
   const form = formOf(term);
+  // some computations can only be written in a file; here they are read, or replaced by another
+  const hasNoEditor = isObject(term) && Object.keys(term).length > 0 && !(form in term);
   const rowsProps = rows === undefined ? {} : { rows };
   return (
     <div className="term">
       <select
         aria-label={t(`${label}: cách tính`, `${label}: how it comes about`)}
-        value={form}
+        value={hasNoEditor ? '' : form}
         disabled={locked}
         onChange={(event) => {
           const next = forms.find((each) => each === event.target.value);
           if (next !== undefined) edits.change(fresh(next, term));
         }}
       >
+        {hasNoEditor && <option value="">{t('công thức có sẵn', 'a given formula')}</option>}
         {forms.map((each) => (
           <option key={each} value={each}>
             {formWords[each]}
           </option>
         ))}
       </select>
-      <Body id={id} label={label} edits={edits} form={form} rowsProps={rowsProps} type={type} />
+      {hasNoEditor ? (
+        <p className="hint">{termWords(term, { paths, vocabulary })}</p>
+      ) : (
+        <Body id={id} label={label} edits={edits} form={form} rowsProps={rowsProps} type={type} />
+      )}
     </div>
   );
 }

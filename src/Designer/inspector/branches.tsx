@@ -3,7 +3,7 @@ import type { JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf, stringsOf, withValueAt } from '../model/json';
 import { free, kebab } from '../model/text';
 import { activityOf } from '../model/workflow';
-import { conditionWords } from '../words/describe';
+import { conditionWords } from '../words/sentences';
 import { t } from '../words/say';
 import { ConditionField } from './ConditionEditor';
 import { Field, TextField } from './fields';
@@ -13,7 +13,7 @@ import { ListEditor } from './ListEditor';
 
 /** The ways of a switch: each its condition, taken in this order. */
 export function CasesEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
-  const { paths } = useFrame();
+  const { paths, vocabulary } = useFrame();
   const value = objectsOf(edits.value);
   const labels = new Set(value.map((each) => stringOf(each['label'])));
   return (
@@ -23,7 +23,7 @@ export function CasesEditor({ edits, name }: { readonly edits: Edits; readonly n
       path={edits.path}
       name={name}
       summary={(each) => stringOf(each['label'])}
-      detail={(each) => conditionWords(objectOf(each['condition'])['value'], paths)}
+      detail={(each) => conditionWords(objectOf(each['condition'])['value'], { paths, vocabulary })}
       fresh={() => ({
         label: free('nhanh', labels),
         condition: { type: 'Condition', value: { field: '', op: 'is', value: '' } },

@@ -324,8 +324,8 @@ describe('conditions', () => {
   it('are rows that are edited inside what Elsa wraps around them, and said in words', () => {
     const session = show(read('admission'), 'is-readmission');
     const section = open('Condition');
-    expect(within(section).getByText(/Nghĩa là/).textContent).toContain(
-      'Đã từng là đảng viên (Lập hồ sơ đề nghị xét kết nạp) là có',
+    expect(within(section).getByText(/Nghĩa là/).textContent).toBe(
+      'Nghĩa là: Đã từng là đảng viên (Lập hồ sơ đề nghị xét kết nạp)',
     );
     fireEvent.change(within(section).getByLabelText('Giá trị'), { target: { value: 'false' } });
     expect(valueAt(step(session, 'is-readmission'), ['condition'])).toEqual({

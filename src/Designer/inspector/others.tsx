@@ -7,7 +7,8 @@ import type { Option } from '../model/kinds';
 import { foundBy, outcomesOf } from '../model/kinds';
 import { free, textOf } from '../model/text';
 import { activityOf, procedureOf } from '../model/workflow';
-import { conditionWords, effectWords, isRows, rowFieldsOf } from '../words/describe';
+import { effectWords, isRows, rowFieldsOf } from '../words/describe';
+import { conditionWords } from '../words/sentences';
 import { t, words } from '../words/say';
 import { ConditionField } from './ConditionEditor';
 import { CheckField, Field, ManyField, SelectField, TextField, TextPair } from './fields';
@@ -94,7 +95,7 @@ export function StepDossierEditor({ edits, name }: { readonly edits: Edits; read
 
 /** Conditions that must hold before an outcome is taken; else the sentence stands at the field. */
 export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
-  const { fields, paths, workflow, step, kinds } = useFrame();
+  const { fields, paths, workflow, step, kinds, vocabulary } = useFrame();
   const outcomes = useOutcomes();
   const value = objectsOf(edits.value);
   const activity = step === undefined ? undefined : activityOf(workflow, step);
@@ -109,7 +110,7 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
       path={edits.path}
       name={name}
       summary={(check) => words(textOf(check)) || stringOf(check['id'])}
-      detail={(check) => conditionWords(check['that'], paths)}
+      detail={(check) => conditionWords(check['that'], { paths, vocabulary })}
       fresh={() => ({
         id: free('dieu-kien', new Set(value.map((each) => stringOf(each['id'])))),
         outcomes: outcomes.slice(0, 1).map((each) => each.id),

@@ -2,13 +2,15 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import { Icon } from '../icons/Icon';
-import type { JsonObject } from '../model/json';
+import type { Json, JsonObject } from '../model/json';
 import { isObject, objectOf, objectsOf, stringsOf, withValueAt } from '../model/json';
+import { termNameOf } from '../model/terms';
 import { camel } from '../model/text';
-import { formPaths, termWords } from '../words/describe';
-import { t } from '../words/say';
+import { formPaths } from '../words/describe';
+import { termWords } from '../words/sentences';
+import { t, words } from '../words/say';
 import { ConditionField } from './ConditionEditor';
-import { Field } from './fields';
+import { Field, TextObject } from './fields';
 import type { Edits } from './frame';
 import { FrameContext, at, useFrame } from './frame';
 import { enter } from './reach';
@@ -105,15 +107,20 @@ export function Ids({ label, edits }: { readonly label: string; readonly edits: 
 }
 
 /** Values that are computed in one place and named in many. */
-export function Terms({ edits }: { readonly edits: Edits }) {
-  const { locked, paths } = useFrame();
+export function Terms({ procedure }: { readonly procedure: Edits<JsonObject> }) {
+  const { locked, paths, vocabulary } = useFrame();
+  const edits = at(procedure, 'terms');
+  const whole = procedure.value ?? {};
+  const nameOf = (key: string): string => words(termNameOf(whole, key));
+  const put = (key: string, term: Json | undefined, called: Json | undefined, burst?: string): void =>
+    procedure.change(withValueAt(withValueAt(whole, ['terms', key], term), ['termNames', key], called), burst);
   const [name, setName] = useState('');
   const value = objectOf(edits.value);
   const id = camel(name);
   const add = (row: HTMLElement | null) => {
     if (id === '' || id in value) return;
     flushSync(() => {
-      edits.change({ ...value, [id]: 'today' });
+      put(id, 'today', { vi: name.trim() });
       setName('');
     });
     const control = row?.previousElementSibling?.querySelector('select');
@@ -126,24 +133,28 @@ export function Terms({ edits }: { readonly edits: Edits }) {
           <summary>
             <Icon name="chevronRight" size={16} />
             <span className="item-words">
-              <span className="mono">{key}</span>
-              <small>{termWords(term, paths)}</small>
+              <span>{nameOf(key)}</span>
+              <small>{termWords(term, { paths, vocabulary })}</small>
             </span>
           </summary>
           <Term
-            label={key}
+            label={nameOf(key)}
             edits={{
               value: term,
               path: `terms.${key}`,
               change: (next, burst) => edits.change({ ...value, [key]: next ?? '' }, burst),
             }}
           />
+          <TextObject
+            label={t('Tên gọi', 'Name')}
+            edits={{
+              value: objectOf(whole['termNames'])[key],
+              path: `termNames.${key}`,
+              change: (called, burst) => put(key, term, called, burst && `${key}.${burst}`),
+            }}
+          />
           {!locked && (
-            <button
-              type="button"
-              className="pick small"
-              onClick={() => edits.change(withValueAt(value, [key], undefined))}
-            >
+            <button type="button" className="pick small" onClick={() => put(key, undefined, undefined)}>
               <Icon name="trash" size={14} />
               {t('Bỏ giá trị này', 'Remove this value')}
             </button>

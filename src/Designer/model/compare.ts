@@ -26,6 +26,7 @@ export const ofProcedure: Readonly<Record<string, Text>> = {
   matter: { vi: 'việc theo bảng thẩm quyền', en: 'matter of the competence table' },
   start: { vi: 'ai bắt đầu', en: 'who starts' },
   terms: { vi: 'giá trị tính sẵn', en: 'named values' },
+  termNames: { vi: 'tên các giá trị tính sẵn', en: 'names of the named values' },
   dossier: { vi: 'danh mục giấy tờ', en: 'dossier' },
   spans: { vi: 'thời hạn nhiều bước', en: 'spans' },
   interrupts: { vi: 'sự việc giữa chừng', en: 'interrupts' },

@@ -2,6 +2,7 @@ import type { Json, JsonObject, Path } from './json';
 import { isList, isObject, objectOf, objectsOf, same, stringOf, stringsOf, withValueAt } from './json';
 import type { Kinds, StepKind } from './kinds';
 import { portsOf } from './kinds';
+import { termsUsedBy, withMissingTerms } from './terms';
 import type { Text } from './text';
 import { free, kebab } from './text';
 import type { Activity, Connection, Point, Workflow } from './workflow';
@@ -258,12 +259,20 @@ export interface Clip {
   readonly procedures: 1;
   readonly activities: readonly Activity[];
   readonly connections: readonly Connection[];
+  /** The named values that the steps use. Another procedure may not have them. */
+  readonly terms?: JsonObject;
+  readonly termNames?: JsonObject;
 }
 
 export const copied = (workflow: Workflow, ids: ReadonlySet<string>): Clip => ({
   procedures: 1,
   activities: activitiesOf(workflow).filter((each) => ids.has(each.id)),
   connections: connectionsOf(workflow).filter((line) => ids.has(line.source.activity) && ids.has(line.target.activity)),
+  terms: termsUsedBy(
+    activitiesOf(workflow).filter((step) => ids.has(step.id)),
+    objectOf(procedureOf(workflow)['terms']),
+  ),
+  termNames: objectOf(procedureOf(workflow)['termNames']),
 });
 
 export function readClip(words: string): Clip | undefined {
@@ -276,7 +285,15 @@ export function readClip(words: string): Clip | undefined {
     const connections = objectsOf(value['connections']).filter(
       (each) => isObject(each['source']) && isObject(each['target']),
     ) as unknown as readonly Connection[];
-    return activities.length === 0 ? undefined : { procedures: 1, activities, connections };
+    return activities.length === 0
+      ? undefined
+      : {
+          procedures: 1,
+          activities,
+          connections,
+          terms: objectOf(value['terms']),
+          termNames: objectOf(value['termNames']),
+        };
   } catch {
     return undefined;
   }
@@ -309,8 +326,10 @@ export function paste(
     source: { ...line.source, activity: ids.get(line.source.activity) ?? line.source.activity },
     target: { ...line.target, activity: ids.get(line.target.activity) ?? line.target.activity },
   }));
+  const terms = renamed.reduce<Json>((all, [from, to]) => speakingOf(all, from, to), clip.terms ?? {});
+  const withTerms = withMissingTerms(workflow, objectOf(terms), clip.termNames ?? {});
   return {
-    workflow: withConnections(withActivities(workflow, [...activitiesOf(workflow), ...activities]), [
+    workflow: withConnections(withActivities(withTerms, [...activitiesOf(workflow), ...activities]), [
       ...connectionsOf(workflow),
       ...connections,
     ]),

@@ -47,6 +47,7 @@ const holders = new Set([
   'document',
   'start',
   'terms',
+  'termNames',
   'together',
   'procedure',
   'customProperties',

@@ -6,6 +6,7 @@ import { kindsOf } from '../model/kinds';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf } from '../model/workflow';
 import { rowsOf } from './rows';
+import { shipped, shippedKinds } from '../test/shipped';
 
 const admission = JSON.parse(
   readFileSync(join(import.meta.dirname, '../../../workflows/admission/workflow.json'), 'utf8'),
@@ -61,4 +62,24 @@ it('shows a way that leads nowhere, and steps that nothing leads to', () => {
 
 it('does not run in circles', () => {
   expect(rowsOf(connect('cv', 'accept', 'start')(admission), kinds).length).toBeGreaterThan(0);
+});
+
+it('keeps the main way when an exception leads to a side way', () => {
+  const changed = connect('cell-decision', 'overdue', 'conclusion')(shipped('member-discipline'));
+  expect(rowsOf(changed, shippedKinds).find((row) => row.key === 'disciplined')?.level).toBe(1);
+});
+
+it.each([
+  ['recognition', 'recognised'],
+  ['member-rating', 'rated'],
+  ['badge', 'awarded'],
+])('leads the main way of %s to its first result', (id, end) => {
+  expect(rowsOf(shipped(id), shippedKinds).find((row) => row.key === end)?.level).toBe(1);
+});
+
+it('numbers the main way first', () => {
+  const steps = rowsOf(shipped('member-discipline'), shippedKinds).filter((row) => row.kind === 'step');
+  const main = steps.slice(0, steps.findIndex((row) => row.id === 'disciplined') + 1).filter((row) => row.level === 1);
+  expect(main.map((row) => row.id)).toContain('verify');
+  expect(main.map((row) => row.number)).toEqual(main.map((_, index) => index + 1));
 });

@@ -1,7 +1,8 @@
+import { stringsOf } from '../model/json';
 import type { Kinds, Port } from '../model/kinds';
 import { portsOf } from '../model/kinds';
 import type { Activity, Workflow } from '../model/workflow';
-import { activitiesOf, activityOf, connectionsOf, portOf } from '../model/workflow';
+import { activitiesOf, activityOf, connectionsOf, portOf, unwrapped } from '../model/workflow';
 
 /** A line of the outline: a step under the way that leads to it, or a way that leads to a step that stands elsewhere. */
 export type Row =
@@ -53,7 +54,7 @@ export function parentOf(rows: readonly Row[], row: Row): Row | undefined {
 
 /**
  * The procedure as an indented list. The straight way stays on one level, read from top to bottom; every other way is a line of its own with what follows one level deeper.
- * A step stands once, where it is met first; later ways name it. Steps that nothing leads to come last.
+ * The straight way is numbered first. A step stands once, where it is met first; later ways name it. Steps that nothing leads to come last.
  */
 export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
   const rows: Row[] = [];
@@ -90,6 +91,14 @@ export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
     );
   };
 
+  // the main way takes another port where the straight one would miss the procedure's first result
+  const end = mainEndOf(workflow);
+  const towardsEnd = (activity: Activity): string | undefined => {
+    const straight = onwards(activity);
+    if (end === undefined || met.has(end)) return straight;
+    const candidates = [straight, ...waysOf(activity).map((port) => target(activity, port))];
+    return candidates.find((id) => id !== undefined && !met.has(id) && reach(workflow, id, met).has(end)) ?? straight;
+  };
   const walk = (first: string, level: number): void => {
     const trunk: Activity[] = [];
     for (let id: string | undefined = first; id !== undefined && !met.has(id);) {
@@ -97,7 +106,7 @@ export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
       if (activity === undefined) break;
       met.add(id);
       trunk.push(activity);
-      id = onwards(activity);
+      id = towardsEnd(activity);
     }
     trunk.forEach((activity, index) => {
       const { id } = activity;
@@ -107,14 +116,7 @@ export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
       const shown = ports.filter(
         (port) => port !== straight || target(activity, port) !== after || (after === undefined && port.needsLine),
       );
-      rows.push({
-        kind: 'step',
-        key: id,
-        id,
-        level,
-        number: rows.filter((row) => row.kind === 'step').length + 1,
-        hasChildren: shown.length > 0,
-      });
+      rows.push({ kind: 'step', key: id, id, level, number: [...met].indexOf(id) + 1, hasChildren: shown.length > 0 });
       for (const port of shown) {
         const to = target(activity, port);
         const opens = to !== undefined && !met.has(to);
@@ -130,6 +132,12 @@ export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
   return rows;
 }
 
+function mainEndOf(workflow: Workflow): string | undefined {
+  const [result] = stringsOf(workflow['outcomes']);
+  const ends = activitiesOf(workflow).filter((step) => step.type === 'Elsa.Finish');
+  return (ends.find((step) => (unwrapped(step['result']) ?? step.id) === result) ?? ends[0])?.id;
+}
+
 /** The first step that every branch comes to; a branch may lead straight to it. */
 function meeting(
   workflow: Workflow,
@@ -143,12 +151,12 @@ function meeting(
 }
 
 function reach(workflow: Workflow, start: string, met: ReadonlySet<string>): ReadonlySet<string> {
+  const targets = new Map<string, readonly string[]>();
+  for (const { source, target } of connectionsOf(workflow))
+    targets.set(source.activity, [...(targets.get(source.activity) ?? []), target.activity]);
   const found = new Set([start]);
   for (const id of found) {
-    for (const line of connectionsOf(workflow)) {
-      const to = line.target.activity;
-      if (line.source.activity === id && !met.has(to)) found.add(to);
-    }
+    for (const to of targets.get(id) ?? []) if (!met.has(to)) found.add(to);
   }
   return found;
 }

@@ -28,6 +28,11 @@ export const exportJson = (workflow: Workflow): void =>
     ),
     fileName(workflow, 'json'),
   );
+export async function exportBpmn(workflow: Workflow, surroundings: Surroundings): Promise<void> {
+  const { toBpmn } = await import('../bpmn/toBpmn');
+  save(new Blob([toBpmn(workflow, surroundings)], { type: 'application/xml' }), fileName(workflow, 'bpmn'));
+}
+
 export const exportSvg = (workflow: Workflow, surroundings: Surroundings): void =>
   save(new Blob([svgOf(workflow, surroundings).svg], { type: 'image/svg+xml' }), fileName(workflow, 'svg'));
 

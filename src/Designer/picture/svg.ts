@@ -6,7 +6,8 @@ import { iconInner } from '../icons/Icon';
 import { iconOf, isControl } from '../icons/kinds';
 import type { Workflow } from '../model/workflow';
 import { labelOf, nameOf } from '../model/workflow';
-import { deadlineWords, doneBy } from '../words/describe';
+import { deadlineWords } from '../words/describe';
+import { doneBy } from '../words/sentences';
 import { words } from '../words/say';
 
 const escape = (value: string): string =>

@@ -19,7 +19,7 @@ import { folded } from '../model/text';
 import { moment, number, t, words } from '../words/say';
 import { Import } from './Import';
 import type { Importing } from './importing';
-import { lookedAt, readImport } from './importing';
+import { readImport } from './importing';
 import { NewProcedure } from './NewProcedure';
 import { Retire } from './Retire';
 
@@ -94,20 +94,15 @@ export function ProceduresPage() {
 
   const take = async (chosen: File): Promise<void> => {
     setSaid(undefined);
-    const read = await readImport(chosen);
-    if (typeof read === 'string') {
-      setSaid({ words: read, bad: true });
-      return;
-    }
     try {
-      setImporting(
-        await lookedAt(read, chosen.name, {
-          ids: items?.map((each) => each.definitionId) ?? [],
-          kinds,
-          open: async (id) => (await openDraft(id)).workflow,
-          now: new Date().toISOString(),
-        }),
-      );
+      const read = await readImport(chosen, {
+        ids: items?.map((each) => each.definitionId) ?? [],
+        kinds,
+        open: async (id) => (await openDraft(id)).workflow,
+        now: new Date().toISOString(),
+      });
+      if (typeof read === 'string') setSaid({ words: read, bad: true });
+      else setImporting(read);
     } catch (reason) {
       setSaid({ words: sentence(reason), bad: true });
     }
@@ -145,7 +140,7 @@ export function ProceduresPage() {
       <input
         ref={file}
         type="file"
-        accept=".json,application/json"
+        accept=".json,.bpmn,.xml,application/json"
         hidden
         data-import
         aria-label={t('Tệp quy trình', 'File of a procedure')}

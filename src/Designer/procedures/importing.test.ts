@@ -3,8 +3,10 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Workflow } from '../model/workflow';
 import type { House } from './importing';
+import { repositoryFile, shippedKinds } from '../test/shipped';
 import { lookedAt, readImport, workflowIn } from './importing';
 
+const emptyHouse = { ids: [], kinds: shippedKinds, open: () => Promise.reject(new Error('no draft')), now: '' };
 const admission = readFileSync(join(import.meta.dirname, '../../../workflows/admission/workflow.json'), 'utf8');
 
 it('reads a procedure', () => {
@@ -32,7 +34,14 @@ it.each([
 });
 
 it('refuses 20 MB before reading them', async () => {
-  expect(await readImport(new File([new Uint8Array(20 * 1024 * 1024)], 'x.json'))).toContain('20 MB');
+  expect(await readImport(new File([new Uint8Array(20 * 1024 * 1024)], 'x.json'), emptyHouse)).toContain('20 MB');
+});
+
+it.each(['utf8', 'utf16le'] as const)('reads BPMN that Windows saved as %s', async (encoding) => {
+  const saved = Buffer.from(`\uFEFF${repositoryFile('tests/Examples/bpmn/room.bpmn')}`, encoding);
+  expect(await readImport(new File([saved], 'room.xml'), emptyHouse)).toMatchObject({
+    workflow: { name: 'Mượn hội trường' },
+  });
 });
 
 describe('a file of Elsa', () => {

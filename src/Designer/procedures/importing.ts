@@ -15,13 +15,32 @@ const MostBytes = 5 * 1024 * 1024;
 const MostSteps = 1_000;
 
 /** Reads a file that is meant to be a procedure; what is wrong with it as a sentence. The server looks again. */
-export async function readImport(file: File): Promise<Workflow | string> {
+export async function readImport(file: File, house: House): Promise<Importing | string> {
   if (file.size > MostBytes)
     return t(
       `Tệp quá lớn (${Math.round(file.size / 1024 / 1024)} MB). Một quy trình không quá 5 MB.`,
       `The file is too large (${Math.round(file.size / 1024 / 1024)} MB). A procedure has at most 5 MB.`,
     );
-  return workflowIn(await file.text());
+  const content = decoded(new Uint8Array(await file.arrayBuffer()));
+  if (content.trimStart().startsWith('<')) return readBpmn(content, file.name, house);
+  const workflow = workflowIn(content);
+  return typeof workflow === 'string' ? workflow : lookedAt(workflow, file.name, house);
+}
+
+/** Windows saves "Unicode" as UTF-16, with a mark at the beginning. */
+function decoded(bytes: Uint8Array): string {
+  const marked: Readonly<Record<string, string>> = { '255,254': 'utf-16le', '254,255': 'utf-16be' };
+  return new TextDecoder(marked[bytes.slice(0, 2).join()] ?? 'utf-8').decode(bytes);
+}
+
+async function readBpmn(xml: string, fileName: string, house: House): Promise<Importing | string> {
+  const { fromBpmn } = await import('../bpmn/fromBpmn');
+  const made = fromBpmn(xml, { fileName, kinds: house.kinds, now: house.now, mostSteps: MostSteps });
+  if (typeof made === 'string') return made;
+  // our extension elements are checked like any file of ours
+  const workflow = workflowIn(JSON.stringify(made.workflow));
+  if (typeof workflow === 'string') return workflow;
+  return { ...(await lookedAt(workflow, fileName, house)), became: made.became, also: made.also };
 }
 
 export function workflowIn(content: string): Workflow | string {

@@ -1,23 +1,23 @@
 import '../simulator/simulator.css';
-import { useCallback, useEffect, useId, useMemo, useState } from 'react';
+import { useCallback, useEffect, useId, useState } from 'react';
 import { openDraft, openVersion, stepKinds } from '../api/definitions';
 import type { Version } from '../api/designer';
 import { versions as versionsOf } from '../api/designer';
+import { ApiFailure } from '../api/http';
 import type { CaseGroup, Preview, Published } from '../api/publishing';
-import { latestPublication, previewPublication, publish, undoPublication } from '../api/publishing';
+import { latestPublication, previewPublication, publish, undoPublication, updateScenarios } from '../api/publishing';
 import { vocabulary } from '../api/vocabulary';
 import type { Surroundings } from '../editor/context';
 import { Failed, Loading, sentenceOf } from '../editor/states';
 import { Workshop } from '../editor/Workshop';
 import { Icon } from '../icons/Icon';
-import { same } from '../model/json';
-import type { Json } from '../model/json';
+
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, labelOf } from '../model/workflow';
-import { Drawing } from '../picture/Drawing';
-import type { Mark } from '../picture/svg';
+import { TwoDrawings } from '../picture/TwoDrawings';
 import { number, t, words } from '../words/say';
 import { chosenMoves, groupKey, mayPublish, revisionIn } from './choices';
+import { Scenarios } from './Scenarios';
 
 interface Opened {
   readonly draft: Workflow;
@@ -96,8 +96,10 @@ function Publishing({
   const [mapping, setMapping] = useState<Readonly<Record<string, string>>>({});
   const [moving, setMoving] = useState<ReadonlySet<string>>(new Set());
   const [reason, setReason] = useState('');
+  const [excuse, setExcuse] = useState('');
   const [sure, setSure] = useState(false);
   const [wrong, setWrong] = useState<string>();
+  const [awaited, setAwaited] = useState<string>();
   const [busy, setBusy] = useState(false);
   const [done, setDone] = useState<Published>();
   useEffect(() => {
@@ -122,13 +124,25 @@ function Publishing({
     try {
       await work();
     } catch (fault) {
-      setWrong(sentenceOf(fault));
+      if (fault instanceof ApiFailure && fault.code === 'awaits-approval') setAwaited(sentenceOf(fault));
+      else setWrong(sentenceOf(fault));
     } finally {
       setBusy(false);
     }
   };
-  const marks = useMemo(() => marksOf(before, draft), [before, draft]);
 
+  if (awaited !== undefined)
+    return (
+      <section className="sheet" role="status">
+        <h2>{t('Đang chờ người thứ hai duyệt', 'A second person must approve')}</h2>
+        <p>{awaited}</p>
+        <p className="acts">
+          <a className="button main" href="/approvals">
+            {t('Xem các đề nghị', 'See the requests')}
+          </a>
+        </p>
+      </section>
+    );
   const latest = done ?? (nothing ? last : undefined);
   if (latest !== undefined && !latest.undone)
     return (
@@ -165,6 +179,16 @@ function Publishing({
       </div>
     );
   const errors = preview.problems.filter((problem) => problem.severity === 'error');
+  const broken = preview.scenarios?.failed.filter((scenario) => !scenario.failedBefore).length ?? 0;
+  const lacksExcuse = broken > 0 && excuse.trim() === '';
+  const recorded =
+    broken === 0
+      ? reason.trim()
+      : `${reason.trim()} (${t(`${broken} kịch bản không đúng`, `${broken} scenarios fail`)}: ${excuse.trim()})`;
+  const update = async (files: readonly string[]): Promise<void> => {
+    await updateScenarios(id, revisionIn(revision), files);
+    setPreview(await previewPublication(id, mapping));
+  };
   const move = chosenMoves(preview.cases, moving, mapping);
   const steps = activitiesOf(draft).filter((activity) => surroundings.kinds.get(activity.type)?.isHuman === true);
   return (
@@ -203,34 +227,18 @@ function Publishing({
           </p>
         </div>
       )}
+      {preview.scenarios !== null && <Scenarios report={preview.scenarios} update={update} />}
       {before !== undefined && (
         <details className="more" open>
           <summary>
             <Icon name="chevronRight" size={16} />
             {t('So hai bản vẽ', 'The two drawings')}
           </summary>
-          <div className="two-drawings">
-            <div>
-              <h3>{t('Đang dùng', 'In use')}</h3>
-              <Drawing
-                workflow={before}
-                surroundings={surroundings}
-                marks={marks.before}
-                label={t('Bản đang dùng', 'The version in use')}
-                show={marks.first}
-              />
-            </div>
-            <div>
-              <h3>{t('Bản nháp', 'The draft')}</h3>
-              <Drawing
-                workflow={draft}
-                surroundings={surroundings}
-                marks={marks.after}
-                label={t('Bản nháp', 'The draft')}
-                show={marks.first}
-              />
-            </div>
-          </div>
+          <TwoDrawings
+            before={{ title: t('Bản đang dùng', 'The version in use'), workflow: before }}
+            after={{ title: t('Bản nháp', 'The draft'), workflow: draft }}
+            surroundings={surroundings}
+          />
         </details>
       )}
       <section className="sheet" aria-labelledby={`${field}-cases`}>
@@ -289,7 +297,7 @@ function Publishing({
         className="sheet"
         onSubmit={(event) => {
           event.preventDefault();
-          void doing(async () => setDone(await publish(id, revisionIn(revision), reason.trim(), move.moves, mapping)));
+          void doing(async () => setDone(await publish(id, revisionIn(revision), recorded, move.moves, mapping)));
         }}
       >
         <h2>{t('Công bố', 'Publish')}</h2>
@@ -303,6 +311,17 @@ function Publishing({
           </small>
           <textarea id={`${field}-why`} rows={2} value={reason} onChange={(event) => setReason(event.target.value)} />
         </div>
+        {broken > 0 && (
+          <div className="field">
+            <label htmlFor={`${field}-excuse`}>
+              {t(
+                `Vì sao vẫn công bố khi ${broken} kịch bản không đúng?`,
+                `Why publish while ${broken} scenarios fail?`,
+              )}
+            </label>
+            <input id={`${field}-excuse`} value={excuse} onChange={(event) => setExcuse(event.target.value)} />
+          </div>
+        )}
         {move.unmapped.length > 0 && (
           <p className="error" role="alert">
             {t(
@@ -339,7 +358,11 @@ function Publishing({
           <button
             type="submit"
             className="button main"
-            disabled={busy || !mayPublish({ errors: errors.length, reason, sure, unmapped: move.unmapped.length })}
+            disabled={
+              busy ||
+              lacksExcuse ||
+              !mayPublish({ errors: errors.length, reason, sure, unmapped: move.unmapped.length })
+            }
           >
             <Icon name="flag" size={16} />
             {busy ? t('Đang công bố…', 'Publishing…') : t('Công bố', 'Publish')}
@@ -480,46 +503,4 @@ function Done({
       </p>
     </section>
   );
-}
-
-/** Steps that were added, taken away or changed, for both drawings. */
-function marksOf(
-  before: Workflow | undefined,
-  after: Workflow,
-): {
-  readonly before: ReadonlyMap<string, Mark>;
-  readonly after: ReadonlyMap<string, Mark>;
-  readonly first: string | undefined;
-} {
-  if (before === undefined) return { before: new Map(), after: new Map(), first: undefined };
-  const [old, now] = [
-    new Map(activitiesOf(before).map((each) => [each.id, each])),
-    new Map(activitiesOf(after).map((each) => [each.id, each])),
-  ];
-  // nodeId is stamped when a drawing is saved and says nothing of its content
-  const content = ({
-    metadata: _,
-    nodeId: __,
-    ...others
-  }: {
-    readonly metadata?: unknown;
-    readonly nodeId?: unknown;
-  }) => others as Json;
-  const changed = [...now.values()]
-    .filter((each) => {
-      const was = old.get(each.id);
-      return was !== undefined && (!same(content(was), content(each)) || words(labelOf(was)) !== words(labelOf(each)));
-    })
-    .map((each) => each.id);
-  const mark =
-    (tone: Mark['tone'], note: string) =>
-    (id: string): [string, Mark] => [id, { tone, note }];
-  const gone = [...old.keys()].filter((id) => !now.has(id));
-  const added = [...now.keys()].filter((id) => !old.has(id));
-  const both = changed.map(mark('changed', t('đổi', 'changed')));
-  return {
-    before: new Map([...both, ...gone.map(mark('gone', t('bỏ', 'removed')))]),
-    after: new Map([...both, ...added.map(mark('added', t('thêm', 'new')))]),
-    first: changed[0] ?? added[0] ?? gone[0],
-  };
 }

@@ -125,7 +125,7 @@ export function Stories({
                   <span>
                     <strong>{item.name}</strong>
                     <small>{item.case}</small>
-                    <small>{item.failure}</small>
+                    <small>{item.explanation}</small>
                   </span>
                 </li>
               ))}

@@ -10,6 +10,7 @@ import { Workshop } from '../editor/Workshop';
 import { Icon } from '../icons/Icon';
 import type { Workflow } from '../model/workflow';
 import { moment, number, t } from '../words/say';
+import { Comparison } from './Comparison';
 
 const states = {
   draft: t('Bản nháp', 'Draft'),
@@ -46,6 +47,7 @@ export function VersionsPage({ id }: { readonly id: string }) {
   return (
     <Workshop id={id} workflow={opened.workflow} page="versions">
       <List id={id} versions={opened.versions} again={again} />
+      {opened.versions.length > 1 && <Comparison id={id} versions={opened.versions} />}
     </Workshop>
   );
 }

@@ -1,15 +1,16 @@
 import type { Rule, Vocabulary } from '../api/vocabulary';
 import { inForce } from '../api/vocabulary';
 import type { Json, JsonObject } from '../model/json';
-import { isList, isObject, listOf, objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
+import { isList, isObject, objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import type { Found, Input, Kinds, Option } from '../model/kinds';
 import { foundBy, outcomesOf } from '../model/kinds';
+import { termNameOf } from '../model/terms';
 import type { Text } from '../model/text';
 import { textOf } from '../model/text';
 import type { Activity, Workflow } from '../model/workflow';
-import { activitiesOf, activityOf, labelOf, procedureOf, unwrapped } from '../model/workflow';
+import { activitiesOf, activityOf, labelOf, procedureOf } from '../model/workflow';
 import { besidePaths, dossierPaths, handlerPath, interruptPaths, issuedPaths } from './casePaths';
-import { day, t, words } from './say';
+import { t, words } from './say';
 
 /** Help of a property. What is for who types ids and JSON in Elsa Studio says nothing to who chooses from a list. */
 export function helpOf(input: Input): string {
@@ -47,7 +48,15 @@ export function oneWho(who: JsonObject, vocabulary: Vocabulary): string {
   if (who['members'] !== undefined)
     return t('mọi đảng viên · ', 'every member · ') + labelFor(vocabulary.places, stringOf(who['members']));
   if (who['person'] !== undefined) return t('người được nêu trong hồ sơ', 'a person named in the case');
-  return `${labelFor(vocabulary.roles, stringOf(who['role']))} · ${who['every'] === true ? t('mọi nơi trong tỉnh: ', 'everywhere in the province: ') : ''}${labelFor(vocabulary.places, stringOf(who['of']))}`;
+  const role = stringOf(who['role']);
+  const of = stringOf(who['of']);
+  // the vocabulary does not offer the administrator, but a notice may go to him
+  const post = role === 'administrator' ? t('Quản trị', 'Administrator') : labelFor(vocabulary.roles, role);
+  const place = of.includes('.')
+    ? t('nơi được nêu trong hồ sơ', 'a place named in the case')
+    : labelFor(vocabulary.places, of);
+  const everywhere = who['every'] === true ? t('mọi nơi trong tỉnh: ', 'everywhere in the province: ') : '';
+  return `${post} · ${everywhere}${place}`;
 }
 
 /** Units of a time limit. */
@@ -74,35 +83,6 @@ export function deadlineWords(value: Json | undefined, vocabulary: Vocabulary): 
   if (value['lasts'] !== undefined) return lengthWords(value['lasts']);
   if (value['due'] !== undefined && value['rule'] === undefined) return t('đến ngày đã định', 'to a fixed day');
   return ruleWords(vocabulary, stringOf(value['rule']));
-}
-
-/** One line under the step's name: who, or what happens by itself. */
-export function doneBy(activity: Activity, vocabulary: Vocabulary, workflow: Workflow, kinds: Kinds): string {
-  switch (activity.type) {
-    case 'Elsa.FlowDecision':
-      return conditionWords(
-        objectOf(unwrapped(activity['condition'])),
-        pathsFor(workflow, vocabulary, kinds, undefined),
-      );
-    case 'Procedures.Notice':
-      return t('gửi ', 'to ') + whoWords(activity['to'], vocabulary);
-    case 'Procedures.RegisterChange':
-      return objectsOf(activity['effects'])
-        .map((effect) => effectWords(effect, vocabulary))
-        .join('; ');
-    case 'Procedures.Wait':
-      return t('đến ', 'until ') + termWords(activity['until'], pathsFor(workflow, vocabulary, kinds, undefined));
-    case 'Elsa.FlowJoin':
-      return joinWords(stringOf(unwrapped(activity['mode'])));
-    case 'Elsa.FlowSwitch':
-      return unwrapped(activity['mode']) === 'MatchAny'
-        ? t('mọi trường hợp đúng', 'every case that holds')
-        : t('trường hợp đúng đầu tiên', 'the first case that holds');
-    default:
-      return activity['who'] === undefined && kinds.get(activity.type)?.unattended !== undefined
-        ? t('hệ thống tự làm', 'by itself')
-        : whoWords(activity['who'], vocabulary);
-  }
 }
 
 export const joinWords = (mode: string): string => {
@@ -220,6 +200,14 @@ export const rowFieldsOf = (paths: Paths, list: string): readonly JsonObject[] =
 /** Rows to ask of one by one: a group of a form, or what a step finds. */
 export const isRows = (type: string): boolean => type === 'repeat' || type === 'rows';
 
+/** A drawing may refine a field of the kind without naming it again. */
+function namedFields(step: Activity, kinds: Kinds): readonly JsonObject[] {
+  const ofKind = foundBy(step, kinds.get(step.type));
+  return objectsOf(step['fields']).map((field) =>
+    field['vi'] === undefined ? { ...ofKind.find((found) => found.path === field['id'])?.label, ...field } : field,
+  );
+}
+
 function gather(
   workflow: Workflow,
   vocabulary: Vocabulary,
@@ -242,13 +230,13 @@ function gather(
     ...(own === undefined
       ? []
       : [
-          ...formPaths('', own['fields'], here),
+          ...formPaths('', namedFields(own, kinds), here),
           path('outcome', t('Kết quả được chọn', 'The outcome chosen'), here, 'choice', outcomes(own)),
         ]),
     ...steps.flatMap((each) => {
       const name = words(labelOf(each));
       return [
-        ...formPaths(`${each.id}.`, each['fields'], name),
+        ...formPaths(`${each.id}.`, namedFields(each, kinds), name),
         ...foundBy(each, kinds.get(each.type))
           .filter((own) => !objectsOf(each['fields']).some((field) => field['id'] === own.path))
           .flatMap((own) => foundPaths(`${each.id}.`, own, name)),
@@ -263,7 +251,12 @@ function gather(
     ]),
     ...issuedPaths(workflow),
     ...Object.keys(objectOf(procedureOf(workflow)['terms'])).map((name) =>
-      path(`terms.${name}`, name, t('Giá trị tính sẵn', 'Named values'), 'any'),
+      path(
+        `terms.${name}`,
+        words(termNameOf(procedureOf(workflow), name)),
+        t('Giá trị tính sẵn', 'Named values'),
+        'any',
+      ),
     ),
     ...vocabulary.paths.map((each) => path(each.path, words(each.label), caseGroup, each.type)),
     ...[
@@ -320,130 +313,6 @@ export function pathWords(path: string, paths: Paths): string {
     ? known.label
     : `${known.label} (${known.group})`;
 }
-
-/** A term in words, for cards and the outline. */
-export function termWords(term: Json | undefined, paths: Paths): string {
-  if (typeof term === 'string') return pathWords(term, paths);
-  if (!isObject(term)) return term === undefined || term === null ? '…' : JSON.stringify(term);
-  const two = (name: string) => listOf(term[name]).map((each) => termWords(each, paths));
-  if ('value' in term) return literalWords(term['value']);
-  if ('rule' in term) return t(`quy định ${stringOf(term['rule'])}`, `rule ${stringOf(term['rule'])}`);
-  if ('addMonths' in term) return two('addMonths').join(' + ') + t(' tháng', ' months');
-  if ('addDays' in term) return two('addDays').join(' + ') + t(' ngày', ' days');
-  if ('addWorkingDays' in term) return two('addWorkingDays').join(' + ') + t(' ngày làm việc', ' working days');
-  if ('monthsBetween' in term) return t('số tháng từ ', 'months from ') + two('monthsBetween').join(t(' đến ', ' to '));
-  if ('count' in term)
-    return (
-      t('số dòng ', 'rows of ') +
-      termWords(term['count'], paths) +
-      (term['that'] === undefined ? '' : t(' có ', ' with ') + conditionWords(term['that'], paths))
-    );
-  if ('run' in term)
-    return (
-      t('số năm liền trong ', 'years in a row of ') +
-      termWords(term['run'], paths) +
-      t(' có ', ' with ') +
-      conditionWords(term['that'], paths)
-    );
-  if ('share' in term) return two('share').join(' / ');
-  if ('dayOfPeriod' in term)
-    return t('ngày ', 'day ') + termWords(term['dayOfPeriod'], paths) + t(' của kỳ', ' of the period');
-  if ('firstWorkingDayOnOrAfter' in term)
-    return (
-      t('ngày làm việc đầu tiên từ ', 'first working day from ') + termWords(term['firstWorkingDayOnOrAfter'], paths)
-    );
-  if ('figures' in term) return t('số chữ số của ', 'figures of ') + termWords(term['figures'], paths);
-  if ('sum' in term) return two('sum').join(' + ');
-  if ('min' in term) return t('nhỏ nhất của ', 'least of ') + two('min').join(', ');
-  if ('max' in term) return t('lớn nhất của ', 'greatest of ') + two('max').join(', ');
-  if ('holds' in term) return t('có khi ', 'yes if ') + conditionWords(term['holds'], paths);
-  if ('cap' in term)
-    return (
-      t(`nhiều nhất theo ${stringOf(term['cap'])} của `, `the most that ${stringOf(term['cap'])} allows of `) +
-      termWords(term['of'], paths)
-    );
-  if ('needed' in term)
-    return (
-      t(`số phiếu cần theo ${stringOf(term['needed'])} của `, `votes that ${stringOf(term['needed'])} needs of `) +
-      termWords(term['of'], paths)
-    );
-  if ('minus' in term) return `−${termWords(term['minus'], paths)}`;
-  if ('latest' in term) return t('giá trị mới nhất của ', 'latest of ') + two('latest').join(', ');
-  if ('lastWorkingDayOnOrBefore' in term)
-    return (
-      t('ngày làm việc cuối cùng đến ', 'last working day to ') + termWords(term['lastWorkingDayOnOrBefore'], paths)
-    );
-  if ('field' in term) return termWords(term['field'], paths);
-  return JSON.stringify(term);
-}
-
-export function literalWords(value: Json | undefined): string {
-  if (value === true) return t('có', 'yes');
-  if (value === false) return t('không', 'no');
-  if (typeof value === 'string') return /^\d{4}-\d{2}-\d{2}$/.test(value) ? day(value) : value;
-  if (isList(value)) return value.map((each) => literalWords(each)).join(', ');
-  return value === null || value === undefined ? '…' : JSON.stringify(value);
-}
-
-export const operatorWords: Readonly<Record<string, readonly [string, string]>> = {
-  is: ['là', 'is'],
-  'is-not': ['không phải là', 'is not'],
-  'at-least': ['từ … trở lên', 'at least'],
-  'at-most': ['không quá', 'at most'],
-  'more-than': ['hơn', 'more than'],
-  'less-than': ['dưới', 'less than'],
-  in: ['là một trong', 'is one of'],
-  'not-in': ['không thuộc', 'is none of'],
-  'is-empty': ['chưa có', 'is empty'],
-  'is-not-empty': ['đã có', 'is given'],
-};
-
-export function conditionWords(condition: Json | undefined, paths: Paths): string {
-  if (!isObject(condition)) return t('chưa có điều kiện', 'no condition yet');
-  const group = (name: 'all' | 'any', joint: string) => {
-    const parts = listOf(condition[name]).map((each) => conditionWords(each, paths));
-    return parts.length === 0
-      ? t('chưa có điều kiện', 'no condition yet')
-      : parts.length === 1
-        ? (parts[0] ?? '')
-        : parts.map((part) => (/ (và|hoặc|and|or) /.test(part) ? `(${part})` : part)).join(joint);
-  };
-  if ('all' in condition) return group('all', t(' và ', ' and '));
-  if ('any' in condition) return group('any', t(' hoặc ', ' or '));
-  if ('not' in condition) return t('không phải: ', 'not: ') + conditionWords(condition['not'], paths);
-  if ('each' in condition)
-    return (
-      t(
-        `mọi dòng ${pathWords(stringOf(condition['each']), paths)}: `,
-        `every row of ${pathWords(stringOf(condition['each']), paths)}: `,
-      ) + conditionWords(condition['that'], paths)
-    );
-  if ('some' in condition)
-    return (
-      t(
-        `có dòng ${pathWords(stringOf(condition['some']), paths)}: `,
-        `some row of ${pathWords(stringOf(condition['some']), paths)}: `,
-      ) + conditionWords(condition['that'], paths)
-    );
-  const field = termWords(condition['field'], paths);
-  const op = stringOf(condition['op']);
-  const says = operatorWords[op];
-  const operator = says === undefined ? op : t(says[0].replace(' … trở lên', ''), says[1]);
-  if (op === 'is-empty' || op === 'is-not-empty') return `${field} ${operator}`;
-  const known = typeof condition['field'] === 'string' ? paths.get(condition['field']) : undefined;
-  const option = (value: Json | undefined): string =>
-    known?.options.find((each) => each.id === value) === undefined
-      ? valueWords(value, paths)
-      : labelFor(known.options, stringOf(value));
-  const value = condition['value'];
-  const right = isList(value) ? value.map((each) => option(each)).join(', ') : option(value);
-  return op === 'at-least'
-    ? t(`${field} từ ${right} trở lên`, `${field} at least ${right}`)
-    : `${field} ${operator} ${right}`;
-}
-
-const valueWords = (value: Json | undefined, paths: Paths): string =>
-  isObject(value) ? termWords(value, paths) : literalWords(value);
 
 /** Steps that a value names. */
 export const stepsWords = (workflow: Workflow, value: Json | undefined): string =>

@@ -8,18 +8,8 @@ import type { Question } from '../model/merge';
 import { textOf } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { activityOf, labelOf, procedureOf, unwrapped } from '../model/workflow';
-import {
-  conditionWords,
-  deadlineWords,
-  effectWords,
-  labelFor,
-  literalWords,
-  pathsFor,
-  ruleWords,
-  stepsWords,
-  termWords,
-  whoWords,
-} from './describe';
+import { deadlineWords, effectWords, labelFor, pathsFor, ruleWords, stepsWords, whoWords } from './describe';
+import { conditionWords, literalWords, termWords } from './sentences';
 import { t, words } from './say';
 
 /** A place that two people changed, in words: what it is, and what each of them has there. */
@@ -179,9 +169,9 @@ function said(
     case 'rule':
       return ruleWords(vocabulary, stringOf(bare));
     case 'condition':
-      return conditionWords(bare, paths());
+      return conditionWords(bare, { paths: paths(), vocabulary });
     case 'term':
-      return termWords(bare, paths());
+      return termWords(bare, { paths: paths(), vocabulary });
     case 'place':
       return labelFor(vocabulary.places, stringOf(bare));
     case 'class':
@@ -195,7 +185,8 @@ function said(
     default:
       break;
   }
-  if (isObject(bare) && ['all', 'any', 'not', 'op'].some((name) => name in bare)) return conditionWords(bare, paths());
+  if (isObject(bare) && ['all', 'any', 'not', 'op'].some((name) => name in bare))
+    return conditionWords(bare, { paths: paths(), vocabulary });
   if (objectsOf(bare).some((each) => each['role'] !== undefined || each['person'] !== undefined))
     return whoWords(bare, vocabulary);
   const ids = stringsOf(bare);

@@ -51,7 +51,8 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
                 await hand.ToAsync("Tên giá trị mới");
                 await hand.TypeAsync(Spaced(name));
                 await hand.PressAsync("Enter");
-                await TermAsync(term!, name);
+                await TermAsync(term!, Spaced(name));
+                await TextAsync("Tên gọi", procedure["termNames"]![name]);
             }
         });
         await hand.PressAsync("Escape");

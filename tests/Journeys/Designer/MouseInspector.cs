@@ -273,6 +273,7 @@ internal sealed class MouseInspector(IPage page, Blueprint blueprint, IReadOnlyD
             if (!await own.EvaluateAsync<bool>("term => term.open"))
                 await own.Locator("summary").ClickAsync();
             await TermAsync(own.Locator("> .term"), term!);
+            await WordsAsync($"termNames.{name}", procedure["termNames"]![name]!);
         }
     }
 

@@ -1,0 +1,84 @@
+import type { FromElsa } from '../elsa/fromElsa';
+import type { Kinds } from '../model/kinds';
+import type { Text } from '../model/text';
+import { text } from '../model/text';
+import { t } from '../words/say';
+import { converted } from './converting';
+import { nodesIn } from './process';
+import { attributeOf, childrenOf, descendantsOf, extensionOf, Namespaces } from './xml';
+
+export interface BpmnImport {
+  /** Names a process that has no name of its own. */
+  readonly fileName: string;
+  readonly kinds: Kinds;
+  readonly now: string;
+  readonly mostSteps: number;
+}
+
+/** Reads BPMN 2.0 as a draft, with a report. A string says why the file is refused. See docs/bpmn.md. */
+export function fromBpmn(xml: string, { fileName, kinds, now, mostSteps }: BpmnImport): FromElsa | string {
+  // entities of a DTD can unfold to any size, so the parser never sees one
+  if (xml.includes('<!DOCTYPE'))
+    return t(
+      'Tệp có khai báo DOCTYPE mà BPMN không dùng. Đề nghị xuất lại tệp theo chuẩn BPMN 2.0.',
+      'The file has a DOCTYPE, which BPMN does not use. Export it again as BPMN 2.0.',
+    );
+  const file = new DOMParser().parseFromString(xml.trim(), 'application/xml');
+  if (file.querySelector('parsererror') !== null) return damaged();
+  const root = file.documentElement;
+  if (root.namespaceURI !== Namespaces.bpmn)
+    return t('Tệp XML này không theo chuẩn BPMN 2.0.', 'This XML file is not BPMN 2.0.');
+  try {
+    const processes = childrenOf(root)
+      .filter((child) => child.localName === 'process')
+      .toSorted((a, b) => nodesIn(b).length - nodesIn(a).length);
+    const process = processes.find((candidate) => extensionOf(candidate, 'definition') !== undefined) ?? processes[0];
+    const steps = process === undefined ? 0 : nodesIn(process).length;
+    if (process === undefined || steps === 0)
+      return t('Tệp BPMN này không có bước nào.', 'This BPMN file has no steps.');
+    if (steps > mostSteps)
+      return t(
+        `Tệp có ${steps} bước; một quy trình không quá ${mostSteps} bước.`,
+        `The file has ${steps} steps; a procedure has at most ${mostSteps}.`,
+      );
+    const pools = descendantsOf(root, 'participant');
+    const poolOf = (of: Element): Element =>
+      pools.find((pool) => attributeOf(pool, 'processRef') === attributeOf(of, 'id')) ?? of;
+    const name = attributeOf(process, 'name') || attributeOf(poolOf(process), 'name') || fileName.replace(/\.\w+$/, '');
+    const others = [...new Set([...pools, ...processes.map(poolOf)])].filter((pool) => pool !== poolOf(process));
+    const made = converted(process, name, kinds, now);
+    return { ...made, also: [...others.map(droppedPool), ...droppedElements(root), ...made.also] };
+  } catch (fault) {
+    if (fault instanceof SyntaxError) return damaged();
+    throw fault;
+  }
+}
+
+const damaged = (): string =>
+  t(
+    'Tệp BPMN bị hỏng hoặc bị cắt dở. Đề nghị xuất lại tệp.',
+    'The BPMN file is damaged or cut short. Export it again.',
+  );
+
+function droppedPool(pool: Element): Text {
+  const name = attributeOf(pool, 'name') || attributeOf(pool, 'id');
+  return text(
+    `Không nhập phần của “${name}”: mỗi tệp chỉ nhập một quy trình.`,
+    `The pool “${name}” was dropped: one file gives one procedure.`,
+  );
+}
+
+const Dropped: Readonly<Record<string, Text>> = {
+  messageFlow: text('đường gửi tin', 'message flows'),
+  dataObjectReference: text('tài liệu kèm theo', 'data objects'),
+  dataStoreReference: text('kho dữ liệu', 'data stores'),
+  textAnnotation: text('chú thích', 'annotations'),
+  standardLoopCharacteristics: text('dấu lặp lại', 'loop markers'),
+  multiInstanceLoopCharacteristics: text('dấu làm nhiều lượt', 'multi-instance markers'),
+};
+
+const droppedElements = (root: Element): readonly Text[] =>
+  Object.entries(Dropped).flatMap(([tag, name]) => {
+    const count = descendantsOf(root, tag).length;
+    return count === 0 ? [] : text(`Không nhập ${count} ${name.vi}.`, `Dropped: ${count} ${name.en}.`);
+  });

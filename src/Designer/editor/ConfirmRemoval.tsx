@@ -1,0 +1,38 @@
+import type { Text } from '../model/text';
+import { t, words } from '../words/say';
+import { Dialog } from './Dialog';
+
+/** Says what depends on the chosen steps before they are removed. */
+export function ConfirmRemoval({
+  dependents,
+  remove,
+  close,
+}: {
+  readonly dependents: readonly Text[];
+  readonly remove: () => void;
+  readonly close: () => void;
+}) {
+  return (
+    <Dialog title={t('Xóa bước đang được dùng?', 'Remove a step that is in use?')} close={close}>
+      <p>
+        {t(
+          'Những phần sau dùng đến bước này. Nếu xóa, đồng chí sẽ phải sửa lại các phần đó:',
+          'These parts refer to the step. If you remove it, you will have to correct them:',
+        )}
+      </p>
+      <ul className="changes">
+        {dependents.map((name, index) => (
+          <li key={index}>{words(name)}</li>
+        ))}
+      </ul>
+      <p className="acts">
+        <button type="button" className="button main" onClick={close}>
+          {t('Giữ lại', 'Keep it')}
+        </button>
+        <button type="button" className="button" onClick={remove}>
+          {t('Vẫn xóa', 'Remove it')}
+        </button>
+      </p>
+    </Dialog>
+  );
+}

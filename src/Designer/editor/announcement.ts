@@ -1,0 +1,26 @@
+import type { Port } from '../model/kinds';
+import { portsOf } from '../model/kinds';
+import type { Workflow } from '../model/workflow';
+import { activityOf, connectionsOf, labelOf, portOf } from '../model/workflow';
+import { t, words } from '../words/say';
+import { doneBy } from '../words/sentences';
+import { stepName } from './acts';
+import type { Surroundings } from './context';
+
+/** What a screen reader says of a step: its name, its kind, who does it and where it leads. */
+export function announcementOf(step: string, workflow: Workflow, { kinds, vocabulary }: Surroundings): string {
+  const activity = activityOf(workflow, step);
+  if (activity === undefined) return '';
+  const kind = kinds.get(activity.type);
+  const targetOf = (port: Port): string => {
+    const line = connectionsOf(workflow).find((drawn) => drawn.source.activity === step && portOf(drawn) === port.id);
+    if (line !== undefined) return stepName(workflow, line.target.activity);
+    return port.needsLine ? t('chưa nối', 'leads nowhere') : t('quay về', 'goes back');
+  };
+  const ways = portsOf(activity, kind)
+    .filter((port) => port.kind !== 'overdue')
+    .map((port) => `${words(port.label)}: ${targetOf(port)}`);
+  return [words(labelOf(activity)), kind && words(kind.name), doneBy(activity, vocabulary, workflow, kinds), ...ways]
+    .filter(Boolean)
+    .join('. ');
+}

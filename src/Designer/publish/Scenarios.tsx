@@ -1,0 +1,106 @@
+import { useState } from 'react';
+import type { FailedScenario, ScenarioReport } from '../api/publishing';
+import { sentenceOf } from '../editor/states';
+import { Icon } from '../icons/Icon';
+import { t, words } from '../words/say';
+
+/** Shows which scenarios fail under the draft, and updates them where the change was meant. */
+export function Scenarios({
+  report,
+  update,
+}: {
+  readonly report: ScenarioReport;
+  readonly update: (files: readonly string[]) => Promise<void>;
+}) {
+  const [busy, setBusy] = useState(false);
+  const [wrong, setWrong] = useState<string>();
+  const updatable = report.failed.filter((scenario) => scenario.updates.length > 0);
+  const updateAll = (): void => {
+    setBusy(true);
+    setWrong(undefined);
+    update(updatable.map((scenario) => scenario.file))
+      .catch((fault: unknown) => setWrong(sentenceOf(fault)))
+      .finally(() => setBusy(false));
+  };
+  const title = t('Kịch bản chạy thử', 'Scenarios');
+  return (
+    <section className="sheet" aria-label={title}>
+      <h2>{title}</h2>
+      <p aria-live="polite">{summaryOf(report)}</p>
+      {report.failed.length > 0 && (
+        <ul className="plain-list">
+          {report.failed.map((scenario) => (
+            <Failure key={`${scenario.file} ${scenario.variant}`} scenario={scenario} />
+          ))}
+        </ul>
+      )}
+      {wrong !== undefined && (
+        <p className="error" role="alert">
+          {wrong}
+        </p>
+      )}
+      {updatable.length > 0 && (
+        <>
+          <p>
+            {t(
+              'Nếu đây đúng là điều đồng chí muốn đổi, đề nghị cập nhật kịch bản. Nếu không, đề nghị sửa lại bản vẽ.',
+              'If you meant this change, update the scenarios. If not, correct the drawing.',
+            )}
+          </p>
+          <p className="acts">
+            <button type="button" className="button" disabled={busy} onClick={updateAll}>
+              {busy
+                ? t('Đang cập nhật…', 'Updating…')
+                : t(`Cập nhật ${updatable.length} kịch bản`, `Update ${updatable.length} scenarios`)}
+            </button>
+          </p>
+        </>
+      )}
+    </section>
+  );
+}
+
+function Failure({ scenario }: { readonly scenario: FailedScenario }) {
+  return (
+    <li>
+      <Icon name="triangleAlert" size={16} />
+      <span>
+        <strong>{words(scenario.name)}</strong>
+        <br />
+        {words(scenario.explanation)}
+        {scenario.failedBefore && (
+          <small>
+            {t('Với bản đang dùng, kịch bản này cũng không đúng.', 'It fails under the version in use too.')}
+          </small>
+        )}
+        {scenario.updates.map((change, index) => (
+          <small key={index}>
+            {t('Nếu cập nhật:', 'If updated:')} {words(change)}
+          </small>
+        ))}
+        {scenario.updates.length === 0 && (
+          <small>
+            {t(
+              'Không tự cập nhật được. Đề nghị xem ở trang Chạy thử.',
+              'It cannot be updated by a click. See it in the simulator.',
+            )}
+          </small>
+        )}
+      </span>
+    </li>
+  );
+}
+
+function summaryOf({ count, failed }: ScenarioReport): string {
+  if (count === 0)
+    return t(
+      'Chưa có kịch bản nào. Đồng chí có thể lưu một lần chạy thử làm kịch bản.',
+      'There is no scenario yet. You can save a run of the simulator as one.',
+    );
+  if (failed.length === 0)
+    return t(`Cả ${count} kịch bản đều đúng với bản nháp.`, `All ${count} scenarios hold under the draft.`);
+  return t(
+    `${failed.length} trong ${count} kịch bản không đúng với bản nháp.`,
+    `${failed.length} of ${count} scenarios fail under the draft.`,
+  );
+}

@@ -1,0 +1,94 @@
+import { useId, useState } from 'react';
+import { openVersion, stepKinds } from '../api/definitions';
+import type { Version } from '../api/designer';
+import type { Change } from '../api/publishing';
+import { changesBetween } from '../api/publishing';
+import { vocabulary } from '../api/vocabulary';
+import type { Surroundings } from '../editor/context';
+import { sentenceOf } from '../editor/states';
+import type { Workflow } from '../model/workflow';
+import { TwoDrawings } from '../picture/TwoDrawings';
+import { t, words } from '../words/say';
+
+interface Compared {
+  readonly before: Workflow;
+  readonly after: Workflow;
+  readonly changes: readonly Change[];
+  readonly surroundings: Surroundings;
+}
+
+async function compare(id: string, from: string, to: string): Promise<Compared> {
+  const [before, after, changes, kinds, known] = await Promise.all([
+    openVersion(from),
+    openVersion(to),
+    changesBetween(id, from, to),
+    stepKinds(),
+    vocabulary(),
+  ]);
+  return { before, after, changes: changes.items, surroundings: { kinds, vocabulary: known } };
+}
+
+const titleOf = ({ version }: { readonly version: number }): string => t(`Bản ${version}`, `Version ${version}`);
+
+/** Any two versions, in sentences and as drawings. The newest version is first in the list. */
+export function Comparison({ id, versions }: { readonly id: string; readonly versions: readonly Version[] }) {
+  const field = useId();
+  const [chosen, setChosen] = useState({ from: versions[1]?.id ?? '', to: versions[0]?.id ?? '' });
+  const [compared, setCompared] = useState<Compared>();
+  const [wrong, setWrong] = useState<string>();
+  const show = (): void => {
+    setWrong(undefined);
+    compare(id, chosen.from, chosen.to).then(setCompared, (fault: unknown) => setWrong(sentenceOf(fault)));
+  };
+  const choice = (side: 'from' | 'to', label: string) => (
+    <div className="field">
+      <label htmlFor={`${field}-${side}`}>{label}</label>
+      <select
+        id={`${field}-${side}`}
+        value={chosen[side]}
+        onChange={(event) => {
+          setChosen({ ...chosen, [side]: event.target.value });
+          setCompared(undefined);
+        }}
+      >
+        {versions.map((version) => (
+          <option key={version.id} value={version.id}>
+            {titleOf(version)}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+  return (
+    <section className="sheet comparison">
+      <h2>{t('So sánh hai bản', 'Compare two versions')}</h2>
+      <div className="inline">
+        {choice('from', t('Từ bản', 'From'))}
+        {choice('to', t('Đến bản', 'To'))}
+        <button type="button" className="button" disabled={chosen.from === chosen.to} onClick={show}>
+          {t('So sánh', 'Compare')}
+        </button>
+      </div>
+      {wrong !== undefined && (
+        <p className="error" role="alert">
+          {wrong}
+        </p>
+      )}
+      {compared !== undefined && (
+        <>
+          <ul className="changes">
+            {compared.changes.map((change, index) => (
+              <li key={index}>{words(change.text)}</li>
+            ))}
+            {compared.changes.length === 0 && <li>{t('Hai bản không khác nhau.', 'The two are the same.')}</li>}
+          </ul>
+          <TwoDrawings
+            before={{ title: titleOf(compared.before), workflow: compared.before }}
+            after={{ title: titleOf(compared.after), workflow: compared.after }}
+            surroundings={compared.surroundings}
+          />
+        </>
+      )}
+    </section>
+  );
+}

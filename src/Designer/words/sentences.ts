@@ -1,0 +1,207 @@
+import type { Vocabulary } from '../api/vocabulary';
+import type { Json, JsonObject } from '../model/json';
+import { isList, isObject, listOf, objectOf, objectsOf, stringOf } from '../model/json';
+import type { Kinds, Option } from '../model/kinds';
+import { text } from '../model/text';
+import type { Activity, Workflow } from '../model/workflow';
+import { unwrapped } from '../model/workflow';
+import type { KnownPath, Paths } from './describe';
+import { effectWords, joinWords, labelFor, pathsFor, pathWords, whoWords } from './describe';
+import { day, t, words } from './say';
+
+/** Where a sentence finds the names of paths, rules and options. */
+export interface Names {
+  readonly paths: Paths;
+  readonly vocabulary: Vocabulary;
+  /** Inside a question about rows: the path of their list. */
+  readonly rows?: string;
+}
+
+/** One line under the step's name: who, or what happens by itself. */
+export function doneBy(activity: Activity, vocabulary: Vocabulary, workflow: Workflow, kinds: Kinds): string {
+  const names = (): Names => ({ paths: pathsFor(workflow, vocabulary, kinds, undefined), vocabulary });
+  switch (activity.type) {
+    case 'Elsa.FlowDecision':
+      return conditionWords(objectOf(unwrapped(activity['condition'])), names());
+    case 'Procedures.Notice':
+      return t('gửi ', 'to ') + whoWords(activity['to'], vocabulary);
+    case 'Procedures.RegisterChange':
+      return objectsOf(activity['effects'])
+        .map((effect) => effectWords(effect, vocabulary))
+        .join('; ');
+    case 'Procedures.Wait':
+      return t('đến ', 'until ') + termWords(activity['until'], names());
+    case 'Elsa.FlowJoin':
+      return joinWords(stringOf(unwrapped(activity['mode'])));
+    case 'Elsa.FlowSwitch':
+      return unwrapped(activity['mode']) === 'MatchAny'
+        ? t('mọi trường hợp đúng', 'every case that holds')
+        : t('trường hợp đúng đầu tiên', 'the first case that holds');
+    default:
+      return activity['who'] === undefined && kinds.get(activity.type)?.unattended !== undefined
+        ? t('hệ thống tự làm', 'by itself')
+        : whoWords(activity['who'], vocabulary);
+  }
+}
+
+/** A term in words, for cards and the outline. */
+export function termWords(term: Json | undefined, names: Names): string {
+  if (typeof term === 'string') return columnOf(term, names)?.label.split(' › ').at(-1) ?? pathWords(term, names.paths);
+  if (!isObject(term)) return literalWords(term);
+  if ('value' in term) return literalWords(term['value']);
+  if ('holds' in term) return t('có khi ', 'yes if ') + conditionWords(term['holds'], names);
+  if ('members' in term) return t('các đảng viên có ', 'the members with ') + conditionWords(term['members'], names);
+  if ('first' in term)
+    return objectsOf(term['first'])
+      .map((choice) => choiceWords(choice, names))
+      .join('; ');
+  if ('cases' in term) {
+    const procedure = labelFor(names.vocabulary.published ?? [], stringOf(term['cases']));
+    return t(`số liệu các hồ sơ “${procedure}”`, `figures of the cases “${procedure}”`);
+  }
+  return ruleTermWords(term, names) ?? rowsWords(term, names) ?? computedWords(term, names) ?? '…';
+}
+
+const columnOf = (path: string, { paths, rows }: Names): KnownPath | undefined =>
+  rows === undefined ? undefined : paths.get(`${rows}.${path}`);
+
+function choiceWords(choice: JsonObject, names: Names): string {
+  const value = termWords(choice['is'], names);
+  if (choice['when'] === undefined) return t(`còn lại là ${value}`, `otherwise ${value}`);
+  const condition = conditionWords(choice['when'], names);
+  return t(`nếu ${condition} thì ${value}`, `if ${condition} then ${value}`);
+}
+
+function ruleTermWords(term: JsonObject, names: Names): string | undefined {
+  const id = stringOf(term['rule'] ?? term['cap'] ?? term['needed'] ?? term['reached']);
+  const rule = `“${labelFor(names.vocabulary.rules, id)}”`;
+  const of = termWords(term['of'], names);
+  if ('rule' in term) return t(`mức quy định ${rule}`, `the rule ${rule}`);
+  if ('cap' in term) return t(`nhiều nhất theo ${rule} của ${of}`, `the most that ${rule} allows of ${of}`);
+  if ('needed' in term) return t(`số phiếu cần theo ${rule} của ${of}`, `votes that ${rule} needs of ${of}`);
+  if ('reached' in term) return t(`mốc của ${rule} mà ${of} đã đạt`, `the mark of ${rule} that ${of} has reached`);
+  return undefined;
+}
+
+function rowsWords(term: JsonObject, names: Names): string | undefined {
+  const list = term['count'] ?? term['run'] ?? term['values'];
+  if (list === undefined) return undefined;
+  const inRow = { ...names, rows: stringOf(list) };
+  const filter = term['that'] === undefined ? '' : t(' có ', ' with ') + conditionWords(term['that'], inRow);
+  const rows = termWords(list, names) + filter;
+  if ('count' in term) return t(`số dòng ${rows}`, `rows of ${rows}`);
+  if ('run' in term) return t(`số năm liền trong ${rows}`, `years in a row of ${rows}`);
+  return term['of'] === undefined ? rows : termWords(term['of'], inRow) + t(' của ', ' of ') + rows;
+}
+
+/** How each computation reads, given its parts in words. */
+const computations: Readonly<Record<string, (...parts: string[]) => string>> = {
+  field: (path) => path,
+  plain: (number) => number,
+  minus: (number) => `−${number}`,
+  sum: (...parts) => parts.join(' + '),
+  share: (part, whole) => `${part} / ${whole}`,
+  min: (...parts) => t('nhỏ nhất của ', 'least of ') + parts.join(', '),
+  max: (...parts) => t('lớn nhất của ', 'greatest of ') + parts.join(', '),
+  mean: (...parts) => t('bình quân của ', 'mean of ') + parts.join(', '),
+  latest: (...parts) => t('giá trị mới nhất của ', 'latest of ') + parts.join(', '),
+  figures: (path) => t('số chữ số của ', 'figures of ') + path,
+  within: (inner, outer) => t(`${inner} thuộc ${outer}`, `${inner} is within ${outer}`),
+  addDays: (from, days) => `${from} + ${days} ${t('ngày', 'days')}`,
+  addWorkingDays: (from, days) => `${from} + ${days} ${t('ngày làm việc', 'working days')}`,
+  addMonths: (from, months) => `${from} + ${months} ${t('tháng', 'months')}`,
+  monthsBetween: (from, to) => t(`số tháng từ ${from} đến ${to}`, `months from ${from} to ${to}`),
+  yearsBetween: (from, to) => t(`số năm từ ${from} đến ${to}`, `years from ${from} to ${to}`),
+  startOfYear: (date) => t('ngày đầu năm của ', 'first day of the year of ') + date,
+  startOfQuarter: (date) => t('ngày đầu quý của ', 'first day of the quarter of ') + date,
+  endOfYear: (year) => t('ngày cuối của ', 'last day of ') + year,
+  nextDay: (number) => t(`ngày ${number} sắp tới`, `the next day ${number}`),
+  dayOfPeriod: (number) => t(`ngày ${number} của kỳ`, `day ${number} of the period`),
+  firstWorkingDayOnOrAfter: (date) => t('ngày làm việc đầu tiên từ ', 'first working day from ') + date,
+  lastWorkingDayOnOrBefore: (date) => t('ngày làm việc cuối cùng đến ', 'last working day to ') + date,
+};
+
+function computedWords(term: JsonObject, names: Names): string | undefined {
+  const [name, say] = Object.entries(computations).find(([known]) => known in term) ?? [];
+  const given = term[name ?? ''];
+  const parts = isList(given) ? given : [given];
+  return say?.(...parts.map((part) => termWords(part, names)));
+}
+
+export function literalWords(value: Json | undefined): string {
+  if (value === true) return t('có', 'yes');
+  if (value === false) return t('không', 'no');
+  if (typeof value === 'string') return /^\d{4}-\d{2}-\d{2}$/.test(value) ? day(value) : value;
+  if (isList(value)) return value.map((each) => literalWords(each)).join(', ');
+  return value === null || value === undefined ? '…' : JSON.stringify(value);
+}
+
+export const operatorWords: Readonly<Record<string, readonly [string, string]>> = {
+  is: ['là', 'is'],
+  'is-not': ['không phải là', 'is not'],
+  'at-least': ['từ … trở lên', 'at least'],
+  'at-most': ['không quá', 'at most'],
+  'more-than': ['hơn', 'more than'],
+  'less-than': ['dưới', 'less than'],
+  in: ['là một trong', 'is one of'],
+  'not-in': ['không thuộc', 'is none of'],
+  'is-empty': ['chưa có', 'is empty'],
+  'is-not-empty': ['đã có', 'is given'],
+};
+
+export function conditionWords(condition: Json | undefined, names: Names): string {
+  const none = t('chưa có điều kiện', 'no condition yet');
+  if (!isObject(condition)) return none;
+  const group = (name: 'all' | 'any', joint: string): string => {
+    const parts = listOf(condition[name]).map((part) => conditionWords(part, names));
+    if (parts.length < 2) return parts[0] ?? none;
+    return parts.map((part) => (/ (và|hoặc|and|or) |^(không phải|not):/.test(part) ? `(${part})` : part)).join(joint);
+  };
+  const ofRows = (name: 'each' | 'some'): string => {
+    const rows = stringOf(condition[name]);
+    return `${pathWords(rows, names.paths)}: ${conditionWords(condition['that'], { ...names, rows })}`;
+  };
+  if ('all' in condition) return group('all', t(' và ', ' and '));
+  if ('any' in condition) return group('any', t(' hoặc ', ' or '));
+  if ('not' in condition) return t('không phải: ', 'not: ') + conditionWords(condition['not'], names);
+  if ('each' in condition) return t('mọi dòng ', 'every row of ') + ofRows('each');
+  if ('some' in condition) return t('có dòng ', 'some row of ') + ofRows('some');
+  return comparisonWords(condition, names);
+}
+
+function comparisonWords({ field, op, value }: JsonObject, names: Names): string {
+  const left = termWords(field, names);
+  // the name of a yes or no is a statement already
+  if (op === 'is' && value === true) return left;
+  if ((op === 'is' && value === false) || (op === 'is-not' && value === true)) return t('không phải: ', 'not: ') + left;
+  const says = operatorWords[stringOf(op)];
+  const operator = says === undefined ? stringOf(op) : t(...says);
+  if (op === 'is-empty' || op === 'is-not-empty') return `${left} ${operator}`;
+  const options = optionsAt(stringOf(field), names);
+  const valueWords = (item: Json | undefined): string => {
+    const option = options.find(({ id }) => id === item);
+    if (option !== undefined) return words(option.label);
+    return isObject(item) ? termWords(item, names) : literalWords(item);
+  };
+  const right = isList(value) ? value.map(valueWords).join(', ') : valueWords(value);
+  return op === 'at-least'
+    ? t(`${left} từ ${right} trở lên`, `${left} at least ${right}`)
+    : `${left} ${operator} ${right}`;
+}
+
+const memberStates: readonly Option[] = [
+  { id: 'probationary', label: text('Dự bị', 'Probationary') },
+  { id: 'official', label: text('Chính thức', 'Official') },
+];
+
+function optionsAt(path: string, names: Names): readonly Option[] {
+  if (path === 'organisation.type') return names.vocabulary.types;
+  if (path === 'subject.posts') return names.vocabulary.roles;
+  if (path === 'subject.state') return memberStates;
+  // a named value has no options of its own, and usually passes on the field of the same name
+  const sources = path.startsWith('terms.')
+    ? [...names.paths.values()].filter((known) => known.path.endsWith(path.slice('terms'.length)))
+    : [columnOf(path, names) ?? names.paths.get(path)];
+  const grades = /grade$/i.test(path) ? names.vocabulary.rules.flatMap((rule) => rule.grades ?? []) : [];
+  return [...sources.flatMap((source) => source?.options ?? []), ...grades];
+}

@@ -1,0 +1,104 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
+using Procedures.Journeys.Portal;
+using Procedures.Tests;
+
+namespace Procedures.Journeys.Designer;
+
+/// <summary>A shipped drawing opens with nothing to mend, reads in Vietnamese, and is drawn by another BPMN tool.</summary>
+[Trait("needs", "browser")]
+public sealed partial class ShippedDrawingJourney(Browser browser, DemoApp shared)
+{
+    [Fact]
+    public async Task A_large_drawing_is_read_and_exported() =>
+        await ReadAndExportAsync(await shared.UrlAsync(), ["member-discipline"]);
+
+    [Fact, Trait("run", "all")]
+    public async Task Every_drawing_is_read_and_exported()
+    {
+        await using var app = await DemoApp.StartAsync();
+        var folders = new DirectoryInfo(Path.Combine(Repository.Root, "workflows")).GetDirectories();
+        await ReadAndExportAsync(
+            app.Url,
+            folders.Where(folder => folder.GetFiles("workflow.json").Length > 0).Select(folder => folder.Name)
+        );
+    }
+
+    [Fact]
+    public async Task BPMN_from_elsewhere_becomes_a_draft_with_a_report()
+    {
+        var drawer = await Drawer.AtAsync(browser, await shared.UrlAsync());
+        var page = drawer.Page;
+        await page.GotoAsync("/designer");
+        await page.Locator(".procedures").WaitForAsync();
+        await page.Locator("[data-import]")
+            .SetInputFilesAsync(Path.Combine(Repository.Root, "tests", "Examples", "bpmn", "room.bpmn"));
+        await Assertions
+            .Expect(page.GetByRole(AriaRole.Dialog))
+            .ToContainTextAsync("Không nhập phần của “Đơn vị mượn”");
+        await page.GetByRole(AriaRole.Button, new() { Name = "Nhập thành bản nháp" }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Mở quy trình" }).ClickAsync();
+        await Assertions.Expect(drawer.Card("1. Xem lịch")).ToContainTextAsync("3 ngày");
+    }
+
+    private async Task ReadAndExportAsync(string url, IEnumerable<string> procedures)
+    {
+        var drawer = await Drawer.AtAsync(browser, url);
+        var page = drawer.Page;
+        var viewer = await browser.NewPageAsync(url, 1280);
+        await viewer.AddScriptTagAsync(
+            new()
+            {
+                Path = Path.Combine(
+                    Repository.Peers,
+                    "node_modules",
+                    "bpmn-js",
+                    "dist",
+                    "bpmn-viewer.production.min.js"
+                ),
+            }
+        );
+        foreach (var id in procedures)
+        {
+            await drawer.OpenAsync(id);
+            await Assertions.Expect(page.Locator(".problems-bar")).ToHaveTextAsync("Không có lỗi");
+            await drawer.KeysAsync("Control+2");
+            var outline = await page.GetByRole(AriaRole.Tree).InnerTextAsync();
+            AsciiWord()
+                .Matches(outline)
+                .Select(word => word.Value)
+                .Where(word => !VietnameseSyllable().IsMatch(word))
+                .ShouldBeEmpty(id);
+
+            await drawer.KeysAsync("Control+k");
+            var file = await page.RunAndWaitForDownloadAsync(() =>
+                page.GetByText("Lưu quy trình thành tệp BPMN").ClickAsync()
+            );
+            var warnings = await viewer.EvaluateAsync<string[]>(
+                DrawBpmn,
+                await File.ReadAllTextAsync(await file.PathAsync())
+            );
+            warnings.ShouldBeEmpty(id);
+            var steps = (await drawer.DraftAsync(id)).GetProperty("root").GetProperty("activities").GetArrayLength();
+            await Assertions.Expect(viewer.Locator($"[data-element-id=Step_{steps - 1}]")).ToHaveCountAsync(1);
+        }
+    }
+
+    private const string DrawBpmn = """
+        async xml => {
+          window.viewer ??= new BpmnJS({ container: document.body });
+          return (await viewer.importXML(xml)).warnings.map(warning => warning.message);
+        }
+        """;
+
+    [GeneratedRegex(@"\b[A-Za-z][a-z][A-Za-z]*\b")]
+    private static partial Regex AsciiWord();
+
+    /// <summary>What Vietnamese can spell without any mark. An English id seldom fits.</summary>
+    [GeneratedRegex(
+        "^(ch|gh|kh|ngh?|nh|ph|qu|th|tr|[bcdghklmnprstvx])?[aeiouy]{1,3}(ng|nh|[mn])?$",
+        RegexOptions.IgnoreCase
+    )]
+    private static partial Regex VietnameseSyllable();
+}
