@@ -97,6 +97,7 @@ export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
     const straight = onwards(activity);
     if (end === undefined || met.has(end)) return straight;
     const candidates = [straight, ...waysOf(activity).map((port) => target(activity, port))];
+    if (candidates.every((id) => id === undefined || id === straight)) return straight;
     return candidates.find((id) => id !== undefined && !met.has(id) && reach(workflow, id, met).has(end)) ?? straight;
   };
   const walk = (first: string, level: number): void => {
