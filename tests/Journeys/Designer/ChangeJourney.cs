@@ -69,7 +69,8 @@ public sealed class ChangeJourney(Browser browser, DemoApp shared)
     [Fact]
     public async Task Removing_a_step_says_first_what_depends_on_it()
     {
-        var drawer = await Drawer.AtAsync(browser, await shared.UrlAsync());
+        await using var app = await DemoApp.StartAsync();
+        var drawer = await Drawer.AtAsync(browser, app.Url);
         await drawer.OpenAsync("member-discipline");
         await drawer.KeysAsync("Control+2");
         var step = drawer.Page.Locator("[data-row=cell-decision]");
@@ -77,6 +78,12 @@ public sealed class ChangeJourney(Browser browser, DemoApp shared)
         await drawer.KeysAsync("Delete");
         await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Dialog)).ToContainTextAsync("Ngày ký quyết định");
         await drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Giữ lại" }).ClickAsync();
+        await Assertions.Expect(step).ToBeVisibleAsync();
+
+        await drawer.KeysAsync("Delete");
+        await drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Vẫn xóa" }).ClickAsync();
+        await Assertions.Expect(step).ToHaveCountAsync(0);
+        await drawer.KeysAsync("Control+z");
         await Assertions.Expect(step).ToBeVisibleAsync();
     }
 
