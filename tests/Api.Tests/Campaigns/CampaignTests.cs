@@ -481,6 +481,20 @@ public abstract class CampaignTests
     }
 
     [Fact]
+    public async Task Verify_finds_no_fault_while_the_scope_is_being_laid_down()
+    {
+        var watch = new ActBeforeCommand("update campaigns set state = state");
+        await using var host = await StartAsync(watch);
+        var campaign = await ACampaign.PlannedAsync(host);
+        await campaign.LaunchAsync();
+        List<string>? faults = null;
+        // the rows are written, and their sums are not
+        watch.Arm(1, async () => faults = await SubCaseVerification.SumsAsync(host.Get<IStore>(), default));
+        await host.Get<Launching>().RunAsync();
+        faults.ShouldNotBeNull().ShouldBeEmpty();
+    }
+
+    [Fact]
     public async Task A_cell_that_moves_while_cases_are_being_opened_gets_its_own_in_its_new_unit()
     {
         var watch = new ActBeforeCommand("select state from campaigns");

@@ -155,12 +155,16 @@ internal static class SubCaseStatements
             )),
     ];
 
-    /// <summary>What the rows of all campaigns come to, less what is kept of it, where that is not the same. One statement sees one moment, whoever writes meanwhile.</summary>
+    /// <summary>
+    /// What the rows of all campaigns come to, less what is kept of it, where that is not the same. One statement sees one moment, whoever writes meanwhile.
+    /// A campaign that is still preparing is left out: its rows are counted when the last of them is written.
+    /// </summary>
     public static readonly Statement ReadWrong = new(
         $"""
         select parent, step, grassroots, counted, cast(sum(n) as integer) from
         (select parent, step, grassroots, counted, 1 as n from (select parent, step, grassroots, {Key} from (select s.parent, s.step, s.grassroots, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k) two) one where counted is not null
         union all select parent, step, organisation, counted, -n from sub_case_counts) both_sides
+        where not exists (select 1 from campaigns c where c.case_id = both_sides.parent and c.step = both_sides.step and c.state = 'preparing')
         group by parent, step, grassroots, counted having sum(n) <> 0 order by parent, step, grassroots, counted
         """
     );
