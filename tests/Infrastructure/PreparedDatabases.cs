@@ -12,6 +12,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
 using Npgsql;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Running;
 
@@ -174,7 +175,11 @@ public static class PreparedDatabases
             builder.ConfigureTestServices(services =>
             {
                 var ownWork = services.Where(service =>
-                    service.ServiceType == typeof(IHostedService) && service.ImplementationFactory is not null
+                    service.ServiceType == typeof(IHostedService)
+                    && (
+                        service.ImplementationFactory is not null
+                        || typeof(WorkBeside).IsAssignableFrom(service.ImplementationType)
+                    )
                 );
                 foreach (var service in ownWork.ToArray())
                     services.Remove(service);

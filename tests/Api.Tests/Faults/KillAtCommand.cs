@@ -29,7 +29,17 @@ internal sealed class KillAtCommand : ICommandWatch
     private bool hasCommitted;
 
     /// <param name="where">"commit" or "after-commit"</param>
-    public void Arm(string where) => at = where;
+    public void Arm(string where, HttpResponse response)
+    {
+        at = where;
+        if (where != AfterCommit)
+            return;
+        response.OnStarting(() =>
+        {
+            Process.GetCurrentProcess().Kill();
+            return Task.CompletedTask;
+        });
+    }
 
     public void Before(string sql)
     {
@@ -43,7 +53,9 @@ internal sealed class KillAtCommand : ICommandWatch
             return;
         hasWrittenKey |= sql.Contains("insert into idempotency", StringComparison.Ordinal);
         var isOwnCommit = hasWrittenKey && sql == "commit";
-        if (at == AfterCommit ? hasCommitted : isOwnCommit)
+        // Readers go on while the commit is still running. Only the next writer proves that it is over.
+        var isNextWrite = hasCommitted && sql == "begin immediate";
+        if (at == AfterCommit ? isNextWrite : isOwnCommit)
             Process.GetCurrentProcess().Kill();
         hasCommitted |= isOwnCommit;
     }
@@ -69,7 +81,7 @@ internal sealed class KillStartup : IHostingStartup
                     async (HttpContext http, RequestDelegate rest) =>
                     {
                         if (http.Request.Headers[KillAtCommand.Header].ToString() is { Length: > 0 } where)
-                            kill.Arm(where);
+                            kill.Arm(where, http.Response);
                         await rest(http);
                     }
                 );
