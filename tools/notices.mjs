@@ -12,7 +12,7 @@ import { fileURLToPath } from 'node:url';
  */
 
 /** A package under any other licence stops the build, until somebody has read that licence. */
-const accepted = ['MIT', 'ISC', 'Apache-2.0', 'BSD-3-Clause', 'PostgreSQL', 'blessing'];
+const accepted = ['MIT', 'ISC', 'Apache-2.0', 'BSD-3-Clause', 'PostgreSQL', 'blessing', 'EPL-2.0'];
 /** Packages that state their licence only as a file. */
 const licenceOf = new Map([
   ['otp.net', 'MIT'],
@@ -20,7 +20,7 @@ const licenceOf = new Map([
   ['standardwebhooks', 'MIT'],
 ]);
 /** The designer's other dependencies only build it. */
-const bundled = ['@xyflow/react', 'lucide-static', 'react', 'react-dom'];
+const bundled = ['elkjs', '@xyflow/react', 'lucide-static', 'react', 'react-dom'];
 
 const designer = fileURLToPath(new URL('../src/Designer', import.meta.url));
 const fonts = fileURLToPath(new URL('../src/Api/OfficeFiles/Pdf/Fonts', import.meta.url));
@@ -58,7 +58,9 @@ function npmComponents() {
     const folder = join(designer, 'node_modules', name);
     const manifest = JSON.parse(read(folder, 'package.json'));
     const owner = manifest.author?.name ?? manifest.author ?? '';
-    components.push({ name: `${name} ${manifest.version}`, licence: manifest.license, owner, folder });
+    // where a package offers a choice, we take the first licence
+    const [licence] = manifest.license.split(' OR ');
+    components.push({ name: `${name} ${manifest.version}`, licence, owner, folder });
     const dependencies = Object.keys(manifest.dependencies ?? {});
     for (const dependency of dependencies) if (!dependency.startsWith('@types/')) names.add(dependency);
   }

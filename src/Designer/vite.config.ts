@@ -2,7 +2,7 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 
-const needPage = ['*/*.test.tsx', '{bpmn,editor,elsa,procedures,test,words}/*.test.ts'];
+const needPage = ['*/*.test.tsx', '{bpmn,canvas,editor,elsa,phases,procedures,test,words}/*.test.ts'];
 
 // The Api serves what is built as its own static files; the page itself is one of its Razor pages. Names are fixed: every file is asked for anew by its ETag.
 export default defineConfig({
@@ -15,12 +15,17 @@ export default defineConfig({
     chunkSizeWarningLimit: 1500,
     rolldownOptions: {
       input: 'main.tsx',
-      output: { entryFileNames: 'designer.js', chunkFileNames: '[name].js', assetFileNames: 'designer[extname]' },
+      output: {
+        entryFileNames: 'designer.js',
+        chunkFileNames: '[name].js',
+        assetFileNames: ({ names }) => (names[0]?.endsWith('.css') ? 'designer.css' : '[name][extname]'),
+      },
     },
   },
   test: {
     // the largest forms take four seconds to draw in jsdom, on two cores that nothing else uses
     testTimeout: 60_000,
+    alias: { './elkWorker': '../test/elkInline' },
     // jsdom takes a second to start, so only the files that need a page get one
     projects: [
       {

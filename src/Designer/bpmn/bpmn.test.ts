@@ -2,7 +2,7 @@ import { BpmnModdle } from 'bpmn-moddle';
 import { describe, expect, it } from 'vitest';
 import { problemsOf } from '../checks/all';
 import { withProperty } from '../model/edits';
-import { activitiesOf, activityOf, connectionsOf, labelOf, lineId, notesOf, positionOf } from '../model/workflow';
+import { activitiesOf, activityOf, connectionsOf, labelOf, lineId, notesOf } from '../model/workflow';
 import type { Workflow } from '../model/workflow';
 import { repositoryFile, shipped, shippedIds, shippedKinds as kinds } from '../test/shipped';
 import { surroundings } from '../test/surroundings';
@@ -62,8 +62,6 @@ describe('a file with pools and boundary events, and without layout', () => {
   it('becomes a drawing that lacks only its people', () => {
     expect(workflow.name).toBe('Mượn hội trường');
     expect(new Set(problemsOf(workflow, kinds).map((problem) => problem.check))).toEqual(new Set(['step-without-who']));
-    const places = activitiesOf(workflow).map((step) => JSON.stringify(positionOf(step)));
-    expect(new Set(places).size).toBe(places.length);
   });
 
   it('turns timers into days, choices into outcomes, and two flows from a task into a fork', () => {

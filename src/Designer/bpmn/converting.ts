@@ -1,4 +1,3 @@
-import { layout } from '../canvas/layout';
 import type { FromElsa } from '../elsa/fromElsa';
 import type { Nearest } from '../elsa/nearest';
 import type { Became } from '../elsa/steps';
@@ -41,7 +40,7 @@ export function converted(process: Element, name: string, kinds: Kinds, now: str
       : [text(`Không nhập ${loose} đường nối thiếu một đầu.`, `Dropped: ${loose} flows with a loose end.`)];
   if (drawing.steps.length === nodes.length - foreign.length) return { workflow, became: drawing.became, also };
   return {
-    workflow: resultsFollow(() => layout(kinds)(workflow))(frame),
+    workflow: resultsFollow(() => workflow)(frame),
     became: drawing.became,
     also: [
       ...also,

@@ -4,14 +4,17 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useSession, useSessionState, useSurroundings, useWorkflow } from '../editor/context';
 import type { Found } from '../editor/problems';
-import { connect, describeStep, move } from '../model/edits';
+import { connect, describeStep, moveByHand } from '../model/edits';
+import { hasPhases } from '../model/phases';
 import type { Point } from '../model/workflow';
 import { activitiesOf } from '../model/workflow';
+import { phasesOf } from '../phases/order';
 import { t, words } from '../words/say';
 import { Base, topOf } from './card';
 import { facesOf, linesOf, returnLinesOf } from './faces';
 import type { LineType } from './Line';
 import { Line } from './Line';
+import { PhaseFrames } from './PhaseFrames';
 import type { StepNodeType } from './StepNode';
 import { StepNode } from './StepNode';
 
@@ -46,7 +49,8 @@ export function Canvas({ found, map, ready, insert, dropKind, addAt }: CanvasPro
   const frame = useRef<HTMLDivElement>(null);
 
   const faces = useMemo(() => facesOf(vocabulary, kinds), [vocabulary, kinds]);
-  const cards = useMemo(() => faces(workflow, found), [faces, workflow, found]);
+  const phases = useMemo(() => phasesOf(workflow, kinds), [workflow, kinds]);
+  const cards = useMemo(() => faces(workflow, found, phases), [faces, workflow, found, phases]);
   const nodes = useMemo(() => {
     const selected = new Set(chosen);
     return cards.map((node) => {
@@ -84,7 +88,7 @@ export function Canvas({ found, map, ready, insert, dropKind, addAt }: CanvasPro
           if (all.size > 0)
             queueMicrotask(() =>
               session.edit(
-                move(new Map([...all].map(([id, { x, y }]) => [id, { x: x - Base / 2, y }]))),
+                moveByHand(new Map([...all].map(([id, { x, y }]) => [id, { x: x - Base / 2, y }]))),
                 t(`Đã dời ${all.size} bước`, `Moved ${all.size} steps`),
               ),
             );
@@ -245,6 +249,7 @@ export function Canvas({ found, map, ready, insert, dropKind, addAt }: CanvasPro
           </defs>
         </svg>
         <Background variant={BackgroundVariant.Dots} gap={24} size={1.2} />
+        {hasPhases(workflow) && <PhaseFrames phases={phases} nodes={nodes} />}
         <Controls showInteractive={false} position="bottom-left" aria-label={t('Thu phóng', 'Zoom')} />
         {map !== null &&
           createPortal(

@@ -15,6 +15,7 @@ export interface StepFace {
   readonly type: string;
   readonly kind: string;
   readonly icon: IconName;
+  readonly number: string;
   readonly name: string;
   readonly who: string;
   readonly time: string;
@@ -34,12 +35,19 @@ export const StepNode = memo(function StepNode({ data, selected }: NodeProps<Ste
   return (
     <div
       className={`card ${control ? 'control' : ''} ${selected ? 'chosen' : ''} ${data.worst === 'error' ? 'broken' : ''} ${data.faulty ? 'faulty' : ''}`}
-      style={{ '--w': `${card.width}px`, '--h': `${card.height}px` } as CSSProperties}
+      style={
+        {
+          '--w': `${card.width}px`,
+          '--h': `${card.height}px`,
+          '--ports': `${card.height - card.face}px`,
+        } as CSSProperties
+      }
       data-kind={data.type}
     >
       <Handle type="target" position={Position.Top} id="In" className="arrives" isConnectableStart={false} />
       <div className="card-face">
         <div className="card-kind">
+          {data.number !== '' && <b>{data.number}</b>}
           <Icon name={data.icon} size={15} />
           <span>{data.kind}</span>
           {data.secret && (
@@ -64,22 +72,10 @@ export const StepNode = memo(function StepNode({ data, selected }: NodeProps<Ste
           )}
         </div>
         <div className="card-name">{data.name}</div>
-        {!control && (
-          <div className="card-who">
-            <span>{data.who || t('Chưa chọn ai xử lý', 'Nobody chosen yet')}</span>
-            {data.time && (
-              <span className="card-time">
-                <Icon name="clock" size={12} />
-                {data.time}
-              </span>
-            )}
-          </div>
-        )}
-        {control && data.who && (
-          <div className="card-who">
-            <span>{data.who}</span>
-          </div>
-        )}
+        <div className="card-who">
+          {data.who || (control ? '' : t('Chưa chọn ai xử lý', 'Nobody chosen yet'))}
+          <div className="card-time">{data.time}</div>
+        </div>
       </div>
       {isPlain(card) && card.ports.length === 1 ? (
         <Handle

@@ -1,31 +1,53 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { move } from '../model/edits';
-import { kindsOf } from '../model/kinds';
-import type { Workflow } from '../model/workflow';
+
+import type { Point, Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, positionOf, verticesOf } from '../model/workflow';
-import { cardOf, topOf } from './card';
-import { layout } from './layout';
+import { phasesOf } from '../phases/order';
+import { shipped, shippedKinds as kinds } from '../test/shipped';
+import { surroundings } from '../test/surroundings';
+import { captionOf } from './caption';
+import { geometryOf } from './geometry';
+import { graphOf, layout } from './layout';
 import { middle, rounded, route } from './path';
 import { nearest } from './spatial';
 
-const admission = JSON.parse(
-  readFileSync(join(import.meta.dirname, '../../../workflows/admission/workflow.json'), 'utf8'),
-) as Workflow;
-const kinds = kindsOf([]);
+const admission = shipped('admission');
+const around = { ...surroundings, kinds };
+const heaped = move(new Map(activitiesOf(admission).map((step) => [step.id, { x: 7, y: 7 }])))(admission);
+const laid = (await layout(graphOf(heaped, around)))(heaped);
 
 describe('layout', () => {
-  const laid = layout(kinds)(admission);
+  const { cards, lines } = geometryOf(laid, kinds, (step) => captionOf(step, laid, around));
+  const touched = (a: Point, b: Point) =>
+    cards
+      .filter(
+        ({ x, y, card }) =>
+          Math.min(a.x, b.x) < x + card.width &&
+          Math.max(a.x, b.x) > x &&
+          Math.min(a.y, b.y) < y + card.height &&
+          Math.max(a.y, b.y) > y,
+      )
+      .map(({ activity }) => activity.id);
+
   it('lays no card over another one', () => {
-    const boxes = activitiesOf(laid).map((each) => ({ ...topOf(each), ...cardOf(each, undefined) }));
-    boxes.forEach((a, index) =>
-      boxes.slice(index + 1).forEach((b) => {
-        const apart = Math.abs(a.x - b.x) >= (a.width + b.width) / 2 || a.y + a.height <= b.y || b.y + b.height <= a.y;
-        expect(apart).toBe(true);
-      }),
-    );
+    for (const { activity, x, y, card } of cards)
+      expect(touched({ x, y }, { x: x + card.width, y: y + card.height })).toEqual([activity.id]);
   });
+
+  it('leads no line through a card', () => {
+    for (const { points } of lines)
+      expect(points.slice(1).flatMap((to, index) => touched(points[index]!, to))).toEqual([]);
+  });
+
+  it('keeps the main way straight and the phases below each other', () => {
+    const phases = phasesOf(laid, kinds);
+    const main = phases.flatMap((phase) => phase.steps).filter((step) => step.level === 1);
+    expect(new Set(main.map((step) => positionOf(step.activity).x))).toEqual(new Set([0]));
+    const tops = phases.map((phase) => phase.steps.map((step) => positionOf(step.activity).y));
+    tops.slice(1).forEach((own, index) => expect(Math.min(...own)).toBeGreaterThan(Math.max(...tops[index]!)));
+  });
+
   it('starts at the origin and changes nothing but places and bends', () => {
     expect(positionOf(activityOf(laid, 'start')!)).toEqual({ x: 0, y: 0 });
     const bare = (workflow: Workflow) =>
@@ -33,6 +55,7 @@ describe('layout', () => {
         ...workflow,
         root: {
           ...workflow.root,
+          metadata: {},
           connections: connectionsOf(workflow).map(({ source, target }) => ({ source, target })),
           activities: activitiesOf(workflow).map(({ metadata: _, ...rest }) => rest),
         },

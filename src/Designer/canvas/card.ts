@@ -2,7 +2,9 @@ import { isControl } from '../icons/kinds';
 import type { Port, StepKind } from '../model/kinds';
 import { Overdue, portsOf } from '../model/kinds';
 import type { Activity, Point } from '../model/workflow';
-import { positionOf } from '../model/workflow';
+import { labelOf, positionOf } from '../model/workflow';
+import { words } from '../words/say';
+import type { Caption } from './caption';
 
 /** Sizes of a card are known before it is drawn: layout, lines and the picture for print need no browser. */
 export interface Card {
@@ -10,37 +12,68 @@ export interface Card {
   readonly height: number;
   readonly ports: readonly Port[];
   readonly overdue: boolean;
+  /** The height above the ports. */
+  readonly face: number;
+  /** The words of the card, broken into lines. */
+  readonly nameLines: readonly string[];
+  readonly captionLines: readonly string[];
+  readonly portLines: readonly (readonly string[])[];
 }
 
 /** The width that drawings made before the designer have; a wider card grows to both sides of its middle. */
 export const Base = 260;
 const PortWidth = 104;
-export const PortsHeight = 34;
+const Padding = 26;
+/** The line with the kind of the step, and the room around the words. */
+const Frame = 36;
 
-export function cardOf(activity: Activity, kind: StepKind | undefined): Card {
+/** The height of a line and the mean width of a letter, in the widest common font. */
+export const Fonts = {
+  name: { line: 17, letter: 9 },
+  caption: { line: 15, letter: 6.8 },
+  port: { line: 13, letter: 6.5 },
+};
+
+/** A card is as high as its words need. */
+export function cardOf(activity: Activity, kind: StepKind | undefined, { who, time }: Caption): Card {
   const all = portsOf(activity, kind);
   const ports = all.filter((port) => port.kind !== 'overdue');
-  const overdue = all.some((port) => port.id === Overdue);
-  const plain = (ports.length === 1 && ports[0]?.kind === 'on') || ports.length === 0;
-  if (isControl(activity.type)) {
-    const bound = activity.type === 'Elsa.Start' || activity.type === 'Elsa.End' || activity.type === 'Elsa.Finish';
-    return {
-      width: Math.max(bound ? 200 : 232, plain ? 0 : ports.length * PortWidth),
-      height: (bound ? 48 : 68) + (plain ? 0 : PortsHeight),
-      ports,
-      overdue,
-    };
-  }
+  const named = isPlain({ ports }) ? [] : ports;
+  const width = Math.max(Base, named.length * PortWidth);
+  const nameLines = wrapped(words(labelOf(activity)), (width - Padding) / Fonts.name.letter);
+  const captionLines = [who, time].flatMap((part) => wrapped(part, (width - Padding) / Fonts.caption.letter));
+  const portLines = named.map((port) =>
+    wrapped(words(port.label) || port.id, (width / named.length - Padding) / Fonts.port.letter),
+  );
+  const captionRows = Math.max(captionLines.length, isControl(activity.type) ? 0 : 1);
+  const face = Frame + nameLines.length * Fonts.name.line + captionRows * Fonts.caption.line;
+  const portRows = Math.max(2, ...portLines.map((lines) => lines.length));
+  const height = face + (named.length === 0 ? 0 : 8 + portRows * Fonts.port.line);
   return {
-    width: Math.max(Base, plain ? 0 : ports.length * PortWidth),
-    height: 88 + (plain ? 0 : PortsHeight),
+    width,
+    height,
+    face,
     ports,
-    overdue,
+    overdue: all.some((port) => port.id === Overdue),
+    nameLines,
+    captionLines,
+    portLines,
   };
 }
 
+/** Breaks words into lines of at most so many letters. A longer word is broken too. */
+function wrapped(value: string, letters: number): readonly string[] {
+  const lines: string[] = [];
+  for (const word of value.match(new RegExp(`\\S{1,${Math.floor(letters)}}`, 'gu')) ?? []) {
+    const last = lines.at(-1);
+    if (last !== undefined && last.length + word.length + 1 <= letters) lines[lines.length - 1] = `${last} ${word}`;
+    else lines.push(word);
+  }
+  return lines;
+}
+
 /** One way on that needs no words. */
-export const isPlain = (card: Card): boolean =>
+export const isPlain = (card: Pick<Card, 'ports'>): boolean =>
   card.ports.length === 0 || (card.ports.length === 1 && card.ports[0]?.kind === 'on');
 
 /** The middle of the card's upper edge, which stays when the card grows. */

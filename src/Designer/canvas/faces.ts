@@ -1,7 +1,7 @@
 import type { Vocabulary } from '../api/vocabulary';
 import type { Found } from '../editor/problems';
 import { worstOf } from '../editor/problems';
-import { iconOf, isControl } from '../icons/kinds';
+import { iconOf } from '../icons/kinds';
 import type { Kinds } from '../model/kinds';
 import { returnsOf } from '../model/returns';
 import type { Activity, Workflow } from '../model/workflow';
@@ -15,9 +15,10 @@ import {
   portOf,
   verticesOf,
 } from '../model/workflow';
-import { deadlineWords } from '../words/describe';
-import { doneBy } from '../words/sentences';
+
+import type { Phase } from '../phases/order';
 import { t, words } from '../words/say';
+import { captionOf } from './caption';
 import { cardOf, portPlace, topOf } from './card';
 import type { LineType } from './Line';
 import type { StepNodeType } from './StepNode';
@@ -26,7 +27,8 @@ import type { StepNodeType } from './StepNode';
 export function facesOf(vocabulary: Vocabulary, kinds: Kinds) {
   const known = new Map<string, { readonly activity: Activity; readonly key: string; readonly node: StepNodeType }>();
 
-  return (workflow: Workflow, found: Found): readonly StepNodeType[] => {
+  return (workflow: Workflow, found: Found, phases: readonly Phase[]): readonly StepNodeType[] => {
+    const numbers = new Map(phases.flatMap((phase) => phase.steps).map((step) => [step.id, step.number]));
     const wires = new Map<string, string[]>();
     for (const line of connectionsOf(workflow))
       wires.set(line.source.activity, [...(wires.get(line.source.activity) ?? []), portOf(line)]);
@@ -34,14 +36,12 @@ export function facesOf(vocabulary: Vocabulary, kinds: Kinds) {
       const problems = found.of.get(activity.id) ?? [];
       const wired = wires.get(activity.id) ?? [];
       const kind = kinds.get(activity.type);
-      const who =
-        isControl(activity.type) && activity.type !== 'Elsa.FlowJoin' && activity.type !== 'Elsa.FlowDecision'
-          ? ''
-          : doneBy(activity, vocabulary, workflow, kinds);
-      const key = `${wired.join()}|${problems.length}|${worstOf(problems)}|${who}`;
+      const { who, time } = captionOf(activity, workflow, { kinds, vocabulary });
+      const number = numbers.get(activity.id) ?? '';
+      const key = `${wired.join()}|${problems.length}|${worstOf(problems)}|${who}|${number}`;
       const before = known.get(activity.id);
       if (before !== undefined && before.activity === activity && before.key === key) return before.node;
-      const card = cardOf(activity, kind);
+      const card = cardOf(activity, kind, { who, time });
       const { width, height } = card;
       const place = (port: string) => {
         const { x, y } = portPlace(card, port);
@@ -75,7 +75,8 @@ export function facesOf(vocabulary: Vocabulary, kinds: Kinds) {
           icon: iconOf(kind),
           name,
           who,
-          time: deadlineWords(activity['deadline'], vocabulary),
+          time,
+          number,
           card,
           wired: new Set(wired),
           problems: problems.length,

@@ -1,6 +1,7 @@
 import type { Kinds } from '../model/kinds';
 import type { Activity, Point, Workflow } from '../model/workflow';
 import { activitiesOf, connectionsOf, lineId, portOf, verticesOf } from '../model/workflow';
+import type { Caption } from './caption';
 import type { Card } from './card';
 import { cardOf, portPlace, topOf } from './card';
 import { route } from './path';
@@ -22,10 +23,11 @@ export interface DrawnLine {
 export function geometryOf(
   workflow: Workflow,
   kinds: Kinds,
+  captionOf: (step: Activity) => Caption,
 ): { readonly cards: readonly PlacedCard[]; readonly lines: readonly DrawnLine[] } {
   const boxes = new Map(
     activitiesOf(workflow).map((activity): [string, PlacedCard] => {
-      const card = cardOf(activity, kinds.get(activity.type));
+      const card = cardOf(activity, kinds.get(activity.type), captionOf(activity));
       const top = topOf(activity);
       return [activity.id, { activity, card, x: top.x - card.width / 2, y: top.y }];
     }),

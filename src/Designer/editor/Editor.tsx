@@ -3,17 +3,19 @@ import { useCallback, useEffect, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { Flow } from '../canvas/Canvas';
 import { Canvas } from '../canvas/Canvas';
-import { cardOf, topOf } from '../canvas/card';
+import { topOf } from '../canvas/card';
 import type { Direction } from '../canvas/spatial';
 import { nearest } from '../canvas/spatial';
 import { Icon } from '../icons/Icon';
 import { Inspector } from '../inspector/Inspector';
 import { stepChoices } from '../inspector/picks';
 import { enter, placesOf } from '../inspector/reach';
-import { move } from '../model/edits';
+import { placedByHand } from '../model/arranged';
+import { moveByHand } from '../model/edits';
 import type { Point } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, nameOf, positionOf } from '../model/workflow';
 import { Outline } from '../outline/Outline';
+import { PhaseView } from '../phases/PhaseView';
 import { keywordsOf } from '../words/keywords';
 import { t, words } from '../words/say';
 import { actsOf, stepName } from './acts';
@@ -24,7 +26,7 @@ import { commandFor, isTyping } from './commands';
 import { ConfirmRemoval } from './ConfirmRemoval';
 import { Drafts } from './Conflicts';
 import { useSession, useSessionState, useSurroundings, useWorkflow } from './context';
-import type { Asking, View } from './editorCommands';
+import type { Asking } from './editorCommands';
 import { commandsOf } from './editorCommands';
 import { Help } from './Help';
 import { Palette, kindChoices } from './Palette';
@@ -35,17 +37,10 @@ import { Problems, problemCount } from './Problems';
 import { SaveWords } from './SaveWords';
 import { Tool } from './Tool';
 import { useChecks } from './useChecks';
+import { useLayout } from './useLayout';
 import { useLock } from './useLock';
-
-const ViewKey = 'designer:view';
-const savedView = (): View => {
-  const kept = localStorage.getItem(ViewKey);
-  return kept === 'canvas' || kept === 'outline' || kept === 'both'
-    ? kept
-    : matchMedia('(max-width: 800px)').matches
-      ? 'outline'
-      : 'canvas';
-};
+import type { View } from './views';
+import { useView, ViewSwitch } from './views';
 
 export function Editor({
   id,
@@ -71,7 +66,7 @@ export function Editor({
   const { takeOver } = useLock(id);
   const [kept, setKept] = useState(keptAtFirst);
   const forget = useCallback(() => setKept(undefined), []);
-  const [view, setView] = useState<View>(savedView);
+  const [view, setView] = useView(workflow);
   const [asking, setAsking] = useState<Asking>();
   const [panel, setPanel] = useState(() => !matchMedia('(max-width: 1000px)').matches);
   const [problems, setProblems] = useState(false);
@@ -83,7 +78,7 @@ export function Editor({
   useEffect(() => {
     document.title = `${words(nameOf(workflow))} – ${t('Thiết kế quy trình', 'Design a procedure')}`;
   }, [workflow]);
-  useEffect(() => localStorage.setItem(ViewKey, view), [view]);
+  useLayout();
 
   const stand = useCallback((step = session.state().chosen[0]) => standOn(step), [session]);
   const see = useCallback(
@@ -91,7 +86,7 @@ export function Editor({
       flushSync(() => setView(next));
       stand();
     },
-    [stand],
+    [stand, setView],
   );
   const openInspector = useCallback(
     (step: string) => {
@@ -129,7 +124,7 @@ export function Editor({
             : [[each, { x: positionOf(activity).x + by.x, y: positionOf(activity).y + by.y }]];
         }),
       );
-      session.edit(move(places), t('Đã dời', 'Moved'), 'nudge');
+      session.edit(moveByHand(places), t('Đã dời', 'Moved'), 'nudge');
     },
     [session],
   );
@@ -231,12 +226,7 @@ export function Editor({
       );
       return;
     }
-    const places = new Map(
-      activitiesOf(workflow).map((each): [string, Point] => {
-        const top = topOf(each);
-        return [each.id, { x: top.x, y: top.y + cardOf(each, kinds.get(each.type)).height / 2 }];
-      }),
-    );
+    const places = new Map(activitiesOf(workflow).map((each) => [each.id, topOf(each)]));
     const from = one === undefined ? undefined : places.get(one);
     const next =
       from === undefined
@@ -274,8 +264,9 @@ export function Editor({
   const dropKind = useCallback(
     (type: string, at: Point) => {
       acts.addKind(type, at);
+      session.amend(placedByHand(session.state().history.present));
     },
-    [acts],
+    [acts, session],
   );
   const connectFrom = useCallback((from: string, port: string) => setAsking({ kind: 'target', step: from, port }), []);
 
@@ -304,36 +295,7 @@ export function Editor({
             onClick={session.redo}
             disabled={locked || !canRedo}
           />
-          <span className="switch" role="group" aria-label={t('Cách xem', 'View')}>
-            <button
-              type="button"
-              aria-pressed={view === 'canvas'}
-              onClick={() => setView('canvas')}
-              title={t('Sơ đồ', 'Flowchart')}
-            >
-              <Icon name="workflow" size={16} />
-              <span>{t('Sơ đồ', 'Flowchart')}</span>
-            </button>
-            <button
-              type="button"
-              aria-pressed={view === 'outline'}
-              onClick={() => setView('outline')}
-              title={t('Dàn ý', 'Outline')}
-            >
-              <Icon name="listTree" size={16} />
-              <span>{t('Dàn ý', 'Outline')}</span>
-            </button>
-            <button
-              type="button"
-              className="wide-only"
-              aria-pressed={view === 'both'}
-              onClick={() => setView('both')}
-              title={t('Cả hai', 'Both')}
-            >
-              <Icon name="columns" size={16} />
-              <span>{t('Cả hai', 'Both')}</span>
-            </button>
-          </span>
+          <ViewSwitch view={view} choose={setView} />
           <Tool
             icon="layoutGrid"
             label={t('Sắp xếp lại sơ đồ', 'Lay out the flowchart')}
@@ -369,6 +331,10 @@ export function Editor({
             <Icon name="history" size={16} />
             <span>{t('Phiên bản', 'Versions')}</span>
           </a>
+          <button type="button" className="button small" onClick={() => run('print')}>
+            <Icon name="printer" size={16} />
+            <span>{t('Bản in', 'Print')}</span>
+          </button>
           <a
             className="button small main"
             href={`/designer/${encodeURIComponent(id)}/publish`}
@@ -399,7 +365,10 @@ export function Editor({
           <div className="map" ref={setMap} />
         </div>
         <main className="stage" id="content">
-          {view !== 'outline' && (
+          {view === 'phases' && (
+            <PhaseView found={found} inspect={() => setPanel(true)} connect={connectFrom} insert={insert} />
+          )}
+          {(view === 'canvas' || view === 'both') && (
             <div className="canvas-frame" onPointerDownCapture={leaveProperties}>
               {/* one stop for the keyboard: arrows go from step to step, each is said aloud; the outline reads the same */}
               <div
@@ -415,7 +384,9 @@ export function Editor({
               <Canvas found={found} map={map} ready={setFlow} insert={insert} dropKind={dropKind} addAt={addAt} />
             </div>
           )}
-          {view !== 'canvas' && <Outline found={found} open={openInspector} connect={connectFrom} />}
+          {(view === 'outline' || view === 'both') && (
+            <Outline found={found} open={openInspector} connect={connectFrom} />
+          )}
           <button type="button" className="add-step" disabled={locked} onClick={() => setAsking({ kind: 'add' })}>
             <Icon name="plus" />
             {t('Thêm bước', 'Add a step')}

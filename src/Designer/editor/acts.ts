@@ -1,4 +1,4 @@
-import { layout } from '../canvas/layout';
+import { graphOf, layout } from '../canvas/layout';
 import {
   add,
   addAfter,
@@ -39,11 +39,12 @@ export interface Acts {
   readonly cutChosen: () => Promise<void>;
   readonly pasteClip: (words?: string) => Promise<void>;
   readonly duplicateChosen: () => void;
-  readonly arrange: () => void;
+  readonly arrange: () => Promise<void>;
   readonly portsOfStep: (id: string) => readonly Port[];
 }
 
-export function actsOf(session: Session, { kinds }: Surroundings): Acts {
+export function actsOf(session: Session, surroundings: Surroundings): Acts {
+  const { kinds } = surroundings;
   const now = (): Workflow => workflowOf(session.state());
   const name = (id: string): string => words(describeStep(now(), id));
 
@@ -134,7 +135,17 @@ export function actsOf(session: Session, { kinds }: Surroundings): Acts {
       const { chosen } = session.state();
       if (chosen.length > 0) void acts.pasteClip(JSON.stringify(copied(now(), new Set(chosen))));
     },
-    arrange: () => session.edit(layout(kinds), t('Đã sắp xếp lại sơ đồ', 'Laid out the flowchart anew')),
+    arrange: async () => {
+      session.say(t('Đang sắp xếp sơ đồ…', 'Laying out the flowchart…'));
+      try {
+        session.edit(
+          await layout(graphOf(now(), surroundings)),
+          t('Đã sắp xếp lại sơ đồ', 'Laid out the flowchart anew'),
+        );
+      } catch {
+        session.say(t('Chưa sắp xếp được sơ đồ. Đề nghị tải lại trang.', 'The layout failed. Reload the page.'));
+      }
+    },
     portsOfStep: (id) => {
       const activity = activityOf(now(), id);
       return activity === undefined ? [] : portsOf(activity, kinds.get(activity.type));

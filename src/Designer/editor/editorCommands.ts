@@ -6,7 +6,7 @@ import { dependentsOf } from '../model/dependents';
 import type { Text } from '../model/text';
 import type { Point } from '../model/workflow';
 import { activitiesOf } from '../model/workflow';
-import { exportBpmn, exportJson, exportPng, exportSvg, printDrawing } from '../picture/exports';
+import { exportBpmn, exportJson, exportPng, exportSvg } from '../picture/exports';
 import { t } from '../words/say';
 import type { actsOf } from './acts';
 import type { Autosave } from './autosave';
@@ -14,8 +14,7 @@ import type { Command } from './commands';
 import { groupWords } from './commands';
 import type { useSession, useSurroundings } from './context';
 import { properties, standOnPane, standOnProblems } from './panes';
-
-export type View = 'canvas' | 'outline' | 'both';
+import type { View } from './views';
 
 /** What is being chosen in a dialog. */
 export type Asking =
@@ -138,18 +137,11 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       group: groupWords.view,
       keys: 'Ctrl+Shift+L',
       run: () => {
-        acts.arrange();
-        requestAnimationFrame(
-          () =>
-            void flow?.fitView({
-              maxZoom: 1,
-              minZoom: 0.55,
-              duration: 200,
-              nodes: activitiesOf(session.state().history.present)
-                .slice(0, 6)
-                .map((each) => ({ id: each.id })),
-            }),
-        );
+        const first = activitiesOf(session.state().history.present)
+          .slice(0, 6)
+          .map((each) => ({ id: each.id }));
+        const show = (): void => void flow?.fitView({ maxZoom: 1, minZoom: 0.55, duration: 200, nodes: first });
+        void acts.arrange().then(() => requestAnimationFrame(show));
       },
       disabled: locked,
     },
@@ -184,6 +176,14 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       group: groupWords.view,
       keys: 'Ctrl+3',
       run: () => see('both'),
+    },
+    {
+      id: 'phases',
+      label: t('Giai đoạn', 'Phases'),
+      icon: 'listChecks',
+      group: groupWords.view,
+      keys: 'Ctrl+4',
+      run: () => see('phases'),
     },
     {
       id: 'panel',
@@ -368,11 +368,15 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'print',
-      label: t('In sơ đồ', 'Print the flowchart'),
+      label: t('Bản mô tả để in', 'Description for print'),
       icon: 'printer',
       group: groupWords.procedure,
       keys: 'Ctrl+P',
-      run: () => printDrawing(session.state().history.present, surroundings),
+      run: () => {
+        void saving.flush().then(() => {
+          location.href = `/procedures/${encodeURIComponent(id)}?draft=true`;
+        });
+      },
     },
     {
       id: 'commands',

@@ -3,10 +3,12 @@ const part = (selector: string): HTMLElement | null => document.querySelector<HT
 
 export const properties = (): HTMLElement | null => part('.inspector');
 
-/** Stands on the drawing: on a step (the chosen one) of the outline, else on the canvas. */
+/** Stands on the drawing: on a step (the chosen one) of the outline or of its phase, else on the canvas. */
 export function standOn(step: string | undefined): void {
   (
     part(`[role=tree] [data-row="${CSS.escape(step ?? '')}"]`) ??
+    part(`.phase-view [data-step="${CSS.escape(step ?? '')}"]`) ??
+    part('.phase-view button') ??
     part('.canvas-focus') ??
     part('[role=tree] [tabindex="0"]')
   )?.focus();

@@ -32,6 +32,8 @@ export interface Session {
   readonly subscribe: (listener: () => void) => () => void;
   /** One edit, one step of undo; edits of one `burst` (typing in a field) are one step. What was done is said aloud. */
   readonly edit: (edit: Edit, said?: string, burst?: string) => void;
+  /** Completes the last edit, without a step of undo. */
+  readonly amend: (workflow: Workflow) => void;
   readonly undo: () => void;
   readonly redo: () => void;
   readonly pause: () => void;
@@ -112,6 +114,10 @@ export function sessionOf(
     edit: (edit, said = '', burst) => {
       if (state.heldBy !== undefined) return;
       become(edited(state.history, resultsFollow(procedureFollows(edit))(state.history.present), burst), said);
+    },
+    amend: (present) => {
+      if (state.heldBy === undefined && !same(present, state.history.present))
+        become({ ...state.history, present }, '');
     },
     undo: () => {
       if (state.heldBy === undefined) become(undone(state.history), words.undone);

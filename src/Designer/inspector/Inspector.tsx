@@ -17,6 +17,7 @@ import { activitiesOf, activityOf, labelOf, notesOf, unwrapped } from '../model/
 import { deadlineWords, effectWords, pathsFor, ruleWords, whoWords } from '../words/describe';
 import { conditionWords, termWords } from '../words/sentences';
 import { t, words } from '../words/say';
+import { PhaseSection } from '../phases/PhaseSection';
 import { AreaField, TextField } from './fields';
 import type { Edits, Frame } from './frame';
 import { FrameContext, useFrame } from './frame';
@@ -284,6 +285,7 @@ function StepInspector({ activity, kind }: { readonly activity: Activity; readon
           <StepId activity={activity} />
         </Section>
       )}
+      <PhaseSection activity={activity} edits={edits} />
       <Section
         title={t('Ghi chú', 'Comments')}
         summary={notesOf(activity).length === 0 ? '' : `${notesOf(activity).length}`}

@@ -1,6 +1,7 @@
 import type { Json, JsonObject } from './json';
 import { objectOf, same } from './json';
 import type { Kinds } from './kinds';
+import { mainWayOf, phaseAt } from './phases';
 import type { Text } from './text';
 import { say } from './text';
 import type { Activity, Workflow } from './workflow';
@@ -99,11 +100,13 @@ function changedIn(before: Activity, after: Activity, kinds: Kinds): readonly Te
           en: known.en === undefined ? undefined : known.en.charAt(0).toLowerCase() + known.en.slice(1),
         };
   };
+  const reading = (step: Activity): Json => [phaseAt(step)?.vi ?? '', mainWayOf(step)];
   const english = (value: JsonObject): Json => objectOf(value['en']);
   return [
     ...(objectOf(before.metadata)['displayText'] === objectOf(after.metadata)['displayText']
       ? []
       : [{ vi: 'tên', en: 'name' }]),
+    ...(same(reading(before), reading(after)) ? [] : [{ vi: 'giai đoạn hoặc lối chính', en: 'phase or main way' }]),
     ...(same(english(before), english(after)) ? [] : [{ vi: 'chữ tiếng Anh', en: 'English words' }]),
     ...[...properties].filter((name) => !same(before[name], after[name])).map(label),
   ];

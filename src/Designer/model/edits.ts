@@ -1,7 +1,9 @@
+import { placedByHand } from './arranged';
 import type { Json, JsonObject, Path } from './json';
 import { isList, isObject, objectOf, objectsOf, same, stringOf, stringsOf, withValueAt } from './json';
 import type { Kinds, StepKind } from './kinds';
 import { portsOf } from './kinds';
+import { mainWayOf, phaseAt, withPhase } from './phases';
 import { termsUsedBy, withMissingTerms } from './terms';
 import type { Text } from './text';
 import { free, kebab } from './text';
@@ -188,16 +190,30 @@ export const remove =
     const next = out[0];
     const joined =
       ids.size === 1 && out.length === 1 && next !== undefined
-        ? into.map((line) => ({ ...line, target: next.target }))
+        ? into.map((line) => ({ source: line.source, target: next.target }))
         : [];
     return withConnections(
       withActivities(
         workflow,
-        activitiesOf(workflow).filter((each) => !ids.has(each.id)),
+        activitiesOf(workflow)
+          .filter((each) => !ids.has(each.id))
+          .map((each) => inheritingPhase(each, ids, workflow)),
       ),
       [...kept, ...joined],
     );
   };
+
+/** A phase outlives its first step: it then begins at the next one. */
+function inheritingPhase(step: Activity, removed: ReadonlySet<string>, workflow: Workflow): Activity {
+  if (phaseAt(step) !== undefined) return step;
+  const starts = activitiesOf(workflow).filter((each) => removed.has(each.id) && phaseAt(each) !== undefined);
+  const before = starts.find((start) => {
+    const lines = connectionsOf(workflow).filter((line) => line.source.activity === start.id);
+    const main = lines.find((line) => portOf(line) === mainWayOf(start)) ?? lines[0];
+    return main?.target.activity === step.id;
+  });
+  return before === undefined ? step : withPhase(step, phaseAt(before));
+}
 
 export const movedTo = (activity: Activity, { x, y }: Point): Activity => {
   const at = positionOf(activity);
@@ -218,6 +234,14 @@ export const move =
       withActivities(workflow, activities),
       connectionsOf(workflow).map((line) => bent(line, places, workflow)),
     );
+  };
+
+/** A person moves cards. The automatic layout leaves the drawing alone from then on. */
+export const moveByHand =
+  (places: ReadonlyMap<string, Point>): Edit =>
+  (workflow) => {
+    const moved = move(places)(workflow);
+    return moved === workflow ? workflow : placedByHand(moved);
   };
 
 /** The bends of a line go with both its ends, and are forgotten when one of them goes alone. */
@@ -318,7 +342,10 @@ export function paste(
     const place = positionOf(each);
     const name = free(each.name ?? pascal(each.id), names);
     names.add(name);
-    const own = renamed.reduce((step, [from, to]) => speakingOf(step, from, to) as Activity, each);
+    const own = renamed.reduce(
+      (step, [from, to]) => speakingOf(step, from, to) as Activity,
+      withPhase(each, undefined),
+    );
     return movedTo({ ...own, id: ids.get(each.id) ?? each.id, name }, { x: place.x + by.x, y: place.y + by.y });
   });
   const connections = clip.connections.map((line) => ({

@@ -266,7 +266,11 @@ export function portsOf(activity: Activity, kind: StepKind | undefined): readonl
         ...objectsOf(unwrapped(activity['cases'])).map((each) =>
           port('case', stringOf(each['label']), caseLabelOf(activity, stringOf(each['label']))),
         ),
-        port('otherwise', 'Default', { vi: 'Còn lại', en: 'Otherwise' }),
+        port(
+          'otherwise',
+          'Default',
+          textOf(objectOf(activity.metadata?.['ports'])['Default'] ?? { vi: 'Còn lại', en: 'Otherwise' }),
+        ),
       ];
     case 'Elsa.FlowFork':
       return stringsOf(unwrapped(activity['branches'])).map((branch) =>

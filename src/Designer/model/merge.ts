@@ -1,3 +1,4 @@
+import { storedChecksumOf } from './arranged';
 import { renameStep, resultsFollow } from './edits';
 import type { Json, JsonObject } from './json';
 import { isList, isObject, objectOf, objectsOf, same, stringOf, withValueAt } from './json';
@@ -81,8 +82,11 @@ export function merged(
   const renamed = seen === undefined ? new Map<string, string>() : doubled(seen, here, theirs);
   const mine = [...renamed].reduce((drawing, [from, to]) => renameStep(from, to)(drawing), here);
   const questions: Question[] = [];
+  // positions that a person chose go before those of the automatic layout
+  const placer: Side =
+    storedChecksumOf(mine) !== undefined && storedChecksumOf(theirs) === undefined ? 'theirs' : 'mine';
   const ask = (path: readonly string[], ours: Json | undefined, other: Json | undefined): Side => {
-    if (isUnasked(path)) return 'mine';
+    if (isUnasked(path)) return placer;
     const question: Question = { key: path.join(' / '), path, mine: ours, theirs: other };
     questions.push(question);
     return answer(question);

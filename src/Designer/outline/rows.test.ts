@@ -50,7 +50,7 @@ it('keeps the straight way on one level, branches of a fork below it and what th
     level('cell-vote'),
     level('admitted'),
   ]).toEqual([1, 1, 1, 1, 1, 1, 1]);
-  expect(level('plan-verification')).toBe(3);
+  expect(level('sponsor-statements')).toBe(3);
 });
 
 it('shows a way that leads nowhere, and steps that nothing leads to', () => {
@@ -81,5 +81,6 @@ it('numbers the main way first', () => {
   const steps = rowsOf(shipped('member-discipline'), shippedKinds).filter((row) => row.kind === 'step');
   const main = steps.slice(0, steps.findIndex((row) => row.id === 'disciplined') + 1).filter((row) => row.level === 1);
   expect(main.map((row) => row.id)).toContain('verify');
-  expect(main.map((row) => row.number)).toEqual(main.map((_, index) => index + 1));
+  expect(main.map((row) => row.number)).toEqual(main.map((_, index) => `${index || ''}`));
+  expect(steps.find((row) => row.id === 'assign-team')?.number).toBe('3a');
 });

@@ -1,6 +1,7 @@
 import { stringsOf } from '../model/json';
 import type { Kinds, Port } from '../model/kinds';
 import { portsOf } from '../model/kinds';
+import { mainWayOf } from '../model/phases';
 import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, portOf, unwrapped } from '../model/workflow';
 
@@ -11,7 +12,12 @@ export type Row =
       readonly key: string;
       readonly id: string;
       readonly level: number;
-      readonly number: number;
+      /** "8" on the main way, "8a" beside it. The start has none. */
+      readonly number: string;
+      /** The step that follows on the same way. */
+      readonly next: string | undefined;
+      /** Of a lettered step: the line by which its branch leaves the main way. */
+      readonly branch: { readonly from: string; readonly to: string } | undefined;
       readonly hasChildren: boolean;
     }
   | {
@@ -54,7 +60,7 @@ export function parentOf(rows: readonly Row[], row: Row): Row | undefined {
 
 /**
  * The procedure as an indented list. The straight way stays on one level, read from top to bottom; every other way is a line of its own with what follows one level deeper.
- * The straight way is numbered first. A step stands once, where it is met first; later ways name it. Steps that nothing leads to come last.
+ * The straight way is numbered, and the steps beside it get letters. A step stands once, where it is met first; later ways name it. Steps that nothing leads to come last.
  */
 export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
   const rows: Row[] = [];
@@ -94,13 +100,18 @@ export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
   // the main way takes another port where the straight one would miss the procedure's first result
   const end = mainEndOf(workflow);
   const towardsEnd = (activity: Activity): string | undefined => {
+    const port = waysOf(activity).find((way) => way.id === mainWayOf(activity));
+    const chosen = port && target(activity, port);
+    if (chosen !== undefined && !met.has(chosen)) return chosen;
     const straight = onwards(activity);
     if (end === undefined || met.has(end)) return straight;
     const candidates = [straight, ...waysOf(activity).map((port) => target(activity, port))];
     if (candidates.every((id) => id === undefined || id === straight)) return straight;
     return candidates.find((id) => id !== undefined && !met.has(id) && reach(workflow, id, met).has(end)) ?? straight;
   };
-  const walk = (first: string, level: number): void => {
+
+  const numberOf = numbering();
+  const walk = (first: string, level: number, branch?: StepRow['branch']): void => {
     const trunk: Activity[] = [];
     for (let id: string | undefined = first; id !== undefined && !met.has(id);) {
       const activity = activityOf(workflow, id);
@@ -117,20 +128,48 @@ export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
       const shown = ports.filter(
         (port) => port !== straight || target(activity, port) !== after || (after === undefined && port.needsLine),
       );
-      rows.push({ kind: 'step', key: id, id, level, number: [...met].indexOf(id) + 1, hasChildren: shown.length > 0 });
+      rows.push({
+        kind: 'step',
+        key: id,
+        id,
+        level,
+        number: numberOf(activity, level),
+        next: after,
+        branch,
+        hasChildren: shown.length > 0,
+      });
       for (const port of shown) {
         const to = target(activity, port);
         const opens = to !== undefined && !met.has(to);
         rows.push({ kind: 'way', key: `${id}:${port.id}`, from: id, port, to, level: level + 1, hasChildren: opens });
-        if (opens) walk(to, level + 2);
+        if (opens) walk(to, level + 2, branch ?? { from: id, to });
       }
     });
   };
 
   const start = activities.find((each) => each.type === 'Elsa.Start') ?? activities[0];
   if (start !== undefined) walk(start.id, 1);
-  for (const { id } of activities) if (!met.has(id)) walk(id, 1);
+  const targets = new Set(connectionsOf(workflow).map((line) => line.target.activity));
+  const ids = activities.map((each) => each.id).toSorted();
+  for (const id of [...ids.filter((each) => !targets.has(each)), ...ids]) if (!met.has(id)) walk(id, 1);
   return rows;
+}
+
+const Letters = 'abcdefghijklmnopqrstuvwxyz';
+
+/** Numbers steps in the order in which they are read. */
+function numbering(): (step: Activity, level: number) => string {
+  let main = 0;
+  let beside = 0;
+  return (step, level) => {
+    if (step.type === 'Elsa.Start') return '';
+    if (level === 1) {
+      beside = 0;
+      return `${++main}`;
+    }
+    const index = beside++;
+    return `${main}${Letters.charAt(index % Letters.length)}${Math.floor(index / Letters.length) || ''}`;
+  };
 }
 
 function mainEndOf(workflow: Workflow): string | undefined {

@@ -50,21 +50,3 @@ export async function exportPng(workflow: Workflow, surroundings: Surroundings):
   const content = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'));
   if (content !== null) save(content, fileName(workflow, 'png'));
 }
-
-/** Only the drawing is printed, as large as the paper allows. */
-export function printDrawing(workflow: Workflow, surroundings: Surroundings): void {
-  const sheet = document.createElement('div');
-  sheet.className = 'print-sheet';
-  sheet.innerHTML = svgOf(workflow, surroundings).svg;
-  document.body.append(sheet);
-  document.body.classList.add('printing');
-  addEventListener(
-    'afterprint',
-    () => {
-      sheet.remove();
-      document.body.classList.remove('printing');
-    },
-    { once: true },
-  );
-  print();
-}

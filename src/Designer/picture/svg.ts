@@ -1,13 +1,13 @@
 import type { Surroundings } from '../editor/context';
-import { isPlain } from '../canvas/card';
+import { captionOf } from '../canvas/caption';
+import { Fonts } from '../canvas/card';
 import { geometryOf } from '../canvas/geometry';
 import { rounded } from '../canvas/path';
 import { iconInner } from '../icons/Icon';
 import { iconOf, isControl } from '../icons/kinds';
 import type { Workflow } from '../model/workflow';
-import { labelOf, nameOf } from '../model/workflow';
-import { deadlineWords } from '../words/describe';
-import { doneBy } from '../words/sentences';
+import { nameOf } from '../model/workflow';
+
 import { words } from '../words/say';
 
 const escape = (value: string): string =>
@@ -15,18 +15,6 @@ const escape = (value: string): string =>
     /[&<>"']/g,
     (letter) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' })[letter] ?? letter,
   );
-
-/** Breaks words into lines of about so many letters; what does not fit ends with an ellipsis, a word without an end is cut. */
-export function wrapped(value: string, letters: number, most: number): readonly string[] {
-  const lines: string[] = [];
-  for (const word of value.split(/\s+/).flatMap((each) => each.match(new RegExp(`.{1,${letters}}`, 'gu')) ?? [])) {
-    const last = lines.at(-1);
-    if (last !== undefined && last.length + word.length + 1 <= letters) lines[lines.length - 1] = `${last} ${word}`;
-    else lines.push(word);
-  }
-  if (lines.length <= most) return lines;
-  return [...lines.slice(0, most - 1), `${(lines[most - 1] ?? '').slice(0, letters - 1)}…`];
-}
 
 /** What is shown at a step beside itself: a border, and a short word in its corner. */
 export interface Mark {
@@ -48,7 +36,9 @@ export function svgOf(
   { kinds, vocabulary }: Surroundings,
   marks: ReadonlyMap<string, Mark> = new Map(),
 ): { readonly svg: string; readonly width: number; readonly height: number } {
-  const { cards: placed, lines } = geometryOf(workflow, kinds);
+  const { cards: placed, lines } = geometryOf(workflow, kinds, (step) =>
+    captionOf(step, workflow, { kinds, vocabulary }),
+  );
   const all = [
     ...placed.flatMap(({ x, y, card }) => [
       { x, y },
@@ -67,34 +57,26 @@ export function svgOf(
   ];
   const cards = placed.map(({ activity, card, x, y }) => {
     const control = isControl(activity.type);
-    const body = card.height - (isPlain(card) ? 0 : 34);
+    const body = card.face;
     const kind = kinds.get(activity.type);
-    const name = wrapped(words(labelOf(activity)), Math.floor((card.width - 24) / 8.4), 2);
-    const who =
-      control && activity.type !== 'Elsa.FlowDecision'
-        ? ''
-        : [doneBy(activity, vocabulary, workflow, kinds), deadlineWords(activity['deadline'], vocabulary)]
-            .filter(Boolean)
-            .join(' · ');
+    const captionTop = 39 + card.nameLines.length * Fonts.name.line;
     const put = (value: string, dx: number, dy: number, size: number, extra = '') =>
       `<text x="${x + dx}" y="${y + dy}" font-size="${size}" ${extra}>${escape(value)}</text>`;
-    const ports = isPlain(card)
-      ? ''
-      : card.ports
-          .map((port, index) => {
-            const width = card.width / card.ports.length;
-            const label = wrapped(words(port.label) || port.id, Math.floor(width / 7), 2);
-            return (
-              `<line x1="${x + width * index}" y1="${y + body}" x2="${x + width * (index + 1)}" y2="${y + body}" stroke="#ddd7cf"/>${index > 0 ? `<line x1="${x + width * index}" y1="${y + body}" x2="${x + width * index}" y2="${y + card.height}" stroke="#ddd7cf"/>` : ''}` +
-              label
-                .map(
-                  (each, row) =>
-                    `<text x="${x + width * (index + 0.5)}" y="${y + body + (label.length === 1 ? 21 : 14 + row * 13)}" font-size="11.5" text-anchor="middle">${escape(each)}</text>`,
-                )
-                .join('')
-            );
-          })
-          .join('');
+    const ports = card.portLines
+      .map((label, index) => {
+        const width = card.width / card.ports.length;
+
+        return (
+          `<line x1="${x + width * index}" y1="${y + body}" x2="${x + width * (index + 1)}" y2="${y + body}" stroke="#ddd7cf"/>${index > 0 ? `<line x1="${x + width * index}" y1="${y + body}" x2="${x + width * index}" y2="${y + card.height}" stroke="#ddd7cf"/>` : ''}` +
+          label
+            .map(
+              (each, row) =>
+                `<text x="${x + width * (index + 0.5)}" y="${y + body + (label.length === 1 ? 21 : 14 + row * Fonts.port.line)}" font-size="11.5" text-anchor="middle">${escape(each)}</text>`,
+            )
+            .join('')
+        );
+      })
+      .join('');
     const mark = marks.get(activity.id);
     const [edge, ground] = mark === undefined ? ['#8d857c', control ? '#f1ede7' : '#fff'] : tones[mark.tone];
     const corner =
@@ -106,10 +88,10 @@ export function svgOf(
         : `<text x="${x + card.width - 10}" y="${y + 21}" font-size="12" font-weight="600" text-anchor="end" fill="${edge}">${escape(mark.note)}</text>`) +
       `<g transform="translate(${x + 12},${y + 9}) scale(0.62)" fill="none" stroke="#5b5651" stroke-width="2" stroke-linecap="round" stroke-linejoin="round">${iconInner(iconOf(kind))}</g>` +
       put(kind === undefined ? activity.type : words(kind.name), 32, 21, 11.5, 'fill="#5b5651"') +
-      name.map((each, row) => put(each, 12, 40 + row * 17, 14, 'font-weight="600"')).join('') +
-      (who === '' || body < 80
-        ? ''
-        : put(wrapped(who, Math.floor((card.width - 24) / 6.6), 1)[0] ?? '', 12, body - 9, 11.5, 'fill="#5b5651"')) +
+      card.nameLines.map((line, row) => put(line, 12, 40 + row * Fonts.name.line, 14, 'font-weight="600"')).join('') +
+      card.captionLines
+        .map((line, row) => put(line, 12, captionTop + row * Fonts.caption.line, 11.5, 'fill="#5b5651"'))
+        .join('') +
       ports +
       '</g>'
     );

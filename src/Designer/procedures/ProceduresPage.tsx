@@ -99,6 +99,7 @@ export function ProceduresPage() {
         ids: items?.map((each) => each.definitionId) ?? [],
         kinds,
         open: async (id) => (await openDraft(id)).workflow,
+        vocabulary,
         now: new Date().toISOString(),
       });
       if (typeof read === 'string') setSaid({ words: read, bad: true });

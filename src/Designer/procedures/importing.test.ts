@@ -2,11 +2,19 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Workflow } from '../model/workflow';
+import { activitiesOf, positionOf } from '../model/workflow';
 import type { House } from './importing';
 import { repositoryFile, shippedKinds } from '../test/shipped';
+import { surroundings } from '../test/surroundings';
 import { lookedAt, readImport, workflowIn } from './importing';
 
-const emptyHouse = { ids: [], kinds: shippedKinds, open: () => Promise.reject(new Error('no draft')), now: '' };
+const emptyHouse = {
+  ids: [],
+  kinds: shippedKinds,
+  open: () => Promise.reject(new Error('no draft')),
+  vocabulary: () => Promise.resolve(surroundings.vocabulary),
+  now: '',
+};
 const admission = readFileSync(join(import.meta.dirname, '../../../workflows/admission/workflow.json'), 'utf8');
 
 it('reads a procedure', () => {
@@ -39,9 +47,11 @@ it('refuses 20 MB before reading them', async () => {
 
 it.each(['utf8', 'utf16le'] as const)('reads BPMN that Windows saved as %s', async (encoding) => {
   const saved = Buffer.from(`\uFEFF${repositoryFile('tests/Examples/bpmn/room.bpmn')}`, encoding);
-  expect(await readImport(new File([saved], 'room.xml'), emptyHouse)).toMatchObject({
-    workflow: { name: 'Mượn hội trường' },
-  });
+  const { workflow } = (await readImport(new File([saved], 'room.xml'), emptyHouse)) as { workflow: Workflow };
+  expect(workflow.name).toBe('Mượn hội trường');
+  // the file has no layout
+  const places = activitiesOf(workflow).map((step) => JSON.stringify(positionOf(step)));
+  expect(new Set(places).size).toBe(places.length);
 });
 
 describe('a file of Elsa', () => {
@@ -51,6 +61,7 @@ describe('a file of Elsa', () => {
   const house = (drafts: readonly Workflow[]): House => ({
     ids: drafts.map((each) => each.definitionId),
     kinds: new Map(),
+    vocabulary: emptyHouse.vocabulary,
     now: '2026-01-05T08:00:00Z',
     open: (id) => Promise.resolve(drafts.find((each) => each.definitionId === id) as Workflow),
   });

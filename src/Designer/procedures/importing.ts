@@ -1,3 +1,5 @@
+import type { Vocabulary } from '../api/vocabulary';
+import { graphOf, layout } from '../canvas/layout';
 import { asToday, waysOf } from '../elsa/reading';
 import type { Json } from '../model/json';
 import { isList, isObject, objectOf, objectsOf } from '../model/json';
@@ -9,6 +11,7 @@ import { differences } from '../model/compare';
 import type { Kinds } from '../model/kinds';
 import { free, kebab } from '../model/text';
 import type { Workflow } from '../model/workflow';
+import { activitiesOf } from '../model/workflow';
 import { t } from '../words/say';
 
 const MostBytes = 5 * 1024 * 1024;
@@ -40,7 +43,15 @@ async function readBpmn(xml: string, fileName: string, house: House): Promise<Im
   // our extension elements are checked like any file of ours
   const workflow = workflowIn(JSON.stringify(made.workflow));
   if (typeof workflow === 'string') return workflow;
-  return { ...(await lookedAt(workflow, fileName, house)), became: made.became, also: made.also };
+  const placed = await withPlaces(workflow, house);
+  return { ...(await lookedAt(placed, fileName, house)), became: made.became, also: made.also };
+}
+
+/** Steps of another BPMN tool come without a place on our canvas. */
+async function withPlaces(workflow: Workflow, { kinds, vocabulary }: House): Promise<Workflow> {
+  if (activitiesOf(workflow).every((step) => step.metadata?.['designer'] !== undefined)) return workflow;
+  const arrange = await layout(graphOf(workflow, { kinds, vocabulary: await vocabulary() }));
+  return arrange(workflow);
 }
 
 export function workflowIn(content: string): Workflow | string {
@@ -99,6 +110,7 @@ export interface House {
   readonly ids: readonly string[];
   readonly kinds: Kinds;
   readonly open: (id: string) => Promise<Workflow>;
+  readonly vocabulary: () => Promise<Vocabulary>;
   readonly now: string;
 }
 

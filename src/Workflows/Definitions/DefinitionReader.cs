@@ -46,6 +46,7 @@ internal sealed class DefinitionReader(Source source)
         var about = source["description"].Text is { } description
             ? new Text(description, Procedure["en"]["description"].Text)
             : null;
+        var first = FindFirst(root, nodes, lines);
         return new Definition
         {
             Id = id,
@@ -106,35 +107,11 @@ internal sealed class DefinitionReader(Source source)
             ],
             Nodes = all,
             Lines = lines,
-            First = FindFirst(root, nodes, lines),
+            First = first,
             Map = map,
             Forks = new Forks(all, map),
-            Layout = ReadLayout(root["activities"], bends),
+            Layout = LayoutReader.Read(source, nodes, lines, bends, first),
         };
-    }
-
-    private static Layout ReadLayout(Source activities, Dictionary<Line, ImmutableArray<Spot>> bends)
-    {
-        var spots = new Dictionary<string, Spot>();
-        var ports = new Dictionary<(string, string), Text>();
-        foreach (var activity in activities.Items)
-        {
-            if (
-                activity["id"].Json is not { ValueKind: JsonValueKind.String } named
-                || named.GetString() is not { Length: > 0 } id
-            )
-                continue;
-            if (Spot.Read(activity["metadata"]["designer"]["position"]) is { } spot)
-                spots.TryAdd(id, spot);
-            if (activity["metadata"]["ports"] is { IsObject: true } words)
-                foreach (var port in words.Json.EnumerateObject())
-                    if (
-                        words[port.Name] is { IsObject: true } name
-                        && name["vi"].Json.ValueKind == JsonValueKind.String
-                    )
-                        ports.TryAdd((id, port.Name), name.Label(port.Name));
-        }
-        return new Layout(spots.ToFrozenDictionary(), bends.ToFrozenDictionary(), ports.ToFrozenDictionary());
     }
 
     public static Confidentiality? Confidential(Source source)

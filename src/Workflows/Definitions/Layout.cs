@@ -11,7 +11,16 @@ public sealed record Layout(
     FrozenDictionary<string, Spot> Spots,
     FrozenDictionary<Line, ImmutableArray<Spot>> Bends,
     FrozenDictionary<(string Node, string Port), Text> PortNames
-);
+)
+{
+    /// <summary>Whether the administrator has named any phase.</summary>
+    public bool HasPhases { get; internal init; }
+
+    /// <summary>All steps of the whole drawing but its start, numbered. A drawing for outsiders lacks the nodes of some.</summary>
+    public ImmutableArray<Phase> Phases => Reading.Value;
+
+    internal Lazy<ImmutableArray<Phase>> Reading { get; init; } = new(() => []);
+}
 
 /// <summary>A point of a drawing in the drawing's own units; y grows downwards.</summary>
 public readonly record struct Spot(double X, double Y)

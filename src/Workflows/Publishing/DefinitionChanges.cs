@@ -54,20 +54,14 @@ public static class DefinitionChanges
             after = afterFile.ToDefinition();
         private readonly ImmutableArray<DefinitionChange>.Builder changes =
             ImmutableArray.CreateBuilder<DefinitionChange>();
-        private readonly Dictionary<string, int> numbers = [];
+        private readonly OrderedDictionary<string, string> numbers = [];
 
         public ImmutableArray<DefinitionChange> Find()
         {
-            var number = 0;
-            foreach (var node in InOrder(after))
-                numbers[node.Id] = ++number;
+            foreach (var step in after.Layout.Phases.SelectMany(phase => phase.Steps))
+                numbers[step.Id] = step.Number;
             OfProcedure();
-            foreach (
-                var node in InOrder(after)
-                    .Concat(
-                        after.Nodes.Values.Where(node => !node.Holds).OrderBy(node => node.Id, StringComparer.Ordinal)
-                    )
-            )
+            foreach (var node in InOrder())
                 if (!before.Nodes.TryGetValue(node.Id, out var was))
                     Say(node.Id, $"Thêm {Small(Place(node))}.", $"{Place(node, english: true)} is new.");
                 else if (was.GetType() != node.GetType())
@@ -116,6 +110,8 @@ public static class DefinitionChanges
                     "Việc theo bảng thẩm quyền thay đổi: cấp đề nghị và cấp quyết định có thể khác trước.",
                     "The matter of the competence table changed: others may propose and decide."
                 );
+            if (!PhaseStarts(before).SequenceEqual(PhaseStarts(after)))
+                Say(null, "Cách chia giai đoạn thay đổi.", "The phases changed.");
             if (before.Feeds != after.Feeds)
                 Say(null, "Số liệu mà hồ sơ được tính vào thay đổi.", "The figure that the cases feed changed.");
             if (before.Topic != after.Topic)
@@ -192,6 +188,11 @@ public static class DefinitionChanges
                         $"{en}: “{Procedure(afterFile)[name]}” instead of “{Procedure(beforeFile)[name]}”."
                     );
         }
+
+        private static IEnumerable<(string Step, string Name)> PhaseStarts(Definition definition) =>
+            definition.Layout.HasPhases
+                ? definition.Layout.Phases.Select(phase => (phase.Steps[0].Id, phase.Name.Vi))
+                : [];
 
         private void OfTerm(string key)
         {
@@ -410,7 +411,7 @@ public static class DefinitionChanges
             foreach (
                 var from in after
                     .Nodes.Values.Where(node => before.Nodes.ContainsKey(node.Id))
-                    .OrderBy(node => numbers.GetValueOrDefault(node.Id, int.MaxValue))
+                    .OrderBy(node => numbers.IndexOf(node.Id))
                     .ThenBy(node => node.Id, StringComparer.Ordinal)
             )
             foreach (
@@ -484,7 +485,7 @@ public static class DefinitionChanges
             changes.Add(new DefinitionChange(node, new Text(vi, en)));
 
         private string Place(Node node, bool english = false) =>
-            numbers.TryGetValue(node.Id, out var number)
+            node.Holds && numbers.TryGetValue(node.Id, out var number)
                 ? english
                     ? $"Step {number} “{node.Label.En}”"
                     : $"Bước {number} “{node.Label.Vi}”"
@@ -587,27 +588,7 @@ public static class DefinitionChanges
                     .Select(node => english ? definition[node].Label.En : definition[node].Label.Vi)
             );
 
-        /// <summary>The steps that somebody handles, and the waits, from the beginning on; those that nothing leads to come last.</summary>
-        private static IEnumerable<Node> InOrder(Definition definition)
-        {
-            var seen = new HashSet<string>();
-            var open = new Queue<string>([definition.First]);
-            var found = new List<Node>();
-            while (open.TryDequeue(out var id))
-            {
-                if (!seen.Add(id) || !definition.Nodes.TryGetValue(id, out var node))
-                    continue;
-                if (node.Holds)
-                    found.Add(node);
-                foreach (var line in definition.Lines.Where(line => line.From == id))
-                    open.Enqueue(line.To);
-            }
-            return found.Concat(
-                definition
-                    .Nodes.Values.Where(node => node.Holds && !seen.Contains(node.Id))
-                    .OrderBy(node => node.Id, StringComparer.Ordinal)
-            );
-        }
+        private IEnumerable<Node> InOrder() => numbers.Keys.Union(after.Nodes.Keys).Select(id => after[id]);
 
         private static Text KindOf(WorkflowDocument file, string id) =>
             StepKinds.Of(TypeOf(file, id))?.Name ?? new Text(TypeOf(file, id));

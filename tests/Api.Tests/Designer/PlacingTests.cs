@@ -22,7 +22,8 @@ public sealed class PlacingTests(AHost host) : IClassFixture<AHost>
         spots.Keys.ShouldBe(definition.Nodes.Keys, ignoreOrder: true);
         spots[definition.First].ShouldBe(new Spot(0, 0));
         var boxes = definition
-            .Nodes.Values.Select(node => (node.Id, Card: Card.Of(node), At: Card.Of(node).At(spots[node.Id])))
+            .Nodes.Values.Select(node => (node.Id, Card: Card.Of(node, node.Label.Vi, "", port => port)))
+            .Select(one => (one.Id, one.Card, At: one.Card.At(spots[one.Id])))
             .ToArray();
         foreach (var one in boxes)
             boxes

@@ -12,7 +12,7 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
     private const int Columns = 5;
     private const string OrganisationOfficer = "tochuc.trungtam";
     private const float Across = 282,
-        Down = 88;
+        Down = 150;
 
     [Fact, Trait("run", "all")]
     public async Task Every_kind_of_step_is_drawn_with_the_mouse_published_and_a_case_begins()
@@ -96,7 +96,7 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
                 faults.Add($"{message.Text} {message.Location}");
         };
         page.PageError += (_, fault) => faults.Add(fault);
-        await page.SetViewportSizeAsync(2240, 1320);
+        await page.SetViewportSizeAsync(2240, 2000);
         await page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.Reduce });
 
         var id = await drawer.BeginAsync(blueprint.Name);
@@ -143,6 +143,7 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
         await Assertions.Expect(drawer.Lines).ToHaveCountAsync(blueprint.Lines.Count);
         await inspector.ProcedureOfStepsAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Sắp xếp lại sơ đồ" }).ClickAsync();
+        await page.GetByText("Đã sắp xếp lại sơ đồ").WaitForAsync();
         await drawer.SavedAsync();
         blueprint.Differences(await drawer.DraftAsync(id)).ShouldBeEmpty();
 

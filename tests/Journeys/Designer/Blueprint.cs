@@ -91,6 +91,7 @@ internal sealed record Blueprint
             whole.Remove(stamp);
         var root = whole["root"]!.AsObject();
         root.Remove("nodeId");
+        root["metadata"]?.AsObject().Remove("arranged");
         var activities = new JsonObject();
         foreach (var activity in Activities(whole))
         {
@@ -164,6 +165,9 @@ internal sealed record BlueprintStep(
     JsonObject English
 )
 {
+    public JsonNode? Phase { get; private init; }
+    public JsonNode? MainWay { get; private init; }
+
     /// <summary>The value of a property, without Elsa's wrapping; null when it has none.</summary>
     public JsonNode? this[string property] => Inputs.FirstOrDefault(each => each.Input.Property == property)?.Value;
 
@@ -196,7 +200,11 @@ internal sealed record BlueprintStep(
             [.. inputs],
             metadata["ports"]?.AsObject() ?? [],
             activity["en"]?.AsObject() ?? []
-        );
+        )
+        {
+            Phase = metadata["phase"],
+            MainWay = metadata["mainWay"],
+        };
     }
 
     /// <summary>A port as the card names it.</summary>

@@ -18,17 +18,16 @@ public sealed class ChangeJourney(Browser browser, DemoApp shared)
         var effort = new Effort();
         var hand = new Newcomer(page, effort);
         await drawer.OpenAsync("member-discipline");
-        await hand.PressAsync("Dàn ý");
-        await hand.PressAsync(page.Locator("[data-row=cell-in-time]"));
-        await hand.PressAsync("Phê duyệt", page.Locator(".palette"));
+        await hand.PressAsync(page.GetByText("III. Chi bộ xem xét"));
+        await hand.PressAsync(page.GetByTitle("Chèn bước sau “Đúng” của bước 7a"));
+        await hand.PressAsync(page.Locator("dialog").GetByText("Phê duyệt", new() { Exact = true }));
         await hand.FillAsync("Tên bước", "Đảng ủy duyệt");
         await hand.PressAsync(drawer.Inspector.Locator("summary").GetByText("Ai xử lý"));
         await hand.PressAsync("Thêm chức danh");
         await hand.ChooseAsync("Chức danh", "Bí thư đảng ủy");
         await Assertions.Expect(drawer.Inspector).ToContainTextAsync("việc sẽ đến “Bí thư chi bộ”");
         await hand.ChooseAsync("Ở", "Đảng ủy (chi ủy) cơ sở");
-        await page.GetByRole(AriaRole.Tree).GetByText("chưa nối đến bước nào").DblClickAsync();
-        effort.Clicks += 2;
+        await hand.PressAsync(page.Locator("main").GetByText("chưa nối đến bước nào"));
         await hand.PressAsync(page.Locator("dialog").GetByText("Thông báo kết luận, không kỷ luật"));
         await hand.PressAsync("Công bố", page.Locator(".ways-on"));
 

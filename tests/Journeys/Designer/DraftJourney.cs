@@ -151,7 +151,7 @@ public sealed class DraftJourney(Browser browser, DemoApp app)
     private static ILocator Name(Drawer drawer) => drawer.Inspector.GetByLabel("Tên quy trình", new() { Exact = true });
 
     /// <summary>Where somebody else holds the procedure it is taken over, as two people do who do not talk.</summary>
-    private static async Task TakeOverAsync(Drawer drawer)
+    internal static async Task TakeOverAsync(Drawer drawer)
     {
         var button = drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Sửa thay" });
         if (await button.CountAsync() > 0)

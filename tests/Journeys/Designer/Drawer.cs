@@ -37,6 +37,13 @@ internal sealed class Drawer(IPage page)
         await page.Locator(".designer").WaitForAsync();
     }
 
+    /// <summary>A drawing with phases opens by phase, so the canvas is chosen.</summary>
+    public async Task OpenCanvasAsync(string id)
+    {
+        await OpenAsync(id);
+        await page.GetByRole(AriaRole.Button, new() { Name = "Sơ đồ", Exact = true }).ClickAsync();
+    }
+
     public Task SavedAsync() => Assertions.Expect(SaveState).ToHaveAttributeAsync("data-state", "saved");
 
     public Task StateAsync(string state) => Assertions.Expect(SaveState).ToHaveAttributeAsync("data-state", state);

@@ -72,7 +72,7 @@ public sealed class DrawingJourney(Browser browser, DemoApp app)
         await drawer.KeysAsync("ArrowDown", "ArrowDown", "ArrowDown");
         await Assertions.Expect(way).ToBeFocusedAsync();
         await drawer.KeysAsync("Enter", "\"ket thuc\"", "Enter");
-        await Assertions.Expect(way).ToContainTextAsync("→ 4. Kết thúc");
+        await Assertions.Expect(way).ToContainTextAsync("→ 3. Kết thúc");
         await drawer.SavedAsync();
         (await drawer.LinesOfAsync(id)).ShouldContain("tiep-nhan-ho-so:refuse>ket-thuc");
 
@@ -151,7 +151,7 @@ public sealed class DrawingJourney(Browser browser, DemoApp app)
     public async Task The_small_map_lies_over_no_step()
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
-        await drawer.OpenAsync("admission");
+        await drawer.OpenCanvasAsync("admission");
         await drawer.Page.Keyboard.PressAsync("Control+1");
         await drawer.Cards.First.WaitForAsync();
         var (map, canvas) = (
@@ -167,7 +167,7 @@ public sealed class DrawingJourney(Browser browser, DemoApp app)
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         await drawer.Page.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
-        await drawer.OpenAsync("admission");
+        await drawer.OpenCanvasAsync("admission");
         await drawer.Page.Keyboard.PressAsync("Control+2");
         await drawer.Page.Locator("[data-row=cell-committee-check]").ClickAsync();
         await drawer.Page.Locator("[data-row=cell-vote]").ClickAsync(new() { Modifiers = [KeyboardModifier.Control] });
@@ -194,7 +194,7 @@ public sealed class DrawingJourney(Browser browser, DemoApp app)
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         var before = await drawer.DraftAsync("recognition", "Published");
-        await drawer.OpenAsync("recognition");
+        await drawer.OpenCanvasAsync("recognition");
         await drawer.Page.Keyboard.PressAsync("Control+2");
         await drawer.Page.GetByRole(AriaRole.Treeitem).Nth(1).ClickAsync();
         var step = await drawer.Page.GetByRole(AriaRole.Treeitem).Nth(1).GetAttributeAsync("data-row");

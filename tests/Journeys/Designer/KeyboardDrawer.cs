@@ -159,6 +159,13 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         if (step.ForNobody is { } who)
             await SectionAsync(who.Label.Vi, () => TickAsync(step.Kind.Unattended!.Vi, true));
         await PropertiesAsync(step, step.Inputs.Where(each => !SpeaksOf(each.Value, later)));
+        if (step is { Phase: null, MainWay: null })
+            return;
+        await SectionAsync("Giai đoạn, lối chính", async () =>
+        {
+            await TextAsync("Mở đầu giai đoạn", step.Phase);
+            await SelectAsync("Lối chính", step.MainWay);
+        });
     }
 
     /// <summary>What a step says of steps that were not there yet when it was drawn.</summary>

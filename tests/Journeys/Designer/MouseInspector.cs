@@ -41,6 +41,7 @@ internal sealed class MouseInspector(IPage page, Blueprint blueprint, IReadOnlyD
             await OpenAsync($"details.section[data-path=\"{who.Property}\"]");
             await CheckAsync($"{who.Property}.none", true);
         }
+        await PhaseAsync(step);
         var plain = step.Inputs.Where(each => each.IsPlain).ToList();
         if (plain.Count == 0)
             return;
@@ -667,6 +668,17 @@ internal sealed class MouseInspector(IPage page, Blueprint blueprint, IReadOnlyD
         await LeaveAsync();
         foreach (var (language, words) in step.Ports[id]!.AsObject())
             await TextAsync($"metadata.ports.{id}.{language}", words!);
+    }
+
+    private async Task PhaseAsync(BlueprintStep step)
+    {
+        if (step is { Phase: null, MainWay: null })
+            return;
+        await Panel.GetByText("Giai đoạn, lối chính").ClickAsync();
+        if (step.Phase is not null)
+            await WordsAsync("metadata.phase", step.Phase);
+        if (step.MainWay is not null)
+            await SelectAsync("metadata.mainWay", step.MainWay);
     }
 
     private async Task MailAsync(string path, JsonNode mail)

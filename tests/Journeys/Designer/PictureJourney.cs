@@ -47,24 +47,18 @@ public sealed class PictureJourney(Browser browser, DemoApp app)
     }
 
     [Fact]
-    public async Task Printing_shows_the_flowchart_alone_on_one_sheet()
+    public async Task Printing_leads_to_the_description_and_its_files()
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
-        await drawer.Page.AddInitScriptAsync("window.print = () => { window.printed = (window.printed ?? 0) + 1; };");
+        var page = drawer.Page;
         await drawer.OpenAsync("recognition");
-        await CommandAsync(drawer, "In sơ đồ");
-        await drawer.Page.WaitForFunctionAsync("() => window.printed === 1");
-        await drawer.Page.EmulateMediaAsync(new() { Media = Media.Print });
-        var sheet = drawer.Page.Locator(".print-sheet");
-        await Assertions.Expect(sheet).ToBeVisibleAsync();
-        await Assertions.Expect(sheet).ToContainTextAsync("Công nhận đảng viên chính thức");
-        await Assertions.Expect(drawer.Page.Locator(".designer")).ToBeHiddenAsync();
-        Encoding.ASCII.GetString((await drawer.Page.PdfAsync(new() { Format = "A3" }))[..5]).ShouldBe("%PDF-");
-        // afterwards the page is as it was
-        await drawer.Page.EvaluateAsync("() => dispatchEvent(new Event('afterprint'))");
-        await Assertions.Expect(sheet).ToHaveCountAsync(0);
-        await drawer.Page.EmulateMediaAsync(new() { Media = Media.Screen });
-        await Assertions.Expect(drawer.Page.Locator(".designer")).ToBeVisibleAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Bản in", Exact = true }).ClickAsync();
+        await Assertions.Expect(page.Locator("#by-phase")).ToContainTextAsync("II. Chi bộ xem xét");
+        foreach (var (link, ending) in new[] { ("Tải về Word", "docx"), ("Tải về PDF", "pdf") })
+        {
+            var file = await page.RunAndWaitForDownloadAsync(() => page.GetByText(link).ClickAsync());
+            file.SuggestedFilename.ShouldBe($"quy-trinh-cong-nhan-dang-vien-chinh-thuc.{ending}");
+        }
     }
 
     private static async Task CommandAsync(Drawer drawer, string command)

@@ -63,13 +63,17 @@ public sealed partial class ShippedDrawingJourney(Browser browser, DemoApp share
         {
             await drawer.OpenAsync(id);
             await Assertions.Expect(page.Locator(".problems-bar")).ToHaveTextAsync("Không có lỗi");
+            await drawer.KeysAsync("Control+4");
+            var unfold = page.GetByRole(AriaRole.Button, new() { Name = "Mở tất cả" });
+            if (await unfold.IsVisibleAsync())
+                await unfold.ClickAsync();
+            await ReadAsync(page, id);
+            await drawer.KeysAsync("Control+1");
+            await drawer.Lines.First.WaitForAsync(new() { State = WaitForSelectorState.Attached });
+            await ReadAsync(page, id);
+            (await page.CrossingLinesAsync()).ShouldBeEmpty(id);
             await drawer.KeysAsync("Control+2");
-            var outline = await page.GetByRole(AriaRole.Tree).InnerTextAsync();
-            AsciiWord()
-                .Matches(outline)
-                .Select(word => word.Value)
-                .Where(word => !VietnameseSyllable().IsMatch(word))
-                .ShouldBeEmpty(id);
+            await ReadAsync(page, id);
 
             await drawer.KeysAsync("Control+k");
             var file = await page.RunAndWaitForDownloadAsync(() =>
@@ -83,6 +87,13 @@ public sealed partial class ShippedDrawingJourney(Browser browser, DemoApp share
             var steps = (await drawer.DraftAsync(id)).GetProperty("root").GetProperty("activities").GetArrayLength();
             await Assertions.Expect(viewer.Locator($"[data-element-id=Step_{steps - 1}]")).ToHaveCountAsync(1);
         }
+    }
+
+    private static async Task ReadAsync(IPage page, string id)
+    {
+        var words = AsciiWord().Matches(await page.Locator("main").InnerTextAsync()).Select(word => word.Value);
+        words.Where(word => !VietnameseSyllable().IsMatch(word)).ShouldBeEmpty(id);
+        (await page.CutLabelsAsync()).ShouldBeEmpty(id);
     }
 
     private const string DrawBpmn = """

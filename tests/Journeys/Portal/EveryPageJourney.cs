@@ -28,6 +28,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
             ("/my-cell", null),
             ("/members/choose?situation=death", null),
             ("/guide/transfers", null),
+            ("/procedures/transfer", null),
             ("/cases/start", null),
             ("/cases/start/admission", null),
             ("/cases/start/recognition", null)

@@ -69,7 +69,7 @@ public sealed class DefinitionChangesTests
             {
                 "decide.deadline",
                 "{\"lasts\":{\"amount\":2,\"unit\":\"months\"}}",
-                "Bước 3 “Quyết định”: có hạn 2 tháng.",
+                "Bước 3a “Quyết định”: có hạn 2 tháng.",
                 "has a deadline of 2 months"
             },
             {
@@ -100,7 +100,7 @@ public sealed class DefinitionChangesTests
             {
                 "decide.deadline",
                 "{\"rule\":\"sla.admission.cell-comment\"}",
-                "Bước 3 “Quyết định”: có hạn 5 ngày làm việc.",
+                "Bước 3a “Quyết định”: có hạn 5 ngày làm việc.",
                 "has a deadline of 5 working days"
             },
             {

@@ -102,7 +102,15 @@ public sealed record ProgressView(
     int? Allowed,
     bool Lapsed,
     bool EnteredLater
-);
+)
+{
+    /// <summary>Null when the procedure has no phases.</summary>
+    public PhaseReference? Phase { get; init; }
+}
+
+/// <param name="Number">from 1</param>
+/// <param name="Title">"II. Thẩm tra"</param>
+public sealed record PhaseReference(int Number, string Title);
 
 /// <param name="Id">of its case; null: the viewer does not see the committee's cases</param>
 public sealed record SittingReference(string? Id, string Number);

@@ -84,7 +84,7 @@ internal static class ProgressViews
                         false
                     )
                 );
-        return rows;
+        return definition.Layout.HasPhases ? [.. InPhases(rows, definition.Layout, context)] : rows;
 
         string Name(string step) => Words.Step(step, definition, context).Name;
         string? Outcome(string step, string outcome) =>
@@ -98,6 +98,27 @@ internal static class ProgressViews
                     ? context.Role(role)
                     : entry.PersonName
                 : null;
+    }
+
+    /// <summary>Several phases may lead to one lettered step. It counts to the phase from which the case came.</summary>
+    private static IEnumerable<ProgressView> InPhases(List<ProgressView> rows, Layout layout, ViewContext context)
+    {
+        var drawn = layout
+            .Phases.SelectMany(phase => phase.Steps.Select(step => (Phase: phase, Step: step)))
+            .ToDictionary(one => one.Step.Id);
+        var current = layout.Phases[0];
+        foreach (var row in rows)
+        {
+            if (
+                drawn.TryGetValue(row.Step, out var own)
+                && (own.Step.IsMain || row.State == "ahead" || own.Phase.Number > current.Number)
+            )
+                current = own.Phase;
+            yield return row with
+            {
+                Phase = new(current.Number, context.Say(current.Title)),
+            };
+        }
     }
 
     /// <summary>Working days used and allowed for each finished step that had a deadline.</summary>

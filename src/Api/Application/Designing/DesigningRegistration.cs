@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Designing.Descriptions;
 using Procedures.Api.Application.Designing.Simulator;
 
 namespace Procedures.Api.Application.Designing;
@@ -8,6 +9,7 @@ public static class DesigningRegistration
     public static IServiceCollection AddDesigning(this IServiceCollection services) =>
         services
             .AddSingleton<ProcedureQueries>()
+            .AddSingleton<ProcedureDescriptions>()
             .AddSingleton<Retiring>()
             .AddSingleton<VersionInForce>()
             .AddSingleton<DefinitionWork>()

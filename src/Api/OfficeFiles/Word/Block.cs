@@ -41,9 +41,14 @@ internal readonly record struct Block(OpenXmlElement Element, IEnumerable<W.Tabl
         }
         if (last is null)
             yield break;
-        foreach (var paragraph in last.Descendants<W.Paragraph>())
-            Keep(paragraph);
+        KeepWithNext(last);
         yield return last;
+    }
+
+    public static void KeepWithNext(W.TableRow row)
+    {
+        foreach (var paragraph in row.Descendants<W.Paragraph>())
+            Keep(paragraph);
     }
 
     private static void Keep(W.Paragraph paragraph) => paragraph.ParagraphProperties!.KeepNext = new();

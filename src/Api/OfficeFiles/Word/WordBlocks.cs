@@ -8,6 +8,8 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// <param name="across">how much room a line has</param>
 internal sealed class WordBlocks(WordLists lists, int across)
 {
+    private const int LongText = 1_000;
+
     private static readonly string[] Blocks =
     [
         "header",
@@ -75,6 +77,10 @@ internal sealed class WordBlocks(WordLists lists, int across)
                     Beside(element, Parts(classes.Contains("three") ? 3 : 2), WordStyles.Sign),
                     Apart,
                 ];
+            case var _ when classes.Contains("flow"):
+                return [Beside(element, Parts(2), WordStyles.SmallCell), Apart];
+            case var _ when classes.Contains("framed"):
+                return [Framed(element), Apart];
             // a letter has no name of its kind: what it is about stands below its number
             case var _ when classes.Contains("letter"):
                 return Lines(element.Children.Where(line => line.LocalName != "h1"), _ => WordStyles.Letter);
@@ -161,22 +167,28 @@ internal sealed class WordBlocks(WordLists lists, int across)
     /// <summary>Things that stand beside each other, without lines and never on two pages: the head of a paper, its signatures.</summary>
     private Block Beside(IElement element, int[] widths, string style) =>
         new(
-            new W.Table(
-                new W.TableProperties
-                {
-                    TableStyle = new W.TableStyle { Val = WordStyles.Columns },
-                    TableWidth = Wide(widths.Sum()),
-                    TableLayout = new W.TableLayout { Type = W.TableLayoutValues.Fixed },
-                },
-                Grid(widths)
-            ),
+            Table(WordStyles.Columns, widths),
             element
                 .Children.Chunk(widths.Length)
                 .Select(row => new W.TableRow([
-                    new W.TableRowProperties(new W.CantSplit()),
+                    // Word cuts off a row that must stay whole and is taller than a page
+                    element.TextContent.Length < LongText
+                        ? new W.TableRowProperties(new W.CantSplit())
+                        : new W.TableRowProperties(),
                     .. widths.Select((width, at) => Cell(at < row.Length ? row[at] : null, width, style)),
                 ]))
         );
+
+    /// <summary>A box of a drawing: a table of one cell.</summary>
+    private Block Framed(IElement element)
+    {
+        var cell = element.Owner!.CreateElement("td");
+        cell.Append([.. element.ChildNodes.Select(node => node.Clone())]);
+        return new(
+            Table(WordStyles.Values, [across]),
+            [new W.TableRow(new W.TableRowProperties(new W.CantSplit()), Cell(cell, across, WordStyles.SmallCell))]
+        );
+    }
 
     /// <summary>A cell holds at least one paragraph, and ends with one.</summary>
     public W.TableCell Cell(IElement? content, int width, string style, W.TableCellProperties? about = null)
@@ -199,8 +211,15 @@ internal sealed class WordBlocks(WordLists lists, int across)
     private IEnumerable<Block> Standing(IElement content, string style) =>
         content is IHtmlTableCellElement ? In(content, style) : Of(content, style);
 
-    public static W.TableWidth Wide(int width) => new() { Width = $"{width}", Type = W.TableWidthUnitValues.Dxa };
-
-    public static W.TableGrid Grid(IEnumerable<int> widths) =>
-        new(widths.Select(width => new W.GridColumn { Width = $"{width}" }));
+    /// <summary>A table without its rows.</summary>
+    public static W.Table Table(string style, int[] widths) =>
+        new(
+            new W.TableProperties
+            {
+                TableStyle = new W.TableStyle { Val = style },
+                TableWidth = new() { Width = $"{widths.Sum()}", Type = W.TableWidthUnitValues.Dxa },
+                TableLayout = new W.TableLayout { Type = W.TableLayoutValues.Fixed },
+            },
+            new W.TableGrid(widths.Select(width => new W.GridColumn { Width = $"{width}" }))
+        );
 }

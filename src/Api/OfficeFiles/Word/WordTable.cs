@@ -34,18 +34,7 @@ internal sealed class WordTable
     public static Block Of(IHtmlTableElement table, WordBlocks blocks)
     {
         var read = new WordTable(table, blocks);
-        return new(
-            new W.Table(
-                new W.TableProperties
-                {
-                    TableStyle = new W.TableStyle { Val = WordStyles.Values },
-                    TableWidth = WordBlocks.Wide(blocks.Across),
-                    TableLayout = new W.TableLayout { Type = W.TableLayoutValues.Fixed },
-                },
-                WordBlocks.Grid(read.widths)
-            ),
-            read.Written(table)
-        );
+        return new(WordBlocks.Table(WordStyles.Values, read.widths), read.Written(table));
     }
 
     private IEnumerable<W.TableRow> Written(IHtmlTableElement table)
@@ -91,6 +80,9 @@ internal sealed class WordTable
                     row.Append(Cell(null, column, 1, isHead, null));
                 column += across;
             }
+            // a shaded row across the table is a heading
+            if (cells is [{ Across: > 1 } only] && only.Cell.ClassList.Contains("shut"))
+                Block.KeepWithNext(row);
             yield return row;
         }
     }

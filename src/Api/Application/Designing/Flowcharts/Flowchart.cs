@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Application.Cases;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -12,13 +11,13 @@ namespace Procedures.Api.Application.Designing.Flowcharts;
 internal static class Flowchart
 {
     private const double Margin = 32;
-    private static readonly Dictionary<string, StepKind> Kinds = StepKinds.All.ToDictionary(kind =>
-        JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ShortName.Replace("Flow", "", StringComparison.Ordinal))
-    );
+
+    /// <summary>Between two cards, for a line with its arrow.</summary>
+    private const double LeastGap = 28;
 
     /// <summary>The procedure alone.</summary>
     public static FlowchartView Of(Definition definition, ViewContext context) =>
-        Draw(definition, context, node => new("ahead", "", Drawn(node, context), context.Say(node.Label)));
+        Draw(definition, context, node => new("ahead", "", StepWords.Caption(node, context), context.Say(node.Label)));
 
     /// <summary>With the way a case took, where it waits and for whom, and the working days used.</summary>
     public static FlowchartView Of(
@@ -59,7 +58,7 @@ internal static class Flowchart
                 };
                 var line =
                     state == "ahead" || row is null
-                        ? Drawn(node, context)
+                        ? StepWords.Caption(node, context)
                         : string.Join(
                             " · ",
                             new[] { row.On is { } on ? context.Day(on) : row.By, Days(row, context) }.Where(part =>
@@ -90,10 +89,14 @@ internal static class Flowchart
         params IReadOnlyList<Line> returned
     )
     {
-        var cards = definition.Nodes.Values.ToDictionary(node => node.Id, node => Placed(node, definition));
+        var notes = definition.Nodes.Values.ToDictionary(node => node.Id, tell);
+        var cards = definition.Nodes.Values.ToDictionary(
+            node => node.Id,
+            node => Placed(node, notes[node.Id].Line, definition, context)
+        );
         FlowchartLine[] lines =
         [
-            .. Lines(definition, returned)
+            .. Lines(definition.Layout, cards, definition.Lines.Concat(returned))
                 .Select(way => new FlowchartLine(
                     way.Line.From,
                     way.Line.To,
@@ -114,10 +117,11 @@ internal static class Flowchart
                 {
                     var (card, at) = cards[node.Id];
                     var kind = node.Kind;
+                    var known = StepWords.KindOf(node);
                     return new FlowchartNode(
                         node.Id,
                         kind,
-                        Kinds.TryGetValue(kind, out var known) ? known.Icon : "circle",
+                        known?.Icon ?? "circle",
                         known is null ? kind : context.Say(known.Name),
                         context.Say(node.Label),
                         at.X,
@@ -131,11 +135,11 @@ internal static class Flowchart
                             [
                                 .. card.Ports.Select(port => new FlowchartPort(
                                     port,
-                                    PortName(definition, node, port, context),
+                                    StepWords.PortName(definition, node, port, context),
                                     left.Contains((node.Id, port))
                                 )),
                             ],
-                        tell(node)
+                        notes[node.Id]
                     );
                 }),
         ];
@@ -158,27 +162,24 @@ internal static class Flowchart
         );
     }
 
-    /// <summary>How the lines of a drawing run, with some beside them.</summary>
-    internal static IEnumerable<(Line Line, ImmutableArray<Spot> Points)> Lines(
-        Definition definition,
-        params IEnumerable<Line> beside
+    private static IEnumerable<(Line Line, ImmutableArray<Spot> Points)> Lines(
+        Layout layout,
+        Dictionary<string, (Card Card, Spot At)> cards,
+        IEnumerable<Line> lines
     )
     {
         var lanes = new Dictionary<string, int>();
-        foreach (var line in definition.Lines.Concat(beside))
+        foreach (var line in lines)
         {
             var lane = lanes[line.To] = lanes.GetValueOrDefault(line.To, -1) + 1;
-            var ((from, start), (to, end)) = (
-                Placed(definition[line.From], definition),
-                Placed(definition[line.To], definition)
-            );
+            var ((from, start), (to, end)) = (cards[line.From], cards[line.To]);
             var port = from.Port(line.Port);
             yield return (
                 line,
                 LineRoute.Of(
                     new(start.X + port.X, start.Y + port.Y),
                     new(end.X + to.Width / 2, end.Y),
-                    definition.Layout.Bends.GetValueOrDefault(line),
+                    layout.Bends.GetValueOrDefault(line),
                     line.Port == HumanStep.Overdue,
                     lane
                 )
@@ -186,10 +187,21 @@ internal static class Flowchart
         }
     }
 
-    private static (Card Card, Spot At) Placed(Node node, Definition definition)
+    private static (Card Card, Spot At) Placed(Node node, string caption, Definition definition, ViewContext context)
     {
-        var card = Card.Of(node);
-        return (card, card.At(definition.Layout.Spots.GetValueOrDefault(node.Id)));
+        var spot = definition.Layout.Spots.GetValueOrDefault(node.Id);
+        var below = definition.Layout.Spots.Values.Where(other =>
+            other.Y > spot.Y && Math.Abs(other.X - spot.X) < Card.Usual
+        );
+        var room = below.Select(other => other.Y - spot.Y - LeastGap).DefaultIfEmpty(double.MaxValue).Min();
+        var card = Card.Of(
+            node,
+            context.Say(node.Label),
+            caption,
+            port => StepWords.PortName(definition, node, port, context),
+            room
+        );
+        return (card, card.At(spot));
     }
 
     /// <summary>A token knows by which node it came, and an act by which outcome it ended: that is the way.</summary>
@@ -235,49 +247,6 @@ internal static class Flowchart
             [.. returns]
         );
     }
-
-    private static string PortName(Definition definition, Node node, string port, ViewContext context) =>
-        context.Say(
-            node switch
-            {
-                HumanStep step when step.Outcome(port) is { } outcome => outcome.Label,
-                _ when definition.Layout.PortNames.TryGetValue((node.Id, port), out var name) => name,
-                _ => Kinds.GetValueOrDefault(node.Kind)?.Ports.FirstOrDefault(each => each.Id == port)?.Label
-                    ?? new Text(port),
-            }
-        );
-
-    /// <summary>Who, and in what time, as it is drawn.</summary>
-    private static string Drawn(Node node, ViewContext context) =>
-        node switch
-        {
-            HumanStep step => string.Join(
-                " · ",
-                new[] { Who(step.Who, context), Time(step, context) }.Where(part => part.Length > 0)
-            ),
-            NoticeStep notice => context.Say("gửi ", "to ") + Who(notice.To, context),
-            _ => "",
-        };
-
-    private static string Who(ImmutableArray<Who> who, ViewContext context) =>
-        string.Join(
-            context.Say(" hoặc ", " or "),
-            who.Select(one =>
-                one.Role is not { } role ? context.Say("người được nêu trong hồ sơ", "a person named in the case")
-                : Places.All.FirstOrDefault(place => place.Id == one.Of).Name is { } at
-                    ? $"{context.Role(role)} · {context.Say(at)}"
-                : context.Role(role)
-            )
-        );
-
-    private static string Time(HumanStep step, ViewContext context) =>
-        step.Deadline?.Rule is { } rule
-            ? context.Rules.TryAt(rule, context.Today, out var value)
-                ? context.Say(value.Short ?? new Text(""))
-                : ""
-            : step.Deadline?.Lasts.FirstOrDefault(one => one.When is null) is { } own
-                ? context.Say(own.Length.Vi, own.Length.En)
-                : "";
 
     private static string Days(ProgressView row, ViewContext context) =>
         row is { Used: { } used, Allowed: { } allowed }

@@ -14,6 +14,9 @@ public static class LineRoute
     /// <param name="lane">which of the lines to the same card it is</param>
     public static ImmutableArray<Spot> Of(Spot start, Spot end, ImmutableArray<Spot> bends, bool sideways, int lane)
     {
+        // a card without its restricted outcomes has its ports elsewhere than the layout saw them
+        if (!sideways && bends is { IsDefault: false } and [var first, var second, ..] && first.Y == second.Y)
+            bends = bends.SetItem(0, first with { X = start.X });
         if (!bends.IsDefaultOrEmpty)
             return [start, .. sideways ? [start with { X = start.X + 24 }] : ImmutableArray<Spot>.Empty, .. bends, end];
         if (sideways)

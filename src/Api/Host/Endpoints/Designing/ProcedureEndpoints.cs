@@ -1,9 +1,12 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Designing.Descriptions;
 using Procedures.Api.Application.Designing.Flowcharts;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Designing;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
 
@@ -25,7 +28,36 @@ internal static class ProcedureEndpoints
             .Describe("ListProcedures", "The procedures in force");
         procedures.MapGet("{id}", One).Describe("GetProcedure", "A procedure, and whether the caller may start it");
         procedures.MapGet("{id}/flowchart", Drawing).Describe("GetProcedureFlowchart", "A procedure as it is drawn");
+        procedures
+            .MapGet("{id}/word", Description)
+            .Describe("DownloadProcedure", "The description of a procedure as a Word file");
+        procedures
+            .MapGet("{id}/pdf", Description)
+            .WithMetadata(PaperFormat.Pdf)
+            .Describe("DownloadProcedureAsPdf", "The description of a procedure as a PDF file");
+
+        var ofPage = routes
+            .MapGroup("/procedures/{id}")
+            .RequireAuthorization(Policies.SignedIn)
+            .ExcludeFromDescription();
+        ofPage.MapGet("word", Description);
+        ofPage.MapGet("pdf", Description).WithMetadata(PaperFormat.Pdf);
     }
+
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Description(
+        string id,
+        Asking asking,
+        ProcedureDescriptions descriptions,
+        HttpContext http,
+        bool draft = false
+    ) =>
+        await descriptions.OfAsync(asking.Viewer, id, draft, http.RequestAborted) is { } description
+            ? await PaperFiles.DownloadAsync<DescriptionPaper>(
+                http,
+                description.Title,
+                new() { [nameof(DescriptionPaper.Description)] = description }
+            )
+            : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<ProcedureView>, ProblemHttpResult>> One(
         string id,

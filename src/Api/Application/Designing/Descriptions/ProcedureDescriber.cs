@@ -1,0 +1,185 @@
+using System.Collections.Immutable;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Designing.Flowcharts;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Designing.Descriptions;
+
+/// <summary>Puts a drawing into the words of its description. It names only the steps that the given definition has.</summary>
+internal sealed class ProcedureDescriber(Definition definition, ViewContext context)
+{
+    private readonly Dictionary<string, NumberedStep> steps = definition
+        .Layout.Phases.SelectMany(phase => phase.Steps)
+        .Where(step => definition.Nodes.ContainsKey(step.Id))
+        .ToDictionary(step => step.Id);
+
+    public string Purpose()
+    {
+        string?[] sentences =
+        [
+            definition.About?.Vi,
+            definition.Start.Who.IsEmpty ? null : $"Người lập hồ sơ: {Who(definition.Start.Who)}.",
+            definition.Start.OpensByItself ? "Hệ thống tự mở hồ sơ khi đến kỳ." : null,
+            definition.Class.IsNeedToKnow() ? "Hồ sơ thuộc diện hạn chế." : null,
+        ];
+        return string.Join(' ', sentences.OfType<string>());
+    }
+
+    /// <summary>The documents from which its rule values come, the oldest first.</summary>
+    public string[] Grounds()
+    {
+        var rules = definition.Nodes.Values.SelectMany(RulesOf).Concat(definition.Spans.Select(span => span.Rule));
+        var documents = BasesOf(rules)
+            .OrderBy(basis => basis.Date)
+            .ThenBy(basis => basis.Number, StringComparer.Ordinal);
+        return [.. documents.Select(basis => (basis with { Article = null }).InFull).Distinct()];
+    }
+
+    public DescribedPhase[] Phases() =>
+        [
+            .. definition
+                .Layout.Phases.Select(phase => new DescribedPhase(
+                    phase.Title.Vi,
+                    [.. phase.Steps.Where(step => steps.ContainsKey(step.Id)).Select(Describe)]
+                ))
+                .Where(phase => phase.Steps.Count > 0),
+        ];
+
+    public DescribedList[] Lists() =>
+        [
+            new("Thời hạn chung của nhiều bước", [.. definition.Spans.Select(Describe)]),
+            new("Giấy tờ trong hồ sơ", [.. definition.Dossier.Select(Describe)]),
+            new("Sự việc giữa chừng", [.. definition.Interrupts.Select(Describe)]),
+        ];
+
+    private DescribedStep Describe(NumberedStep step)
+    {
+        var node = definition[step.Id];
+        var cited = BasesOf(RulesOf(node))
+            .Select(basis => basis.Article is null ? basis.Number : $"{basis.Number}, {basis.Article}");
+        if (node is HumanStep { Basis: { } typed } && !context.Rules.Knows(typed))
+            cited = cited.Prepend(typed);
+        return new(step.Number, node.Label.Vi, step.IsMain, WaysOf(step))
+        {
+            Who = node switch
+            {
+                HumanStep { Who.IsEmpty: false } human => Who(human.Who),
+                NoticeStep notice => $"Hệ thống gửi {Who(notice.To)}",
+                FlowDecision or FlowSwitch => "Hệ thống tự xét",
+                FlowFork => "Các nhánh làm cùng lúc",
+                FinishNode or EndNode => "",
+                _ => "Hệ thống tự làm",
+            },
+            Deadline = DeadlineOf(node),
+            Papers = [.. PapersOf(node).Distinct()],
+            Grounds = [.. cited.Distinct()],
+            EndsCase = node is FinishNode,
+        };
+    }
+
+    private DescribedWay[] WaysOf(NumberedStep step)
+    {
+        var node = definition[step.Id];
+        var exits = node.Ports.SelectMany(port =>
+            TargetsOf(node, port).Where(steps.ContainsKey).Select(to => (Port: port, To: to))
+        );
+        return
+        [
+            .. exits
+                .GroupBy(exit => exit.To, exit => StepWords.PortName(definition, node, exit.Port, context))
+                .Select(way => new DescribedWay(
+                    string.Join("; ", way),
+                    steps[way.Key].Number,
+                    definition[way.Key].Label.Vi,
+                    IsStraight: way.Key == step.Next,
+                    Branch:
+                    [
+                        .. steps
+                            .Values.Where(side => side.Branch?.From == step.Id && side.Branch.To == way.Key)
+                            .Select(side => side.Number),
+                    ]
+                )),
+        ];
+    }
+
+    private IEnumerable<string> TargetsOf(Node node, string port) =>
+        definition
+            .Map.From(node.Id, port)
+            .Select(line => line.To)
+            .Union((node as HumanStep)?.Outcome(port)?.ReturnsTo ?? []);
+
+    private IEnumerable<string> PapersOf(Node node)
+    {
+        var printed = definition.Papers.Where(paper => paper.Of.Contains(node.Id)).ToArray();
+        var filed = ((node as HumanStep)?.Dossier ?? [])
+            .Select(line => line.Code)
+            .Except(printed.Select(paper => paper.Code));
+        return printed
+            .Select(paper => paper.Name.Vi)
+            .Concat(filed.Select(definition.DossierLine).OfType<DossierLine>().Select(line => line.Name.Vi));
+    }
+
+    private string DeadlineOf(Node node) =>
+        (node as HumanStep)?.Deadline switch
+        {
+            null => "",
+            { Lasts.IsEmpty: false } own => string.Join(" hoặc ", own.Lasts.Select(one => one.Length.Vi).Distinct()),
+            { Rule: null, Due: { } due } when LengthsIn(due) is { Length: > 0 } lengths =>
+                $"tùy hồ sơ: {string.Join(" hoặc ", lengths)}",
+            var deadline => LengthOf(deadline.Rule),
+        };
+
+    /// <summary>The lengths from which a formula computes its day.</summary>
+    private string[] LengthsIn(Term due) =>
+        [
+            .. due
+                .References.Where(one => one.IsRule && ValueOf(one.Name)?.Content is DurationRule)
+                .Select(rule => LengthOf(rule.Name))
+                .Distinct(),
+        ];
+
+    private string LengthOf(string? rule) =>
+        ValueOf(rule) is { } value
+            ? (value.Short?.Vi ?? value.Vi) + (value.State == Confidence.Assumed ? "*" : "")
+            : "theo ngày của từng hồ sơ";
+
+    private string Describe(Span span) => $"{span.Name.Vi}: {LengthOf(span.Rule)}";
+
+    private static string Describe(DossierLine line) =>
+        line is { Required: true, When: null } ? line.Name.Vi : $"{line.Name.Vi} (tùy trường hợp)";
+
+    private string Describe(Interrupt interrupt)
+    {
+        var target = steps.TryGetValue(interrupt.GoTo ?? "", out var step) ? $" (sang bước {step.Number})" : "";
+        return $"{interrupt.Name.Vi}{target}. {interrupt.Consequence?.Vi}";
+    }
+
+    /// <summary>Posts of one place share its name: "Văn thư hoặc bí thư đảng ủy – Tỉnh ủy".</summary>
+    private string Who(ImmutableArray<Who> who)
+    {
+        var byPlace = who.GroupBy(
+            one => one.Role is null ? null : Places.All.FirstOrDefault(place => place.Id == one.Of).Name?.Vi,
+            one => one.Role is { } role ? context.Role(role) : "Người được nêu trong hồ sơ"
+        );
+        return string.Join(
+            "; ",
+            byPlace.Select(posts =>
+                string.Join(" hoặc ", posts.Distinct()) + (posts.Key is null ? "" : $" – {posts.Key}")
+            )
+        );
+    }
+
+    private static IEnumerable<string?> RulesOf(Node node) =>
+        node.Uses.OfType<RuleUse>().Select(use => use.Id).Prepend((node as HumanStep)?.Basis);
+
+    private IEnumerable<LegalBasis> BasesOf(IEnumerable<string?> rules) =>
+        rules.Select(rule => ValueOf(rule)?.Basis).OfType<LegalBasis>();
+
+    private RuleValue? ValueOf(string? rule) =>
+        rule is not null && context.Rules.Knows(rule) && context.Rules.TryAt(rule, context.Today, out var value)
+            ? value
+            : null;
+}

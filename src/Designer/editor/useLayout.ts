@@ -1,0 +1,37 @@
+import { useEffect, useRef, useState } from 'react';
+import { graphOf, layout } from '../canvas/layout';
+import { checksumOf, storedChecksumOf } from '../model/arranged';
+import { useSession, useSessionState, useSurroundings, useWorkflow } from './context';
+import { workflowOf } from './session';
+
+/** Milliseconds without an edit. */
+const Pause = 200;
+
+/** Lays the drawing out again after each change of its graph, until somebody places a card by hand. */
+export function useLayout(): void {
+  const session = useSession();
+  const surroundings = useSurroundings();
+  const workflow = useWorkflow();
+  const isEdited = useSessionState((state) => state.history.past.length > 0);
+  const [opened] = useState(workflow);
+  const laidOut = useRef<{ readonly graph: string; readonly checksum: number }>(undefined);
+
+  useEffect(() => {
+    const stored = storedChecksumOf(workflow);
+    const wasMovedElsewhere = stored === storedChecksumOf(opened) && stored !== checksumOf(opened);
+    if (!isEdited || stored === undefined || wasMovedElsewhere) return undefined;
+    const update = async (): Promise<void> => {
+      laidOut.current ??= { graph: JSON.stringify(graphOf(opened, surroundings)), checksum: checksumOf(opened) };
+      const graph = graphOf(workflow, surroundings);
+      const asked = JSON.stringify(graph);
+      if (asked === laidOut.current.graph && checksumOf(workflow) === laidOut.current.checksum) return;
+      const arranged = (await layout(graph))(workflow);
+      if (workflowOf(session.state()) !== workflow) return;
+      laidOut.current = { graph: asked, checksum: checksumOf(arranged) };
+      session.amend(arranged);
+    };
+    // without the layout, as when the network is away, the cards stay where the edit put them
+    const timer = setTimeout(() => void update().catch(console.warn), Pause);
+    return () => clearTimeout(timer);
+  }, [workflow, isEdited, opened, session, surroundings]);
+}

@@ -1,0 +1,22 @@
+import { objectOf, withValueAt } from './json';
+import type { Workflow } from './workflow';
+import { activitiesOf, positionOf } from './workflow';
+
+/** The automatic layout leaves a checksum of its positions. It tells whether another editor has moved a card since. */
+export function checksumOf(workflow: Workflow): number {
+  const positions = activitiesOf(workflow).map(positionOf);
+  return positions.reduce((sum, { x, y }) => sum + 31 * x + y, 0);
+}
+
+/** Undefined when people have placed the cards. */
+export function storedChecksumOf(workflow: Workflow): number | undefined {
+  const stored = objectOf(workflow.root['metadata'])['arranged'];
+  return typeof stored === 'number' ? stored : undefined;
+}
+
+const Path = ['root', 'metadata', 'arranged'];
+
+export const placedByLayout = (workflow: Workflow): Workflow => withValueAt(workflow, Path, checksumOf(workflow));
+
+export const placedByHand = (workflow: Workflow): Workflow =>
+  storedChecksumOf(workflow) === undefined ? workflow : withValueAt(workflow, Path, undefined);

@@ -1,0 +1,43 @@
+import { SelectField, TextObject } from '../inspector/fields';
+import type { Edits } from '../inspector/frame';
+import { useFrame } from '../inspector/frame';
+import { Section } from '../inspector/Section';
+import type { Path } from '../model/json';
+import { portsOf } from '../model/kinds';
+import { phaseAt } from '../model/phases';
+import type { Activity } from '../model/workflow';
+import { t } from '../words/say';
+
+/** The properties of a step that say how the drawing is read. They change nothing in a case. */
+export function PhaseSection({
+  activity,
+  edits,
+}: {
+  readonly activity: Activity;
+  readonly edits: (path: Path) => Edits;
+}) {
+  const { kinds } = useFrame();
+  if (activity.type === 'Elsa.Start') return null;
+  const ports = portsOf(activity, kinds.get(activity.type)).filter((port) => port.kind !== 'overdue');
+  return (
+    <Section title={t('Giai đoạn, lối chính', 'Phase, main way')} summary={phaseAt(activity)?.vi ?? ''}>
+      <TextObject
+        label={t('Mở đầu giai đoạn', 'Begins the phase')}
+        help={t(
+          'Ghi tên giai đoạn bắt đầu từ bước này. Bước phụ (8a, 8b…) luôn thuộc giai đoạn của bước chính.',
+          'Name the phase that begins here. A lettered step (8a, 8b…) always belongs to the phase of its main step.',
+        )}
+        edits={edits(['metadata', 'phase'])}
+      />
+      {ports.length > 1 && (
+        <SelectField
+          label={t('Lối chính', 'Main way')}
+          help={t('Lối được vẽ thẳng và đánh số trước.', 'The way that is drawn straight and numbered first.')}
+          edits={edits(['metadata', 'mainWay'])}
+          options={ports}
+          empty={t('Tự chọn', 'Automatic')}
+        />
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,55 @@
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { checksumOf, placedByLayout, storedChecksumOf } from '../model/arranged';
+import { copied, move, moveByHand, paste, remove } from '../model/edits';
+import { merged } from '../model/merge';
+import { phaseAt } from '../model/phases';
+import type { Workflow } from '../model/workflow';
+import { activitiesOf, activityOf, positionOf } from '../model/workflow';
+import { shipped, shippedIds, shippedKinds } from '../test/shipped';
+import { phasesOf, titleOf } from './order';
+
+const discipline = shipped('member-discipline');
+const titles = (workflow: Workflow) => phasesOf(workflow, shippedKinds).map(titleOf);
+
+/** The host is held to the same file (FlowchartTests). After a wanted change: npx vitest run order -u. */
+it('numbers the shipped drawings as the host does', async () => {
+  const lines = shippedIds.flatMap((id) =>
+    phasesOf(shipped(id), shippedKinds).map(
+      (phase) => `${id} ${titleOf(phase)}: ${phase.steps.map((step) => `${step.number} ${step.id}`).join(', ')}\n`,
+    ),
+  );
+  await expect(lines.join('')).toMatchFileSnapshot(
+    join(import.meta.dirname, '../../../tests/Examples/drawings/phases.txt'),
+  );
+});
+
+it.each(shippedIds)('finds every phase that %s names, and its automatic layout', (id) => {
+  const drawing = shipped(id);
+  const starts = activitiesOf(drawing)
+    .filter(phaseAt)
+    .map((step) => step.id);
+  expect(starts).not.toEqual([]);
+  expect(phasesOf(drawing, shippedKinds).map((phase) => phase.id)).toEqual(expect.arrayContaining(starts));
+  expect(storedChecksumOf(drawing)).toBe(checksumOf(drawing));
+});
+
+it('keeps a phase whose first step is removed', () => {
+  expect(titles(remove(new Set(['announce']))(discipline)).at(-1)).toBe('V. Thi hành');
+});
+
+it('begins no second phase at a pasted step', () => {
+  const { workflow } = paste(discipline, copied(discipline, new Set(['announce'])), { x: 400, y: 0 });
+  expect(titles(workflow)).toEqual([...titles(discipline), 'VI. Trường hợp khác']);
+});
+
+it('keeps what one editor moved by hand when the layout moved it for the other', () => {
+  const byHand = moveByHand(new Map([['verify', { x: 900, y: 900 }]]))(discipline);
+  const byLayout = placedByLayout(move(new Map([['verify', { x: 0, y: 5000 }]]))(discipline));
+  const seen = { sent: discipline, stored: discipline };
+  for (const { workflow, questions } of [merged(seen, byHand, byLayout), merged(seen, byLayout, byHand)]) {
+    expect(questions).toEqual([]);
+    expect(positionOf(activityOf(workflow, 'verify')!)).toEqual({ x: 900, y: 900 });
+    expect(storedChecksumOf(workflow)).toBeUndefined();
+  }
+});

@@ -1,0 +1,54 @@
+import type { Kinds } from '../model/kinds';
+import { hasPhases, phaseAt } from '../model/phases';
+import type { Text } from '../model/text';
+import { text } from '../model/text';
+import type { Activity, Workflow } from '../model/workflow';
+import { activityOf } from '../model/workflow';
+import type { StepRow } from '../outline/rows';
+import { rowsOf } from '../outline/rows';
+import { words } from '../words/say';
+
+export type NumberedStep = StepRow & { readonly activity: Activity };
+
+export interface Phase {
+  /** The id of its first step. */
+  readonly id: string;
+  /** "IV" */
+  readonly numeral: string;
+  readonly name: Text;
+  /** Each step of the main way is followed by the steps beside it. */
+  readonly steps: readonly NumberedStep[];
+}
+
+const Whole = text('Các bước', 'The steps');
+const Opening = text('Mở đầu', 'Opening');
+const Other = text('Trường hợp khác', 'Other cases');
+
+/** The steps by phase, without the start. The host reads a drawing alike; both are held to tests/Examples/drawings/phases.txt. */
+export function phasesOf(workflow: Workflow, kinds: Kinds): readonly Phase[] {
+  const phases: (Phase & { readonly steps: NumberedStep[] })[] = [];
+  let previous: StepRow | undefined;
+  const nameAt = (step: NumberedStep): Text | undefined => {
+    const own = phaseAt(step.activity);
+    if (own !== undefined) return own;
+    if (previous === undefined) return hasPhases(workflow) ? Opening : Whole;
+    // no line leads here: an interrupt does, or the step is not connected yet
+    return previous.next === undefined && phases.at(-1)?.name !== Other ? Other : undefined;
+  };
+  for (const row of rowsOf(workflow, kinds)) {
+    if (row.kind !== 'step' || row.number === '') continue;
+    const step = { ...row, activity: activityOf(workflow, row.id) as Activity };
+    if (step.level === 1) {
+      const name = nameAt(step);
+      if (name !== undefined) phases.push({ id: step.id, numeral: roman(phases.length + 1), name, steps: [] });
+      previous = step;
+    }
+    phases.at(-1)?.steps.push(step);
+  }
+  return phases;
+}
+
+export const titleOf = (phase: Phase): string => `${phase.numeral}. ${words(phase.name)}`;
+
+const Units = ['', 'I', 'II', 'III', 'IV', 'V', 'VI', 'VII', 'VIII', 'IX'];
+const roman = (number: number): string => 'X'.repeat(Math.floor(number / 10)) + (Units[number % 10] ?? '');

@@ -1,0 +1,51 @@
+using System.Collections.Frozen;
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Steps;
+
+namespace Procedures.Definitions;
+
+/// <summary>Reads the metadata of the steps. What an editor left there in another shape is ignored.</summary>
+internal static class LayoutReader
+{
+    /// <param name="nodes">in the order of the file</param>
+    public static Layout Read(
+        Source file,
+        IReadOnlyDictionary<string, Node> nodes,
+        ImmutableArray<Line> lines,
+        Dictionary<Line, ImmutableArray<Spot>> bends,
+        string first
+    )
+    {
+        var spots = new Dictionary<string, Spot>();
+        var ports = new Dictionary<(string, string), Text>();
+        var phases = new Dictionary<string, Text>();
+        var mainWays = new Dictionary<string, string>();
+        foreach (var activity in file["root"]["activities"].Items)
+        {
+            if (StringOf(activity["id"]) is not { Length: > 0 } id)
+                continue;
+            var metadata = activity["metadata"];
+            if (Spot.Read(metadata["designer"]["position"]) is { } spot)
+                spots.TryAdd(id, spot);
+            if (StringOf(metadata["phase"]["vi"])?.Trim() is { Length: > 0 } phase)
+                phases.TryAdd(id, new(phase, StringOf(metadata["phase"]["en"])));
+            if (StringOf(metadata["mainWay"]) is { } mainWay)
+                mainWays.TryAdd(id, mainWay);
+            if (metadata["ports"] is { IsObject: true } names)
+                foreach (var port in names.Json.EnumerateObject())
+                    if (StringOf(names[port.Name]["vi"]) is not null)
+                        ports.TryAdd((id, port.Name), names[port.Name].Label(port.Name));
+        }
+        var firstResult = file["outcomes"].Items.Select(StringOf).FirstOrDefault();
+        var end = nodes.Values.OfType<FinishNode>().MaxBy(finish => finish.Result == firstResult)?.Id;
+        return new Layout(spots.ToFrozenDictionary(), bends.ToFrozenDictionary(), ports.ToFrozenDictionary())
+        {
+            HasPhases = phases.Count > 0,
+            Reading = new(() => new ReadingOrder(nodes, lines, mainWays, end).Phases(first, phases)),
+        };
+    }
+
+    private static string? StringOf(Source source) =>
+        source.Json.ValueKind == JsonValueKind.String ? source.Json.GetString() : null;
+}

@@ -1,0 +1,126 @@
+using System.Collections.Immutable;
+using Procedures.Steps;
+
+namespace Procedures.Definitions;
+
+/// <summary>
+/// Finds the main way of a drawing, numbers its steps and groups them into phases. The designer does the same
+/// (<c>outline/rows.ts</c>, <c>phases/order.ts</c>); both are held to <c>tests/Examples/drawings/phases.txt</c>.
+/// </summary>
+/// <param name="mainWays">the ports that the administrator chose, by step</param>
+/// <param name="end">the step with the procedure's first result</param>
+internal sealed class ReadingOrder(
+    IReadOnlyDictionary<string, Node> nodes,
+    ImmutableArray<Line> lines,
+    IReadOnlyDictionary<string, string> mainWays,
+    string? end
+)
+{
+    private const int Letters = 26;
+    private static readonly Text Whole = new("Các bước", "The steps");
+    private static readonly Text Opening = new("Mở đầu", "Opening");
+    private static readonly Text Other = new("Trường hợp khác", "Other cases");
+
+    private readonly ILookup<string, Line> linesFrom = lines.ToLookup(line => line.From);
+    private readonly HashSet<string> met = [];
+    private readonly List<NumberedStep> steps = [];
+    private int main;
+    private int beside;
+
+    /// <param name="names">by the step at which each phase begins</param>
+    public ImmutableArray<Phase> Phases(string first, IReadOnlyDictionary<string, Text> names)
+    {
+        var targets = lines.Select(line => line.To).ToHashSet();
+        foreach (var id in nodes.Keys.Order(StringComparer.Ordinal).OrderBy(targets.Contains).Prepend(first))
+            Walk(id, branch: null);
+
+        var phases = new List<(Text Name, List<NumberedStep> Steps)>();
+        NumberedStep? previous = null;
+        foreach (var step in steps)
+        {
+            if (step.IsMain)
+            {
+                if (NameAt(step) is { } name)
+                    phases.Add((name, []));
+                previous = step;
+            }
+            phases[^1].Steps.Add(step);
+        }
+        return [.. phases.Select((phase, index) => new Phase(index + 1, phase.Name, [.. phase.Steps]))];
+
+        Text? NameAt(NumberedStep step)
+        {
+            if (names.TryGetValue(step.Id, out var own))
+                return own;
+            if (previous is null)
+                return names.Count > 0 ? Opening : Whole;
+            // no line leads here: an interrupt does, or the step is not connected yet
+            return previous.Next is null && phases[^1].Name != Other ? Other : null;
+        }
+    }
+
+    private void Walk(string first, Line? branch)
+    {
+        var trunk = new List<Node>();
+        for (var id = first; id is not null && nodes.TryGetValue(id, out var node) && met.Add(id); id = Onward(node))
+            trunk.Add(node);
+        foreach (var (index, node) in trunk.Index().Where(one => one.Item is not StartNode))
+        {
+            steps.Add(new(node.Id, NextNumber(branch is null), trunk.ElementAtOrDefault(index + 1)?.Id, branch));
+            foreach (var exit in Exits(node).OfType<Line>())
+                Walk(exit.To, branch ?? exit);
+        }
+    }
+
+    private string NextNumber(bool isMain)
+    {
+        if (isMain)
+        {
+            beside = 0;
+            return $"{++main}";
+        }
+        var (round, letter) = Math.DivRem(beside++, Letters);
+        return $"{main}{(char)('a' + letter)}{round:#}";
+    }
+
+    /// <summary>The line of each port; null where a port has none.</summary>
+    private Line?[] Exits(Node node) =>
+        [.. node.Ports.Select(port => linesFrom[node.Id].LastOrDefault(line => line.Port == port))];
+
+    /// <summary>The chosen way, else the straight one, unless only another leads to the procedure's first result.</summary>
+    private string? Onward(Node node)
+    {
+        var exits = Exits(node);
+        var chosen = exits.OfType<Line>().FirstOrDefault(exit => exit.Port == mainWays.GetValueOrDefault(node.Id));
+        if (chosen is not null && !met.Contains(chosen.To))
+            return chosen.To;
+        var targets = exits.OfType<Line>().Select(exit => exit.To).ToArray();
+        var first = exits.FirstOrDefault()?.To;
+        var straight = node switch
+        {
+            FlowFork => Meeting(targets),
+            FlowDecision or FlowSwitch => Meeting(targets) ?? first,
+            _ => first,
+        };
+        if (end is null || met.Contains(end) || targets.All(id => id == straight))
+            return straight;
+        var candidates = targets.Prepend(straight).OfType<string>().Except(met);
+        return candidates.FirstOrDefault(id => Reached(id).Contains(end)) ?? straight;
+    }
+
+    /// <summary>The first step that every branch comes to.</summary>
+    private string? Meeting(string[] starts) =>
+        starts.Length < 2
+            ? null
+            : starts.Select(Reached).Aggregate((common, next) => [.. common.Intersect(next)]).FirstOrDefault();
+
+    /// <summary>Nearest first, without passing a step that was met before.</summary>
+    private List<string> Reached(string start)
+    {
+        List<string> found = [start];
+        HashSet<string> seen = [start, .. met];
+        for (var index = 0; index < found.Count; index++)
+            found.AddRange(linesFrom[found[index]].Select(line => line.To).Where(seen.Add));
+        return found;
+    }
+}
