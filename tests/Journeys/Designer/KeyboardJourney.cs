@@ -56,7 +56,7 @@ public sealed class KeyboardJourney(Browser browser, DemoApp shared)
         await keyboard.FinishProcedureAsync();
         await keyboard.BackToDrawingAsync();
         await hand.PressAsync("Control+Shift+l");
-        await SaysAsync(drawer.Page, "Đã sắp xếp lại sơ đồ");
+        await Assertions.Expect(drawer.Page.Locator(".designer > [aria-live]")).ToHaveTextAsync("Đã sắp xếp lại sơ đồ");
         await drawer.SavedAsync();
         blueprint.Differences(await drawer.DraftAsync(id)).ShouldBeEmpty();
         await hand.PressAsync("Control+m");
