@@ -1,5 +1,6 @@
-// An SMS gateway that verifies every webhook with the package standardwebhooks.
+// An SMS gateway, or another system, that verifies every webhook with the package standardwebhooks.
 // node gateway.mjs PORT SECRET. Each line of its input sets the next answers: an HTTP status, or "slow".
+// A line {id, at, body} asks for a signature.
 import { createServer } from 'node:http';
 import process from 'node:process';
 import { createInterface } from 'node:readline';
@@ -28,7 +29,10 @@ server.listen(Number(port), '127.0.0.1', () => say('ready'));
 
 createInterface({ input: process.stdin })
   .on('line', (line) => {
-    answer = line;
+    if (line.startsWith('{')) {
+      const { id, at, body } = JSON.parse(line);
+      say(new Webhook(secret).sign(id, new Date(at), body));
+    } else if (line !== '') answer = line;
     say('heard');
   })
   .on('close', () => process.exit());

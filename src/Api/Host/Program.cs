@@ -20,6 +20,7 @@ using Procedures.Api.Host.Endpoints.Rules;
 using Procedures.Api.Host.Endpoints.Setup;
 using Procedures.Api.Host.Endpoints.Signing;
 using Procedures.Api.Host.Endpoints.Sittings;
+using Procedures.Api.Host.Endpoints.Systems;
 using Procedures.Api.Host.Endpoints.Timers;
 using Procedures.Api.Host.Endpoints.TwoPeople;
 using Procedures.Api.Host.Endpoints.WorkItems;
@@ -104,6 +105,7 @@ try
     app.MapSigning();
     app.MapSignedFiles();
     app.MapOutbox();
+    app.MapServiceCalls();
     app.MapDigest();
     app.MapCalendars();
     app.MapClock();

@@ -24,6 +24,7 @@ using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Setup;
 using Procedures.Api.Storage.Signing;
 using Procedures.Api.Storage.Sittings;
+using Procedures.Api.Storage.Systems;
 using Procedures.Api.Storage.Timers;
 using Procedures.Api.Storage.WorkItems;
 
@@ -164,6 +165,8 @@ public static class StorageRegistration
         services.AddSingleton<WeekFigureStore>();
         services.AddSingleton<MailChoiceStore>();
         services.AddSingleton<CalendarFeedStore>();
+        services.AddSingleton<WebhookOutbox>();
+        services.AddSingleton<ServiceAccountStore>();
         return services;
     }
 

@@ -16,6 +16,8 @@ export interface Vocabulary {
   readonly types: readonly Option[];
   /** Procedures of which a step may open cases. */
   readonly published?: readonly Option[];
+  /** The other systems to which a step may send. */
+  readonly connections?: readonly Option[];
   readonly rules: readonly Rule[];
   readonly effects: readonly EffectKind[];
   /** What the register may note of a person or an organisation. */

@@ -103,6 +103,7 @@ function tagOf(step: Activity, kinds: Kinds): string {
     case 'Procedures.Wait':
       return 'intermediateCatchEvent';
     case 'Procedures.Notice':
+    case 'Procedures.Send':
       return 'sendTask';
     default:
       return kinds.get(step.type)?.isHuman === true ? 'userTask' : 'serviceTask';

@@ -41,7 +41,7 @@ const optionsOf = (input: Input, vocabulary: Vocabulary): readonly Option[] =>
     ? input.options
     : [
         ...input.options,
-        ...vocabulary[input.known].filter(
+        ...(vocabulary[input.known] ?? []).filter(
           (known) =>
             !['proposer', 'decider'].includes(known.id) && input.options.every((option) => option.id !== known.id),
         ),

@@ -14,7 +14,7 @@ import { isSpokenOf } from '../model/spoken';
 import { free, kebab, textOf, withTextIn } from '../model/text';
 import type { Activity } from '../model/workflow';
 import { activitiesOf, activityOf, labelOf, notesOf, unwrapped } from '../model/workflow';
-import { deadlineWords, effectWords, pathsFor, ruleWords, whoWords } from '../words/describe';
+import { deadlineWords, effectWords, labelFor, pathsFor, ruleWords, whoWords } from '../words/describe';
 import { conditionWords, termWords } from '../words/sentences';
 import { t, words } from '../words/say';
 import { PhaseSection } from '../phases/PhaseSection';
@@ -184,7 +184,8 @@ const plainEditors: ReadonlySet<Input['editor']> = new Set([
   'given',
   'fields',
 ]);
-const isPlain = (input: Input): boolean => plainEditors.has(input.editor) || isWords(input);
+const isPlain = (input: Input): boolean =>
+  input.known !== 'connections' && (plainEditors.has(input.editor) || isWords(input));
 
 function StepInspector({ activity, kind }: { readonly activity: Activity; readonly kind: StepKind | undefined }) {
   const session = useSession();
@@ -454,6 +455,8 @@ function summaryOf(input: Input, activity: Activity, kind: StepKind | undefined,
       return words(textOf(value));
     case 'mail':
       return words(textOf(objectOf(value)['subject']));
+    case 'choice':
+      return labelFor(vocabulary.connections ?? [], stringOf(value));
     case 'rule':
       return ruleWords(vocabulary, stringOf(value));
     case 'object':
@@ -468,7 +471,6 @@ function summaryOf(input: Input, activity: Activity, kind: StepKind | undefined,
     case 'json':
     case 'text':
     case 'longText':
-    case 'choice':
     case 'yesNo':
     case 'class':
     case 'step':

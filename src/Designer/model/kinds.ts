@@ -74,7 +74,7 @@ export interface Input {
   /** Of a list of objects, and of one object: the properties of an item. */
   readonly fields: readonly Input[];
   /** The list of the vocabulary that has what an office has added to the options. */
-  readonly known: 'roles' | 'bodies' | undefined;
+  readonly known: 'roles' | 'bodies' | 'connections' | undefined;
   /** Items have an id and words of their own. */
   readonly isNamed: boolean;
   /** Of whom it is asked before this case: of each one for whom a case may be opened, or of the case that was. */
@@ -204,7 +204,7 @@ const editedOf = (ours: JsonObject, property: string): Input => ({
   syntax: 'Literal',
   defaultValue: undefined,
   fields: objectsOf(ours['fields']).map((field) => editedOf(field, stringOf(field['property']))),
-  known: (['roles', 'bodies'] as const).find((each) => each === ours['known']),
+  known: (['roles', 'bodies', 'connections'] as const).find((each) => each === ours['known']),
   isNamed: ours['isNamed'] === true,
   asks: asked.find((each) => each === ours['asks']),
 });

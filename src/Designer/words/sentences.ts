@@ -25,6 +25,8 @@ export function doneBy(activity: Activity, vocabulary: Vocabulary, workflow: Wor
       return conditionWords(objectOf(unwrapped(activity['condition'])), names());
     case 'Procedures.Notice':
       return t('gửi ', 'to ') + whoWords(activity['to'], vocabulary);
+    case 'Procedures.Send':
+      return t('gửi ', 'to ') + (labelFor(vocabulary.connections ?? [], stringOf(activity['connection'])) || '…');
     case 'Procedures.RegisterChange':
       return objectsOf(activity['effects'])
         .map((effect) => effectWords(effect, vocabulary))

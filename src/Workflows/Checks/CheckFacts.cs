@@ -29,6 +29,9 @@ public sealed record CheckFacts(
     /// <summary>The version of a procedure with which new cases begin.</summary>
     public Func<string, Definitions.Definition?>? Procedures { get; init; }
 
+    /// <summary>The ids of the connections to other systems.</summary>
+    public IReadOnlyCollection<string>? Connections { get; init; }
+
     public static readonly CheckFacts None = new();
 
     /// <summary>The rule's value of today; the latest known when no day was given.</summary>

@@ -53,6 +53,8 @@ public static class DefinitionChecks
         new DecidesBlind(),
         new EmptyMail(),
         new SecretInMail(),
+        new IncompleteSending(),
+        new SecretSentOut(),
         new SameName(),
         new WithoutCircle(),
         new LeavesCircle(),

@@ -32,6 +32,7 @@ namespace Procedures.Running;
 [JsonDerivedType(typeof(DeadlineEnded), "deadline-ended")]
 [JsonDerivedType(typeof(Reminded), "reminded")]
 [JsonDerivedType(typeof(NoticeSent), "notice-sent")]
+[JsonDerivedType(typeof(DataSent), "data-sent")]
 [JsonDerivedType(typeof(MeetingCalled), "meeting-called")]
 [JsonDerivedType(typeof(AgendaChanged), "agenda-changed")]
 [JsonDerivedType(typeof(SittingRecorded), "sitting-recorded")]

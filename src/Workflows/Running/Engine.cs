@@ -100,6 +100,7 @@ public static class Engine
             Release release => run.Release(release),
             Delegate lend => run.Lend(lend),
             CompleteWorkItem done => run.Complete(done),
+            AnswerFromSystem answer => run.TakeAnswer(answer),
             AnswerAlike alike => run.FollowAnswer(alike),
             VoidPart @void => run.VoidPart(@void),
             ChangeAgenda change => run.ChangeAgenda(change),

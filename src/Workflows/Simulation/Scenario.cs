@@ -215,6 +215,9 @@ public sealed record ScenarioExpectation
     public string? Opened { get; init; }
     public ImmutableArray<string>? RulesUsed { get; init; }
     public ImmutableArray<ExpectedMove>? Moves { get; init; }
+
+    /// <summary>By step: values of its latest message to another system.</summary>
+    public ImmutableSortedDictionary<string, ImmutableSortedDictionary<string, JsonElement>>? Sent { get; init; }
 }
 
 public sealed record ExpectedLateness(string Of, int WorkingDays);

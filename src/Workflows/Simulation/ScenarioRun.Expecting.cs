@@ -25,6 +25,7 @@ public sealed partial class ScenarioRun
         CheckTime(expected);
         CheckPapers(expected);
         CheckRegister(expected);
+        CheckSent(expected);
         if (expected.History is { } told)
             foreach (var (at, text) in Many<string>(told).Index())
                 if (!History().Any(sentence => sentence.Contains(text, StringComparison.OrdinalIgnoreCase)))

@@ -308,10 +308,11 @@ public sealed record StepInput(
     /// <summary>What may be chosen; where the editor has a list of its own (rules, bodies), what the kind takes beside it.</summary>
     public ImmutableArray<FieldOption> Options { get; init; } = [];
 
-    /// <summary>The list of the vocabulary that has what an office has added to the options: <see cref="Posts"/> or <see cref="Bodies"/>.</summary>
+    /// <summary>The list of the vocabulary that has what an office has added to the options: <see cref="Posts"/>, <see cref="Bodies"/> or <see cref="Connections"/>.</summary>
     public string? Known { get; init; }
     public const string Posts = "roles",
-        Bodies = "bodies";
+        Bodies = "bodies",
+        Connections = "connections";
     public string? DefaultValue { get; init; }
 
     /// <summary>Literal, Object or Condition: the expression that Studio stores.</summary>

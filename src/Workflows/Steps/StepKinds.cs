@@ -22,6 +22,8 @@ public static class StepKinds
         RegisterChangeKind.Kind,
         SubCasesKind.Kind,
         ConsultationKind.Kind,
+        SendKind.Kind,
+        AskSystemKind.Kind,
         StartKind.Kind,
         EndKind.Kind,
         FinishKind.Kind,

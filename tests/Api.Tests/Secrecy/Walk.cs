@@ -83,6 +83,8 @@ internal sealed partial class Walk
         "/work-items/{id}/preview",
         "/administration/users/{person}/{act}/{of}",
         "/administration/outbox/{id}",
+        // no person reads this; ServiceAccountTests asks it about a restricted case
+        "/api/service/cases/{id}",
         // the code of a paper leads on to its step
         "/q/{id}/{paper}",
         // no paper has taken a number

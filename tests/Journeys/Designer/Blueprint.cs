@@ -237,19 +237,20 @@ internal sealed record BlueprintInput(StepInput Input, JsonNode Value)
 {
     /// <summary>Names stand together under "Chung", what is compound has a section of its own.</summary>
     public bool IsPlain =>
-        Input.Editor
-            is InputEditor.Text
-                or InputEditor.LongText
-                or InputEditor.Choice
-                or InputEditor.YesNo
-                or InputEditor.Class
-                or InputEditor.Rule
-                or InputEditor.Step
-                or InputEditor.Words
-                or InputEditor.Path
-                or InputEditor.Place
-                or InputEditor.Number
-                or InputEditor.Procedure
+        Input.Known != StepInput.Connections
+            && Input.Editor
+                is InputEditor.Text
+                    or InputEditor.LongText
+                    or InputEditor.Choice
+                    or InputEditor.YesNo
+                    or InputEditor.Class
+                    or InputEditor.Rule
+                    or InputEditor.Step
+                    or InputEditor.Words
+                    or InputEditor.Path
+                    or InputEditor.Place
+                    or InputEditor.Number
+                    or InputEditor.Procedure
         || Input.Property is "neutral" or "question";
 
     /// <summary>Every editor that it takes, those of its objects too.</summary>

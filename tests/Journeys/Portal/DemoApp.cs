@@ -13,7 +13,12 @@ public sealed class DemoApp : IAsyncDisposable
 
     /// <summary>A demo of one's own, for who moves the clock.</summary>
     public static Task<AppHost> StartAsync() =>
-        AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true" });
+        AppHost.StartAsync(
+            new Dictionary<string, string?>(GatewayPeer.AsConnection(Repository.FreePort()))
+            {
+                ["Demo:Enabled"] = "true",
+            }
+        );
 
     /// <summary>A demo with the shipped procedures and some more, on a folder that goes away with the returned owner.</summary>
     public static Task<(AppHost App, TemporaryFolder Folder)> StartWithAsync(

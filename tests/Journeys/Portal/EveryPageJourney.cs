@@ -125,6 +125,8 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
             ("/figures/half-year?period=2025-H2", null),
             ("/administration/trouble", null),
             ("/administration/outbox", null),
+            ("/administration/systems", null),
+            ("/administration/systems/new", null),
             ("/administration/anchors", null),
             ("/administration/paper-books", null),
             ("/administration/paper-books?organisation=2", null),

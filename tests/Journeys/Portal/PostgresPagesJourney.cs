@@ -34,6 +34,7 @@ public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.D
         "/digest",
         "/administration/trouble",
         "/administration/outbox",
+        "/administration/systems",
         "/administration/users",
         "/administration/protocol",
         "/administration/calendar",

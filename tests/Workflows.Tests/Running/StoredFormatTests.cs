@@ -40,6 +40,7 @@ public sealed class StoredFormatTests
         InlineData("format-1-asking"),
         InlineData("format-1-joined"),
         InlineData("format-1-corrected"),
+        InlineData("format-1-sent"),
         InlineData("format-1-discarded")
     ]
     public void A_case_that_an_earlier_release_wrote_still_folds_to_its_state(string format)
@@ -78,6 +79,7 @@ public sealed class StoredFormatTests
             "format-1-asking",
             "format-1-joined",
             "format-1-corrected",
+            "format-1-sent",
             "format-1-discarded",
         }.SelectMany(format =>
             JsonSerializer.Deserialize<Stored>(File.ReadAllText(Fixture(format)), CaseJson.Options)!.Entries
@@ -163,6 +165,7 @@ public sealed class StoredFormatTests
         InlineData("format-1-asking"),
         InlineData("format-1-joined"),
         InlineData("format-1-corrected"),
+        InlineData("format-1-sent"),
         InlineData("format-1-discarded")
     ]
     public void Write_a_fixture(string format)
@@ -184,6 +187,7 @@ public sealed class StoredFormatTests
             "format-1-scans" => Of(Scanned()),
             "format-1-corrected" => Of(Corrected()),
             "format-1-discarded" => Of(Discarded()),
+            "format-1-sent" => Of(Sent()),
             _ => Of(Story()),
         };
         var path = Fixture(format);
@@ -800,5 +804,13 @@ public sealed class StoredFormatTests
         while (at is not null && !File.Exists(Path.Combine(at.FullName, "Procedures.sln")))
             at = at.Parent;
         return Path.Combine(at!.FullName, "tests", "Workflows.Tests", "Fixtures", format, "case.json");
+    }
+
+    private static ACase Sent()
+    {
+        const string Message = """{ "connection": "archive", "sends": [{ "id": "who", "value": "subject.name" }] }""";
+        return ACase.Of(
+            new Drawn().Activity("send", "Procedures.Send", Message).Finish("done").Lines("send.Done > done")
+        );
     }
 }

@@ -6,6 +6,7 @@ using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Signing;
+using Procedures.Api.Application.Systems;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Access;
 using Procedures.Guarding;
@@ -310,6 +311,22 @@ public sealed class UserQueries(UserStore users, Views views)
             SigningSwitch.SwitchedOff => context.Say(
                 $"Tắt duyệt, ký văn bản của {row.OtherName}.",
                 $"Switched signing off for {row.OtherName}."
+            ),
+            ServiceAccounts.Created => context.Say(
+                $"Cấp tài khoản dịch vụ “{row.OtherName}” trong {context.OrganisationWords(row.Organisation!.Value)}, đến {To()}: {row.Detail}.",
+                $"Created the service account “{row.OtherName}” within {context.OrganisationWords(row.Organisation.Value)}, until {To()}: {row.Detail}."
+            ),
+            ServiceAccounts.Revoked => context.Say(
+                $"Thu hồi tài khoản dịch vụ “{row.OtherName}”.",
+                $"Revoked the service account “{row.OtherName}”."
+            ),
+            WebhookCommands.SentAgain => context.Say(
+                $"Cho gửi lại thông tin của hồ sơ {row.Detail} sang {row.OtherName}.",
+                $"Had the message of case {row.Detail} sent to {row.OtherName} again."
+            ),
+            WebhookCommands.GivenUp => context.Say(
+                $"Thôi gửi thông tin của hồ sơ {row.Detail} sang {row.OtherName}.",
+                $"Gave up the message of case {row.Detail} to {row.OtherName}."
             ),
             "paper-books-set" => context.Say(
                 $"Ghi số văn bản cuối đã dùng của {row.OtherName}: {row.Detail}.",

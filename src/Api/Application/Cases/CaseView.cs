@@ -55,6 +55,10 @@ public sealed record CaseView
     [JsonIgnore]
     public bool HasAgenda { get; init; }
 
+    /// <summary>A step has sent something to another system.</summary>
+    [JsonIgnore]
+    public bool HasSentData { get; init; }
+
     /// <summary>Only those who need to may know it: GET /api/cases/{id}/circle says who.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasCircle { get; init; }

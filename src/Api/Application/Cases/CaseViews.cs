@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Systems;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.WorkItems;
@@ -100,6 +101,7 @@ internal static class CaseViews
             Progress = ProgressViews.Of(@case, entries, definition, context),
             Votes = Votes(@case, entries, definition, context),
             HasAgenda = @case.Agenda is not null,
+            HasSentData = found.Messages().Any(),
             WaitingCorrections = correcting.Waiting.Count(),
             HasCircle = @case.Circle is not null && found.Drawings.Only is null,
             May = CaseActsViews.Of(@case, definition, context) with

@@ -28,7 +28,9 @@ internal static class History
                     entry.At.InVietnam,
                     entry.On,
                     !system && entry.On < entry.At.Day,
-                    system ? context.Say("Hệ thống", "System") : entry.PersonName,
+                    system && entry.PersonName == Actor.Clock.Name
+                        ? context.Say("Hệ thống", "System")
+                        : entry.PersonName,
                     entry.Role is { } role ? Post(role, entry.Organisation, context) : null,
                     lines
                 )

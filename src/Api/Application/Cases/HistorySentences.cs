@@ -165,6 +165,7 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
             DeadlineChanged changed => Changed(changed),
             DeadlineEnded ended => Ended(ended),
             Reminded reminded => Reminded(reminded),
+            DataSent sent => Sent(sent),
             NoticeSent sent => sent.To.IsEmpty
                 ? null
                 : Line(
@@ -442,6 +443,18 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
                 $"{en}, on the shared sheet of {context.Day(done.On)}"
             );
         return Line("work-item-completed", vi + ".", en + ".", done.Comment, done.Step);
+    }
+
+    private HistoryLineView Sent(DataSent sent)
+    {
+        var fields = string.Concat(sent.Fields.Select(field => $", {context.Say(field.Label)}"));
+        return Line(
+            "data-sent",
+            $"{Step(sent.Step)}: xếp gửi sang hệ thống khác (số hồ sơ{fields}).",
+            $"{Step(sent.Step)}: queued for another system (case number{fields}).",
+            null,
+            sent.Step
+        );
     }
 
     private HistoryLineView Corrected(StepCorrected corrected)

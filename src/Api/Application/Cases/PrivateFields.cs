@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Definitions;
+using Procedures.Guarding;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -38,6 +39,12 @@ internal static class PrivateFields
             {
                 Data = Visible(done.Data, FieldsOf(done.Step, definition), MaySee(viewer, done.By, @case)),
             },
+            // a later version of the drawing may have made a sent value private
+            DataSent sent when sent.Fields.Any(field => OutgoingContent.IsRestricted(definition, field.Path)) =>
+                sent with
+                {
+                    Values = CaseJson.Empty,
+                },
             WorkItemOpened opened => opened with { Item = Visible(opened.Item, definition, viewer, @case) },
             WorkItemRedrawn redrawn => redrawn with { Item = Visible(redrawn.Item, definition, viewer, @case) },
             WrittenRoundChanged changed => changed with { Item = Visible(changed.Item, definition, viewer, @case) },

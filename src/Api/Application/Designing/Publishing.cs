@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Designing.Simulator;
+using Procedures.Api.Application.Systems;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
@@ -61,6 +62,7 @@ public sealed class PublishingWork(
     DefinitionVersionStore versions,
     PublicationStore publications,
     ReferenceDataCache register,
+    Connections connections,
     CaseRunner runner,
     CaseDryRun looks,
     CaseClock clock,
@@ -130,7 +132,13 @@ public sealed class PublishingWork(
         }
         var published = current.Definitions.LatestDrawn(procedure);
         var before = published is null ? null : await versions.JsonAsync(published.VersionId, cancel);
-        var problems = DefinitionChecks.Run(document, register.CheckFacts(clock.Today));
+        var problems = DefinitionChecks.Run(
+            document,
+            register.CheckFacts(clock.Today) with
+            {
+                Connections = connections.Ids,
+            }
+        );
         var canRun = problems.All(problem => problem.Severity != Severity.Error);
         return (
             new PreviewView(

@@ -53,6 +53,9 @@ public sealed record Vocabulary(
     DateOnly Today
 )
 {
+    /// <summary>The other systems to which a step may send.</summary>
+    public ImmutableArray<WordView> Connections { get; init; } = [];
+
     /// <summary>The figures that a procedure may feed.</summary>
     public ImmutableArray<WordView> Feeds { get; } =
     [.. Procedures.Figures.FigureFeed.All.Select(figure => new WordView(figure.Id, figure.Name))];

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Systems;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Running;
 
@@ -10,7 +11,7 @@ public static class TimersRegistration
     /// <summary>Deadlines, daily openings and the nightly work, with what they drive: mail, digests and working days. Needs the storage.</summary>
     public static IServiceCollection AddTimers(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddProceduresMail(configuration).AddDigests().AddWorkingDays();
+        services.AddProceduresMail(configuration).AddSystems(configuration).AddDigests().AddWorkingDays();
         services.AddSingleton<PeriodOpenings>();
         services.AddSingleton<Suggesting>();
         services.AddSingleton<DailyOpenings>();

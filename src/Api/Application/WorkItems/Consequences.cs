@@ -67,6 +67,8 @@ internal static class Consequences
             parts.Add(
                 context.Say("Các nhánh khác còn đang làm thì hồ sơ chờ.", "The case waits for the other branches.")
             );
+        if (ends.Sends)
+            parts.Add(context.Say("Thông tin được gửi sang hệ thống khác.", "Data goes to another system."));
         if (ends.Register)
             parts.Add(context.Say("Danh sách được cập nhật.", "The register is updated."));
         foreach (var finish in ends.Finishes)
@@ -87,6 +89,7 @@ internal static class Consequences
         public bool Choice { get; set; }
         public bool Joins { get; set; }
         public bool Register { get; set; }
+        public bool Sends { get; set; }
     }
 
     private static void Follow(
@@ -101,6 +104,7 @@ internal static class Consequences
         if (!seen.Add(id) || hidden.Contains(id))
             return;
         var node = definition[id];
+        ends.Sends |= node is ISendingStep;
         switch (node)
         {
             case HumanStep or WaitStep:

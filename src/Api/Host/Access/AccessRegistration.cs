@@ -3,6 +3,7 @@ using System.Text;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Authorization;
+using Procedures.Api.Host.Endpoints.Systems;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Http;
@@ -47,15 +48,7 @@ internal static class AccessRegistration
                 options.DefaultSignInScheme = CookieAuthenticationDefaults.AuthenticationScheme;
             })
             // A browser that is signed in reads the API with its cookie; what changes something then needs the token of our own page too (CookieCalls).
-            .AddPolicyScheme(ByAddress, null, options =>
-                options.ForwardDefaultSelector = http =>
-                    http.IsCall()
-                    && (
-                        http.Request.Headers.Authorization.Count > 0 || !http.Request.Cookies.ContainsKey(SessionCookie)
-                    )
-                        ? BearerRegistration.Scheme
-                        : CookieAuthenticationDefaults.AuthenticationScheme
-            )
+            .AddPolicyScheme(ByAddress, null, options => options.ForwardDefaultSelector = SchemeOf)
             .AddCookie(options =>
             {
                 options.Cookie.Name = SessionCookie;
@@ -73,6 +66,7 @@ internal static class AccessRegistration
                 options.Events.OnRedirectToAccessDenied = context => Answer(context, StatusCodes.Status403Forbidden);
             })
             .AddProceduresBearer(TokenKey)
+            .AddScheme<AuthenticationSchemeOptions, ServiceTokenHandler>(Policies.Service, null)
             .AddProceduresOpenIdConnect(configuration);
         return services;
     }
@@ -90,6 +84,17 @@ internal static class AccessRegistration
                 return next(http);
             }
         );
+
+    private static string SchemeOf(HttpContext http)
+    {
+        if (http.Request.Path.StartsWithSegments(ServiceEndpoints.Prefix, StringComparison.Ordinal))
+            return Policies.Service;
+        var usesCookie =
+            http.Request.Headers.Authorization.Count == 0 && http.Request.Cookies.ContainsKey(SessionCookie);
+        return http.IsCall() && !usesCookie
+            ? BearerRegistration.Scheme
+            : CookieAuthenticationDefaults.AuthenticationScheme;
+    }
 
     /// <summary>A cookie of a release that kept no sessions could not be ended by signing out, so its owner signs in again.</summary>
     private static Task RequireSession(CookieValidatePrincipalContext context)

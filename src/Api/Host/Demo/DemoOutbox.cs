@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Mail.Gateway;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Systems;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Running;
 
@@ -14,6 +15,8 @@ internal sealed class DemoOutbox(
     OutboxSender sender,
     MessageSender messages,
     GatewayClient gateway,
+    WebhookSender webhooks,
+    Connections connections,
     ILogger<DemoOutbox> log
 ) : WorkBeside
 {
@@ -21,7 +24,8 @@ internal sealed class DemoOutbox(
 
     protected override async Task WorkAsync(CancellationToken stopping)
     {
-        if (!clock.IsMovable || !(transport.IsConfigured || gateway.IsConfigured))
+        var sendsMail = transport.IsConfigured || gateway.IsConfigured;
+        if (!clock.IsMovable || !(sendsMail || connections.ById.Count > 0))
             return;
         using var timer = new PeriodicTimer(Tick);
         while (await timer.WaitForNextTickAsync(stopping))
@@ -29,9 +33,10 @@ internal sealed class DemoOutbox(
             try
             {
                 // a moving clock sends each day's mails itself
-                if (!advance.IsMoving)
+                if (sendsMail && !advance.IsMoving)
                     await sender.SendDueAsync(stopping);
                 await messages.SendDueAsync(stopping);
+                await webhooks.SendDueAsync(stopping);
             }
 #pragma warning disable CA1031 // as with a job of Quartz, a fault ends this tick and not the host
             catch (Exception fault) when (fault is not OperationCanceledException)

@@ -176,6 +176,8 @@ internal sealed class Instance
             ? ElsaFormat.Flowchart
             : definition.Nodes.GetValueOrDefault(step) switch
             {
+                SendStep => "Procedures.Send",
+                AskSystemStep => "Procedures.AskSystem",
                 HumanStep { Kind: var kind } => "Procedures." + char.ToUpperInvariant(kind[0]) + kind[1..],
                 StartNode => "Elsa.Start",
                 EndNode => "Elsa.End",

@@ -2,6 +2,7 @@ using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Mail.Gateway;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Systems;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
@@ -75,6 +76,14 @@ internal sealed class OutboxJob(OutboxSender sender) : IJob
 /// <summary>Sends the short messages that wait in the outbox.</summary>
 [DisallowConcurrentExecution]
 internal sealed class MessageJob(MessageSender sender) : IJob
+{
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
+        await sender.SendDueAsync(cancellationToken);
+}
+
+/// <summary>Sends what waits for other systems.</summary>
+[DisallowConcurrentExecution]
+internal sealed class WebhookJob(WebhookSender sender) : IJob
 {
     public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
         await sender.SendDueAsync(cancellationToken);

@@ -60,6 +60,7 @@ internal static class JobsRegistration
             Every<FreezeJob>(quartz, "freeze", Tick);
             Every<OutboxJob>(quartz, "outbox", Tick);
             Every<MessageJob>(quartz, "messages", Tick);
+            Every<WebhookJob>(quartz, "webhooks", Tick);
             Every<TidyJob>(quartz, "tidy", Tidy);
         });
         services.AddQuartzHostedService(options => options.WaitForJobsToComplete = true);

@@ -18,8 +18,12 @@ public static class Policies
     /// <summary>Keeps the office's rules: the administrator, or the head of the provincial organisation board.</summary>
     public const string Rules = "rules";
 
+    /// <summary>Another system with the token of a service account. The scheme of these tokens has the same name.</summary>
+    public const string Service = "service";
+
     public static void Add(AuthorizationOptions options)
     {
+        options.AddPolicy(Service, policy => policy.AddAuthenticationSchemes(Service).RequireAuthenticatedUser());
         options.AddPolicy(SignedIn, policy =>
             policy.RequireAuthenticatedUser().AddRequirements(new KnownViewer(Administrator: false))
         );

@@ -11,6 +11,7 @@ public static class SignInKeys
     private static readonly Statement DropTokenKey = new($"delete from settings where name = '{TokenKeySetting}'");
     private static readonly Statement DropCookieKeys = new("delete from data_protection_keys");
     private static readonly Statement DropSessions = new("delete from sessions");
+    private static readonly Statement RevokeServiceTokens = new("update service_accounts set token_hash = null");
     private static readonly Statement PutStamp = new(
         "update accounts set stamp = $2 where user_name = $1",
         Column.Str,
@@ -20,7 +21,13 @@ public static class SignInKeys
     /// <summary>Ends every session and token, in one transaction. The next host that starts makes new keys.</summary>
     public static async Task ReplaceAsync(IDatabase database, CancellationToken cancel = default)
     {
-        List<Call> calls = [DropTokenKey.With(), DropCookieKeys.With(), DropSessions.With()];
+        List<Call> calls =
+        [
+            DropTokenKey.With(),
+            DropCookieKeys.With(),
+            DropSessions.With(),
+            RevokeServiceTokens.With(),
+        ];
         await database.ReadAsync(
             cancel,
             AccountStore.ReadingAll(account => calls.Add(PutStamp.With(account.UserName, Credentials.NewStamp())))

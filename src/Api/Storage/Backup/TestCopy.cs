@@ -30,6 +30,7 @@ internal static class TestCopy
         "update accounts set password_hash = null, one_time = true, one_time_until = null, issuer = null, sub = null",
         "update accounts set totp_secret = null, totp_step = null, recovery_hashes = null",
         "update mail_choices set phone = null",
+        "update webhook_outbox set state = 'dropped' where state <> 'delivered'",
         // with this key and these hashes, anybody finds personal numbers by trying them all
         $"delete from settings where name = '{PersonNumbers.Setting}'",
         "update records set personal_key = null, card_key = null",

@@ -10,6 +10,7 @@ using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Systems;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
@@ -229,6 +230,7 @@ internal sealed class StepRows(DataCipher cipher)
         if (!entry.Events.Only<PaperIssued>().IsEmpty)
             calls.Add(FrozenPaperStore.Enqueuing(after.Id, entry.Number));
         calls.AddRange(WaitingCorrectionStore.Following(after.Id, entry));
+        calls.AddRange(WebhookOutbox.Following(after.Id, entry, rows.TakenBack, real));
         foreach (var corrected in entry.Events.Only<StepCorrected>())
             calls.Add(StepStatements.DropMeeting.With(after.Id, corrected.Entry));
         foreach (var meeting in rows.Meetings)

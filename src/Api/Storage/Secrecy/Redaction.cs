@@ -261,6 +261,8 @@ internal sealed class Redaction
             DeadlineEnded e => deadlines.Contains(e.Deadline) ? null : e,
             Reminded e => deadlines.Contains(e.Deadline) ? null : e,
             NoticeSent e => secrets.HasStep(e.Step) ? null : e,
+            // another version of the drawing may make a sent value secret
+            DataSent e => secrets.HasStep(e.Step) ? null : e with { Values = Nothing },
             MeetingCalled e => secrets.HasStep(e.Step) ? null : e,
             RegisterChanged e => secrets.HasStep(e.Step) ? null : e,
             Rerouted e => secrets.HasStep(e.Step) ? null : e,

@@ -125,7 +125,7 @@ internal sealed partial class Run
         var ofNodes = passed
             .Select(definition.Nodes.GetValueOrDefault)
             .OfType<Node>()
-            .Where(node => node is not NoticeStep)
+            .Where(node => node is not (NoticeStep or ISendingStep))
             .SelectMany(Mentions.Of)
             .Where(mention => !DecidingNothing.Any(part => mention.Path.StartsWith(part, StringComparison.Ordinal)))
             // the step's own checks have passed, and its own effects are compared one by one

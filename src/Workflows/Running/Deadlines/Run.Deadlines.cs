@@ -283,6 +283,11 @@ internal sealed partial class Run
                 Emit(new DeadlineChanged(Schedule(deadline with { Passed = true }), "reached", null));
             return;
         }
+        if (deadline.WorkItem is { } asking && definition.Nodes.GetValueOrDefault(deadline.Of) is AskSystemStep step)
+        {
+            EndWithoutAnswer(State.WorkItems[asking], step);
+            return;
+        }
         Emit(new DeadlineChanged(Schedule(deadline with { Passed = true }), "passed", null));
         if (deadline.WorkItem is not { } item || !State.WorkItems.TryGetValue(item, out var host))
             return;

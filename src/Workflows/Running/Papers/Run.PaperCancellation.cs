@@ -57,6 +57,7 @@ internal sealed partial class Run
             @event
                 is RegisterChanged
                     or NoticeSent
+                    or DataSent
                     or MeetingCalled
                     or OtherOpened
                     or CampaignLaunched

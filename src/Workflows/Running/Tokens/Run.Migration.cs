@@ -170,7 +170,12 @@ internal sealed partial class Run
             if (place != token.Node)
                 Emit(new TokenPlaced(token with { Node = place }));
         }
-        else if (item is not null && definition[place] is HumanStep step)
+        // work that moves to a step which asks another system begins anew, so that the system is asked
+        else if (
+            item is not null
+            && definition[place] is HumanStep step
+            && (step is not AskSystemStep || place == item.Step)
+        )
         {
             if (place != token.Node)
                 Emit(new TokenPlaced(token with { Node = place }));

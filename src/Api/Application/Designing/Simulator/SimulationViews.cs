@@ -48,7 +48,11 @@ public sealed class SimulationViews(
                 @case is null || @case.Definition != definition
                     ? []
                     : [.. @case.State.WorkItems.Values.Select(item => WorkItem(@case, item))],
-            Mails = [.. Told.Mails.SelectMany(Mails)],
+            Mails =
+            [
+                .. Told.Mails.SelectMany(Mails),
+                .. Told.Cases.SelectMany(told => SimulatedMessages.Of(told, language)),
+            ],
             Papers = @case is null
                 ? []
                 : [.. @case.State.Papers.Select(paper => Paper(paper, @case.Definition, context))],

@@ -2,8 +2,8 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.Options;
+using Procedures.Api.Application.Systems;
 using Procedures.Api.Storage.Mail;
-using StandardWebhooks;
 
 namespace Procedures.Api.Application.Mail.Gateway;
 
@@ -19,10 +19,7 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailAddresse
 
     private readonly GatewayOptions gateway = options.Value;
 
-    // a redirect would lead to an address that the operator has not set
-    private readonly HttpClient http = new(
-        new SocketsHttpHandler { AllowAutoRedirect = false, PooledConnectionLifetime = TimeSpan.FromMinutes(5) }
-    );
+    private readonly HttpClient http = WebhookTarget.NewClient();
 
     public bool IsConfigured => gateway.IsConfigured;
 
@@ -74,16 +71,7 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailAddresse
                 },
             }
         );
-        var id = IdOf(message);
-        var now = time.GetUtcNow();
-        var request = new HttpRequestMessage(HttpMethod.Post, gateway.Url)
-        {
-            Content = new StringContent(body, Encoding.UTF8, "application/json"),
-        };
-        request.Headers.Add("webhook-id", id);
-        request.Headers.Add("webhook-timestamp", $"{now.ToUnixTimeSeconds()}");
-        request.Headers.Add("webhook-signature", new StandardWebhook(gateway.Secret!).Sign(id, now, body));
-        return request;
+        return gateway.SignedRequest(IdOf(message), time.GetUtcNow(), body);
     }
 
     private GatewayAnswer AnswerOf(HttpResponseMessage response)

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Metadata;
 using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Systems;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
@@ -44,15 +45,15 @@ internal static class CheckEndpoints
     private static Results<Ok<CheckAnswer>, ProblemHttpResult> Run(
         CheckRequest request,
         ReferenceDataCache register,
+        Connections connections,
         CaseClock clock,
         HttpContext http
     )
     {
         if (Read(request.Definition, out var document) is { } refused)
             return Problems.Of(refused, http);
-        return TypedResults.Ok(
-            new CheckAnswer([.. DefinitionChecks.Run(document!, register.CheckFacts(clock.Today)).Select(CheckView.Of)])
-        );
+        var facts = register.CheckFacts(clock.Today) with { Connections = connections.Ids };
+        return TypedResults.Ok(new CheckAnswer([.. DefinitionChecks.Run(document!, facts).Select(CheckView.Of)]));
     }
 
     /// <summary>The drawing of a request; or why it cannot be looked at.</summary>

@@ -3,6 +3,7 @@ using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Systems;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
@@ -49,18 +50,23 @@ internal static class DesignerEndpoints
     private static Results<NoContent, ProblemHttpResult> Answer(Refusal? refusal, HttpContext http) =>
         refusal is null ? TypedResults.NoContent() : Problems.Of(refusal, http);
 
-    private static IResult Words(ReferenceDataCache register, CaseClock clock, HttpContext http)
+    private static IResult Words(
+        ReferenceDataCache register,
+        Connections connections,
+        CaseClock clock,
+        HttpContext http
+    )
     {
-        var (bytes, tag) = Vocabulary
-            .Of(
-                register.Current.Directory.Known,
-                register.Current.Rules,
-                register.Current.Competence,
-                register.Current.Definitions.Drawn,
-                TemplateTrials.Named(register.Current, clock.Today),
-                clock.Today
-            )
-            .Write();
+        var vocabulary = Vocabulary.Of(
+            register.Current.Directory.Known,
+            register.Current.Rules,
+            register.Current.Competence,
+            register.Current.Definitions.Drawn,
+            TemplateTrials.Named(register.Current, clock.Today),
+            clock.Today
+        );
+        var systems = connections.Ids.Select(id => new WordView(id, new(connections.NameOf(id))));
+        var (bytes, tag) = (vocabulary with { Connections = [.. systems] }).Write();
         if (http.Request.Headers.IfNoneMatch.ToString() == tag)
             return TypedResults.StatusCode(StatusCodes.Status304NotModified);
         http.Response.Headers.ETag = tag;

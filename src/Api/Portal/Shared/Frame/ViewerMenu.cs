@@ -66,6 +66,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries, IReadOnlyList<
         Trouble,
         new("/administration/calendar", "calendar-clock", "Lịch làm việc", "Working calendar", Administration: true),
         new("/administration/outbox", "mail", "Thư", "Mail", Administration: true),
+        new("/administration/systems", "network", "Hệ thống khác", "Other systems", Administration: true),
         Users,
         new("/administration/protocol", "list-checks", "Nhật ký", "Protocol", Administration: true),
         new("/administration/anchors", "lock", "Dấu niêm", "Anchors", Administration: true),

@@ -1,0 +1,31 @@
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Simulation;
+
+namespace Procedures.Api.Application.Designing.Simulator;
+
+/// <summary>What would go to other systems. The simulator shows it among the mails.</summary>
+internal static class SimulatedMessages
+{
+    private static readonly Text Receiver = new("Hệ thống khác", "Another system");
+
+    public static IEnumerable<SimulatedMailView> Of(SimulatedCase @case, Language language) =>
+        from entry in @case.Entries
+        from sent in entry.Events.Only<DataSent>()
+        let lines = sent.Fields.Select(field =>
+            $"{field.Label.In(language)}: {Printed(Value.At(sent.Values, field.Id))}"
+        )
+        select new SimulatedMailView(
+            entry.At.Day,
+            Receiver.In(language),
+            @case.Definition[sent.Step].Label.In(language),
+            string.Join('\n', lines.Prepend(@case.State.Number)),
+            sent.Step
+        );
+
+    private static string Printed(Value value) =>
+        string.Join("; ", value.Items.Select(item => item is ObjectValue row ? Printed(row) : item.Print()));
+
+    private static string Printed(ObjectValue row) =>
+        string.Join(", ", row.Json.EnumerateObject().Select(column => Printed(Value.From(column.Value))));
+}

@@ -1,0 +1,141 @@
+using System.Security.Cryptography;
+using System.Text;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Systems;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Systems;
+
+public sealed record ServiceAccountRequest(
+    string? Name,
+    int? Organisation,
+    IReadOnlyList<string> Rights,
+    DateOnly? LastDay
+);
+
+public sealed record ServiceAccountView(ServiceAccount Account, string Unit, bool Works);
+
+/// <summary>Administrators give other systems access and take it away. Only the hash of a token is stored.</summary>
+public sealed class ServiceAccounts(
+    ServiceAccountStore store,
+    IDatabase database,
+    ReferenceDataCache register,
+    CaseClock clock
+)
+{
+    public const int LongestName = 100,
+        MostMonths = 12;
+    internal const string Created = "service-account-created",
+        Revoked = "service-account-revoked";
+    private const int TokenDigits = 64;
+
+    public async Task<IReadOnlyList<ServiceAccountView>> ListAsync(Viewer viewer)
+    {
+        var accounts = viewer.Administrator ? await store.AllAsync() : [];
+        var tree = register.Current.Directory;
+        return
+        [
+            .. accounts
+                .OrderByDescending(Works)
+                .Select(account => new ServiceAccountView(account, tree.NameOf(account.Organisation), Works(account))),
+        ];
+    }
+
+    /// <summary>Null for a token that is unknown, revoked or expired.</summary>
+    public async Task<ServiceAccount?> AuthenticateAsync(string token)
+    {
+        if (await store.OwnerAsync(HashOf(token)) is not { } account || !Works(account))
+            return null;
+        // another host may have changed the tree
+        await register.RefreshAsync();
+        return account;
+    }
+
+    public async Task<(string? Token, Refusal? Refusal)> CreateAsync(Viewer viewer, ServiceAccountRequest request)
+    {
+        if (!viewer.Administrator)
+            return (null, Refusal.NotAllowed);
+        if (WrongIn(request, await store.AllAsync()) is { } wrong)
+            return (null, wrong);
+
+        var token = $"svc_{RandomNumberGenerator.GetHexString(TokenDigits, lowercase: true)}";
+        var account = new ServiceAccount(
+            $"{Guid.CreateVersion7():N}",
+            request.Name!,
+            new OrganisationId(request.Organisation!.Value),
+            [.. request.Rights.Distinct()],
+            request.LastDay!.Value,
+            IsRevoked: false
+        );
+        return (await database.RunAsync(WriteAsync, alone: true), null);
+
+        async Task<string> WriteAsync(ITransaction transaction)
+        {
+            await LogAsync(transaction, viewer, Created, account);
+            await transaction.CommitAsync([ServiceAccountStore.Adding(account, HashOf(token))]);
+            return token;
+        }
+    }
+
+    public async Task<Refusal?> RevokeAsync(Viewer viewer, string id)
+    {
+        return viewer.Administrator ? await database.RunAsync(WriteAsync, alone: true) : Refusal.NotAllowed;
+
+        async Task<Refusal?> WriteAsync(ITransaction transaction)
+        {
+            if (await ServiceAccountStore.FindAsync(transaction, id) is not { } account)
+                return Refusals.NotFound;
+            if (account.IsRevoked)
+                return null;
+            await LogAsync(transaction, viewer, Revoked, account);
+            await transaction.CommitAsync([ServiceAccountStore.Revoking(id)]);
+            return null;
+        }
+    }
+
+    private bool Works(ServiceAccount account) => !account.IsRevoked && clock.Today <= account.LastDay;
+
+    private Refusal? WrongIn(ServiceAccountRequest request, IEnumerable<ServiceAccount> others)
+    {
+        if (request.Organisation is not { } unit || register.Current.Directory.Find(new OrganisationId(unit)) is null)
+            return Invalid("organisation", "Đề nghị tìm và chọn tổ chức.", "Find and choose the organisation.");
+        if (request.Name is not { Length: > 0 and <= LongestName } name || name.Any(char.IsControl))
+            return Invalid(
+                "name",
+                $"Đề nghị ghi tên, không quá {LongestName} ký tự.",
+                $"Give a name of at most {LongestName} characters."
+            );
+        if (others.Any(other => other.Name == name && Works(other)))
+            return Invalid("name", "Đã có tài khoản đang dùng tên này.", "An account in use has this name.");
+        if (request.Rights.Count == 0 || request.Rights.Except(ServiceRight.All.Select(right => right.Id)).Any())
+            return Invalid("rights", "Đề nghị chọn ít nhất một quyền.", "Choose at least one right.");
+        var latest = clock.Today.AddMonths(MostMonths);
+        if (request.LastDay is not { } day || day < clock.Today || day > latest)
+            return Invalid(
+                "lastDay",
+                $"Đề nghị ghi một ngày từ hôm nay đến {latest:dd/MM/yyyy}.",
+                $"Give a day from today to {latest:dd/MM/yyyy}."
+            );
+        return null;
+    }
+
+    private static Refusal Invalid(string path, string vi, string en) => Refusal.At(path, "invalid", new(vi, en));
+
+    private Task LogAsync(ITransaction transaction, Viewer viewer, string act, ServiceAccount account)
+    {
+        var entry = new AuditLogEntry(
+            Organisation: account.Organisation,
+            Last: account.LastDay,
+            Other: account.Name,
+            Detail: ServiceRight.Names(account.Rights, Language.Vietnamese)
+        );
+        return AuditLog.WriteAsync(transaction, clock.Now, viewer.Person, viewer.Name, act, entry);
+    }
+
+    private static string HashOf(string token) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token)));
+}

@@ -1,0 +1,31 @@
+using Microsoft.Extensions.Options;
+
+namespace Procedures.Api.Application.Systems;
+
+internal static class SystemsRegistration
+{
+    /// <summary>A connection that cannot work stops the start.</summary>
+    public static IServiceCollection AddSystems(this IServiceCollection services, IConfiguration configuration)
+    {
+        services
+            .AddOptions<Connections>()
+            .Configure(connections => configuration.Bind(Connections.Section, connections.ById))
+            .ValidateOnStart();
+        return services
+            .AddSingleton<IValidateOptions<Connections>, ConnectionsCheck>()
+            .AddSingleton(provider => provider.GetRequiredService<IOptions<Connections>>().Value)
+            .AddSingleton<WebhookSender>()
+            .AddSingleton<WebhookQueries>()
+            .AddSingleton<WebhookCommands>()
+            .AddSingleton<ServiceAccounts>()
+            .AddSingleton<ServiceCalls>();
+    }
+
+    private sealed class ConnectionsCheck : IValidateOptions<Connections>
+    {
+        public ValidateOptionsResult Validate(string? name, Connections options) =>
+            options.Problems().ToArray() is [_, ..] problems
+                ? ValidateOptionsResult.Fail(problems)
+                : ValidateOptionsResult.Success;
+    }
+}

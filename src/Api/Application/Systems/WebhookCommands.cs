@@ -1,0 +1,43 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Systems;
+
+namespace Procedures.Api.Application.Systems;
+
+/// <summary>What an administrator does about messages in trouble. Any other id is passed over.</summary>
+public sealed class WebhookCommands(WebhookOutbox outbox, WebhookQueries queries, IDatabase database, CaseClock clock)
+{
+    internal const string SentAgain = "webhook-sent-again",
+        GivenUp = "webhook-given-up";
+
+    public Task<int> SendAgainAsync(Viewer viewer, IReadOnlyCollection<string> ids) =>
+        ActAsync(viewer, ids, SentAgain, outbox.Requeuing);
+
+    public Task<int> GiveUpAsync(Viewer viewer, string id) => ActAsync(viewer, [id], GivenUp, WebhookOutbox.Dropping);
+
+    private async Task<int> ActAsync(
+        Viewer viewer,
+        IReadOnlyCollection<string> ids,
+        string act,
+        Func<WebhookId, Call> change
+    )
+    {
+        var chosen = (await queries.InTroubleAsync(viewer, Language.Vietnamese))
+            .Where(view => ids.Contains($"{view.Message.Id}"))
+            .ToArray();
+        return chosen.Length == 0 ? 0 : await database.RunAsync(WriteAsync, alone: true);
+
+        async Task<int> WriteAsync(ITransaction transaction)
+        {
+            foreach (var view in chosen)
+            {
+                var entry = new AuditLogEntry(Other: view.Receiver, Detail: view.CaseNumber);
+                await AuditLog.WriteAsync(transaction, clock.Now, viewer.Person, viewer.Name, act, entry);
+            }
+            await transaction.CommitAsync(chosen.Select(view => change(view.Message.Id)));
+            return chosen.Length;
+        }
+    }
+}

@@ -1,0 +1,67 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Systems;
+
+namespace Procedures.Api.Application.Systems;
+
+public sealed record WebhookView(Webhook Message, string Receiver, string CaseNumber, string Step)
+{
+    public Text State =>
+        Message.State switch
+        {
+            Webhook.Delivered => new("Đã gửi", "Delivered"),
+            Webhook.Failed => new("Không gửi được", "Failed"),
+            Webhook.Dropped => new("Không gửi nữa", "No longer sent"),
+            _ when Message.IsInTrouble => new("Sẽ tự gửi lại", "Will be tried again"),
+            _ => new("Đang chờ gửi", "Waiting to be sent"),
+        };
+
+    public Text? Trouble =>
+        Message.LastAnswer switch
+        {
+            _ when !Message.IsInTrouble => null,
+            WebhookSender.Unreachable => new("Không nối được tới hệ thống nhận.", "The system cannot be reached."),
+            WebhookSender.TimedOut => new("Hệ thống nhận không phản hồi kịp.", "The system did not respond in time."),
+            WebhookSender.NotConnected => new(
+                "Người vận hành chưa kết nối hệ thống này.",
+                "The operator has not connected this system."
+            ),
+            WebhookSender.Withheld => new(
+                "Quy trình không cho gửi nội dung này ra ngoài.",
+                "The procedure does not let this content leave."
+            ),
+            var status => new($"Hệ thống nhận báo lỗi ({status}).", $"The system answered with an error ({status})."),
+        };
+}
+
+/// <summary>What became of the messages to other systems.</summary>
+public sealed class WebhookQueries(WebhookOutbox outbox, Connections connections, CaseStore cases)
+{
+    public const int MostShown = 100;
+
+    public async Task<bool> HasTroubleAsync(Viewer viewer) =>
+        viewer.Administrator && (await outbox.InTroubleAsync(most: 1)).Count > 0;
+
+    public async Task<IReadOnlyList<WebhookView>> InTroubleAsync(Viewer viewer, Language language)
+    {
+        var views = new List<WebhookView>();
+        foreach (var message in viewer.Administrator ? await outbox.InTroubleAsync(MostShown) : [])
+            if (await cases.FindAsync(viewer.ForReads(), message.Id.Case) is { } found)
+                views.Add(ViewOf(message, found, language));
+        return views;
+    }
+
+    public async Task<IReadOnlyList<WebhookView>> OfCaseAsync(Viewer viewer, CaseId id, Language language)
+    {
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return [];
+        var known = (await outbox.OfCaseAsync(id)).Where(message => found.Message(message.Id) is not null);
+        return [.. known.Select(message => ViewOf(message, found, language))];
+    }
+
+    private WebhookView ViewOf(Webhook message, FoundCase found, Language language)
+    {
+        var step = found.Message(message.Id) is { } sent ? found.Drawing.Nodes.GetValueOrDefault(sent.Step) : null;
+        return new(message, connections.NameOf(message.Connection), found.State.Number, step?.Label.In(language) ?? "");
+    }
+}

@@ -1,0 +1,139 @@
+using System.Text.Json;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Systems;
+using Procedures.Definitions;
+using Procedures.Guarding;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Systems;
+
+/// <summary>Posts what waits for other systems. Each connection is served by itself.</summary>
+public sealed class WebhookSender(
+    WebhookOutbox outbox,
+    Connections connections,
+    CaseStore cases,
+    ReferenceDataCache register,
+    TimeProvider time,
+    ILogger<WebhookSender> log
+) : IDisposable
+{
+    internal const string Unreachable = "unreachable",
+        TimedOut = "timed-out",
+        NotConnected = "not-connected",
+        Withheld = "withheld";
+
+    private readonly HttpClient http = WebhookTarget.NewClient();
+
+    public void Dispose() => http.Dispose();
+
+    public async Task SendDueAsync(CancellationToken cancel = default)
+    {
+        var waiting = await outbox.ConnectionsWaitingAsync(cancel);
+        await Task.WhenAll(waiting.Select(connection => SendDueAsync(connection, cancel)));
+    }
+
+    private async Task SendDueAsync(string connection, CancellationToken cancel)
+    {
+        await register.RefreshAsync(cancel);
+        while (!cancel.IsCancellationRequested && await outbox.ClaimAsync(connection) is { } message)
+        {
+            if (await SendAsync(message) is not { } fault)
+                continue;
+            log.LogWarning("A message to {Connection} was not delivered ({Answer}).", connection, fault.Answer);
+            await outbox.NotTakenAsync(
+                message.Id,
+                fault.Answer,
+                fault.MayPass ? OutboxRetry.After(message.Attempts) : null
+            );
+            // a system that is away gets one try in a round
+            if (fault.MayPass)
+                return;
+        }
+    }
+
+    private async Task<Fault?> SendAsync(Webhook message)
+    {
+        var found = await cases.FindAsync(ReadScope.ForSystem, message.Id.Case);
+        if (
+            found?.Message(message.Id) is not { } sent
+            || sent.IsOver(found.State)
+            || found.State.Outcome == CaseEnds.Discarded
+        )
+        {
+            await outbox.DropAsync(message.Id);
+            return null;
+        }
+        if (IsRestricted(found.State, sent))
+            return new(Withheld, MayPass: false);
+        if (!connections.ById.TryGetValue(message.Connection, out var target))
+            return new(NotConnected, MayPass: true);
+
+        var fault = await PostAsync(target, message.Id, BodyOf(message, sent, found.State));
+        if (fault is null)
+            await outbox.DeliveredAsync(message.Id);
+        return fault;
+    }
+
+    /// <summary>The case may have run on several versions. What one of them restricts stays inside.</summary>
+    private bool IsRestricted(CaseState @case, DataSent sent)
+    {
+        var versions = (@case.RanOn ?? []).Add(@case.DefinitionVersion).Select(register.Current.Definitions.Find);
+        return @case.Class.IsNeedToKnow()
+            || versions.Any(version =>
+                version is null
+                || OutgoingContent.IsRestrictedStep(version, sent.Step)
+                || sent.Fields.Any(field => OutgoingContent.IsRestricted(version, field.Path))
+            );
+    }
+
+    private static string BodyOf(Webhook message, DataSent sent, CaseState @case) =>
+        JsonSerializer.Serialize(
+            new
+            {
+                type = sent.AwaitsAnswer ? "case.asked" : "case.sent",
+                timestamp = message.QueuedAt.InVietnam,
+                data = new
+                {
+                    message = message.Id.ToString(),
+                    @case = @case.Id.ToString(),
+                    number = @case.Number,
+                    procedure = @case.Procedure,
+                    step = sent.Step,
+                    answerBy = sent.Due,
+                    fields = sent.Values,
+                },
+            }
+        );
+
+    private async Task<Fault?> PostAsync(WebhookTarget target, WebhookId id, string body)
+    {
+        using var request = target.SignedRequest(id.ToString(), time.GetUtcNow(), body);
+        using var patience = new CancellationTokenSource(target.Timeout);
+        try
+        {
+            using var response = await http.SendAsync(
+                request,
+                HttpCompletionOption.ResponseHeadersRead,
+                patience.Token
+            );
+            var status = (int)response.StatusCode;
+            return response.IsSuccessStatusCode
+                ? null
+                : new($"HTTP {status}", MayPass: status is not (400 or 410 or 413 or 422));
+        }
+        catch (HttpRequestException)
+        {
+            return new(Unreachable, MayPass: true);
+        }
+        catch (OperationCanceledException)
+        {
+            return new(TimedOut, MayPass: true);
+        }
+    }
+
+    /// <param name="MayPass">the same message may be taken later</param>
+    private sealed record Fault(string Answer, bool MayPass);
+}

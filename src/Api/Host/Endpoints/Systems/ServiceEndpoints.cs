@@ -1,0 +1,86 @@
+using System.Text.Json;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Http.Json;
+using Microsoft.Extensions.Options;
+using Procedures.Api.Application.Systems;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Systems;
+using StandardWebhooks;
+using StandardWebhooks.Diagnostics;
+
+namespace Procedures.Api.Host.Endpoints.Systems;
+
+/// <summary>The only routes that the token of a service account opens.</summary>
+internal static class ServiceEndpoints
+{
+    public const string Prefix = "/api/service";
+
+    public static void MapServiceCalls(this IEndpointRouteBuilder routes)
+    {
+        var service = routes.MapGroup(Prefix).RequireAuthorization(Policies.Service).WithTags("Other systems");
+        service.MapGet("cases/{id:guid}", Read).Describe("GetCaseState", "The state of a case, for a service account");
+        service
+            .MapPost("answers", Answer)
+            .Accepts<ServiceAnswerRequest>("application/json")
+            .Describe("AnswerMessage", "The signed answer of a service account to a step that asked");
+    }
+
+    private static async Task<Results<Ok<ServiceCaseView>, ProblemHttpResult>> Read(
+        Guid id,
+        ServiceCalls calls,
+        HttpContext http
+    )
+    {
+        var (view, refusal) = await calls.ReadAsync(AccountOf(http), new CaseId(id));
+        return view is null ? Problems.Of(refusal!, http) : TypedResults.Ok(view);
+    }
+
+    private static async Task<Results<Ok<ServiceAnswerView>, ProblemHttpResult>> Answer(
+        ServiceCalls calls,
+        IOptions<JsonOptions> json,
+        HttpContext http
+    )
+    {
+        // the signature is over the text as it was sent
+        using var reader = new StreamReader(http.Request.Body, leaveOpen: true);
+        var body = await reader.ReadToEndAsync(http.RequestAborted);
+        if (Parse(body, json.Value.SerializerOptions) is not { } request)
+            return Problems.Of(Refusals.BadRequest, http);
+        var (view, refusal) = await calls.AnswerAsync(AccountOf(http), request, secret =>
+            IsSigned(body, http.Request.Headers, secret)
+        );
+        return view is null ? Problems.Of(refusal!, http) : TypedResults.Ok(view);
+    }
+
+    private static ServiceAccount AccountOf(HttpContext http) => http.Features.GetRequiredFeature<ServiceAccount>();
+
+    private static ServiceAnswerRequest? Parse(string body, JsonSerializerOptions options)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<ServiceAnswerRequest>(body, options);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    private static bool IsSigned(string body, IHeaderDictionary headers, string secret)
+    {
+        try
+        {
+            new StandardWebhook(secret).Verify(body, headers);
+            return true;
+        }
+        // the library throws the second for an empty signature
+        catch (Exception wrong) when (wrong is WebhookVerificationException or ArgumentException)
+        {
+            return false;
+        }
+    }
+}

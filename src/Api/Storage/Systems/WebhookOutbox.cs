@@ -1,0 +1,142 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Systems;
+
+/// <summary>The messages that steps send to other systems. Tries follow real time.</summary>
+public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
+{
+    private const string Columns = "case_id, number, connection, state, attempts, last_answer, queued_at";
+    private const string One = "case_id = $1 and number = $2";
+    private const string Undelivered = "state in ('queued', 'failed')";
+
+    // Longer than one try. After it, another host takes over from one that died.
+    private const long Lease = 5 * 60_000;
+
+    // No message is put off for so long. One that is due later was written before the clock was set back.
+    private const long LongestWait = 65 * 60_000;
+
+    private static readonly Statement Insert = new(
+        "insert into webhook_outbox (case_id, number, entry, connection, queued_at, due_at, state, attempts) values ($1, $2, $3, $4, $5, $6, 'queued', 0)",
+        Case,
+        Int,
+        Int,
+        Str,
+        Long,
+        Long
+    );
+    private static readonly Statement DropUndone = new(
+        $"update webhook_outbox set state = 'dropped' where case_id = $1 and entry >= $2 and {Undelivered}",
+        Case,
+        Int
+    );
+    private static readonly Statement Drop = new(
+        $"update webhook_outbox set state = 'dropped' where {One} and {Undelivered}",
+        Case,
+        Int
+    );
+    private static readonly Statement Deliver = new(
+        $"update webhook_outbox set state = 'delivered' where {One}",
+        Case,
+        Int
+    );
+    private static readonly Statement NoteFault = new(
+        $"update webhook_outbox set state = $3, last_answer = $4, due_at = $5 where {One} and state = 'queued'",
+        Case,
+        Int,
+        Str,
+        Str,
+        Long
+    );
+    private static readonly Statement Requeue = new(
+        $"update webhook_outbox set state = 'queued', attempts = 0, last_answer = null, due_at = $3 where {One} and {Undelivered}",
+        Case,
+        Int,
+        Long
+    );
+    private static readonly Statement ReadOfCase = new(
+        $"select {Columns} from webhook_outbox where case_id = $1 order by number",
+        Case
+    );
+    private static readonly Statement ReadConnections = new(
+        "select distinct connection from webhook_outbox where state = 'queued'"
+    );
+    private static readonly Statement ReadTrouble = new(
+        $"""
+        select w.*
+        from (select {Columns} from webhook_outbox where {Undelivered} and last_answer is not null) w
+        join {CaseRows.ForAnybody} c on c.id = w.case_id
+        order by w.state, w.queued_at, w.case_id, w.number limit $1
+        """,
+        Int
+    );
+
+    private readonly Statement claim = new(
+        $"""
+        update webhook_outbox set due_at = $2 + {Lease}, attempts = attempts + 1
+        where (case_id, number) = (
+          select case_id, number from webhook_outbox
+          where state = 'queued' and connection = $1 and (due_at <= $2 or due_at > $2 + {LongestWait})
+          order by due_at, case_id, number limit 1{database.SkipLocked})
+        returning {Columns}
+        """,
+        Str,
+        Long
+    );
+
+    /// <summary>The rows that share the commit of an entry.</summary>
+    /// <param name="undoneFrom">the first entry that this one takes back</param>
+    internal static IEnumerable<Call> Following(CaseId @case, CaseEntry entry, int? undoneFrom, Instant real)
+    {
+        if (undoneFrom is { } first)
+            yield return DropUndone.With(@case, first);
+        foreach (var sent in entry.Events.Only<DataSent>())
+            yield return Insert.With(@case, sent.Number, entry.Number, sent.Connection, entry.At, real);
+    }
+
+    public async Task<IReadOnlyList<string>> ConnectionsWaitingAsync(CancellationToken cancel) =>
+        await database.ListAsync(ReadConnections.With(), row => row.Text(0), cancel);
+
+    /// <summary>Takes the next due message in hand, and counts the try.</summary>
+    public Task<Webhook?> ClaimAsync(string connection) =>
+        database.RunAsync(
+            async transaction =>
+            {
+                var claimed = await transaction.ListAsync(claim.With(connection, clock.Real), Read);
+                await transaction.CommitAsync([]);
+                return claimed.FirstOrDefault();
+            },
+            alone: true
+        );
+
+    public Task DeliveredAsync(WebhookId id) => database.WriteAsync([Deliver.With(id.Case, id.Number)]);
+
+    public Task DropAsync(WebhookId id) => database.WriteAsync([Dropping(id)]);
+
+    /// <param name="retryAfter">null: it is not tried again until somebody asks</param>
+    public Task NotTakenAsync(WebhookId id, string answer, TimeSpan? retryAfter)
+    {
+        var state = retryAfter is null ? Webhook.Failed : Webhook.Queued;
+        return database.WriteAsync([
+            NoteFault.With(id.Case, id.Number, state, answer, clock.Real + (retryAfter ?? TimeSpan.Zero)),
+        ]);
+    }
+
+    public static Call Dropping(WebhookId id) => Drop.With(id.Case, id.Number);
+
+    public Call Requeuing(WebhookId id) => Requeue.With(id.Case, id.Number, clock.Real);
+
+    /// <summary>The caller has asked the gate about the case.</summary>
+    public async Task<IReadOnlyList<Webhook>> OfCaseAsync(CaseId id) =>
+        await database.ListAsync(ReadOfCase.With(id), Read);
+
+    /// <summary>The failed messages of ordinary cases, then those that are being tried again.</summary>
+    public async Task<IReadOnlyList<Webhook>> InTroubleAsync(int most) =>
+        await database.ListAsync(ReadTrouble.With(most), Read);
+
+    private static Webhook Read(Row row) =>
+        new(new(row.Case(0), row.Int(1)), row.Text(2), row.Text(3), row.Int(4), row.TextOrNull(5), row.Instant(6));
+}

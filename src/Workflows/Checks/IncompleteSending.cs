@@ -1,0 +1,68 @@
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Checks;
+
+/// <summary>A step for another system lacks its connection, a value, or the deadline for the answer.</summary>
+internal sealed class IncompleteSending : DefinitionCheck
+{
+    public override string Id => "incomplete-sending";
+
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        drawing.Definition.Nodes.Values.SelectMany(node =>
+            node is ISendingStep step ? Find(drawing, node, step.Sending) : []
+        );
+
+    private IEnumerable<DefinitionProblem> Find(Drawing drawing, Node node, Sending sending)
+    {
+        var at = At(node);
+        if (!Sending.IsConnectionId(sending.Connection))
+            yield return Error(
+                node.Id,
+                "connection",
+                $"{at.Vi}: chưa chọn hệ thống nhận trong danh sách.",
+                $"{at.En}: no receiving system is chosen from the list."
+            );
+        else if (drawing.Facts.Connections?.Contains(sending.Connection) == false)
+            yield return Warning(
+                node.Id,
+                "connection",
+                $"{at.Vi}: người vận hành chưa kết nối hệ thống “{sending.Connection}”, nên chưa gửi được.",
+                $"{at.En}: the operator has not connected “{sending.Connection}”, so nothing can be delivered."
+            );
+
+        var ids = new HashSet<string>();
+        foreach (var (index, field) in sending.Fields.Index())
+        {
+            if (field.Path.Length == 0)
+                yield return Error(
+                    node.Id,
+                    $"sends[#{index}].value",
+                    $"{at.Vi}: chưa chọn “{field.Label.Vi}” lấy từ đâu.",
+                    $"{at.En}: “{field.Label.En}” is taken from nowhere."
+                );
+            if (!ids.Add(field.Id))
+                yield return Error(
+                    node.Id,
+                    $"sends[#{index}].id",
+                    $"{at.Vi}: hai thông tin gửi đi có cùng mã “{field.Id}”.",
+                    $"{at.En}: two sent fields have the id “{field.Id}”."
+                );
+        }
+
+        if (node is AskSystemStep { Deadline: null })
+            yield return Error(
+                node.Id,
+                "deadline",
+                $"{at.Vi}: chưa có thời hạn chờ trả lời.",
+                $"{at.En}: the answer has no deadline."
+            );
+        if (node is AskSystemStep && !drawing.Definition.Map.From(node.Id, HumanStep.Overdue).IsEmpty)
+            yield return Error(
+                node.Id,
+                "deadline",
+                $"{at.Vi}: hết hạn thì hồ sơ đi theo “Không có trả lời”. Đề nghị bỏ đường “Quá hạn”.",
+                $"{at.En}: after the deadline the case leaves by “No answer”. Remove the line “Overdue”."
+            );
+    }
+}

@@ -1,0 +1,42 @@
+using Procedures.Definitions;
+using Procedures.Guarding;
+using Procedures.Steps;
+
+namespace Procedures.Checks;
+
+/// <summary>A step would send to another system what must stay inside.</summary>
+internal sealed class SecretSentOut : DefinitionCheck
+{
+    public override string Id => "secret-sent-out";
+
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        drawing.Definition.Nodes.Values.SelectMany(node =>
+            node is ISendingStep step ? Find(drawing.Definition, node, step.Sending) : []
+        );
+
+    private IEnumerable<DefinitionProblem> Find(Definition definition, Node node, Sending sending)
+    {
+        if (OutgoingContent.IsRestrictedStep(definition, node.Id))
+            yield return Error(
+                node.Id,
+                "connection",
+                $"{At(node).Vi}: không gửi được từ hồ sơ hạn chế người biết, hoặc ngay sau một bước có nội dung hạn chế.",
+                $"{At(node).En}: nothing is sent from a need-to-know case, or right after a step with restricted content."
+            );
+        foreach (var field in sending.Fields.Where(field => field.Path.Length > 0))
+            if (OutgoingContent.IsRestricted(definition, field.Path))
+                yield return Error(
+                    node.Id,
+                    $"sends[{field.Id}].value",
+                    $"{At(node).Vi}: “{field.Label.Vi}” là thông tin riêng hoặc hạn chế người biết, không được gửi đi.",
+                    $"{At(node).En}: “{field.Label.En}” is private or need-to-know and may not be sent."
+                );
+            else if (!OutgoingContent.IsSendable(definition, field.Path))
+                yield return Error(
+                    node.Id,
+                    $"sends[{field.Id}].value",
+                    $"{At(node).Vi}: không gửi được “{field.Label.Vi}”. Đề nghị chọn một trường của biểu mẫu (trừ tệp), kết quả của bước, số văn bản hoặc thông tin chung của hồ sơ.",
+                    $"{At(node).En}: “{field.Label.En}” cannot be sent. Choose a field of a form (not a file), an outcome, a paper's number or a basic fact of the case."
+                );
+    }
+}

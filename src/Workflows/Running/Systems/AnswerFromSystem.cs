@@ -1,0 +1,16 @@
+using System.Text.Json;
+
+namespace Procedures.Running;
+
+/// <summary>Another system fills in the form of the step that asked it. The host has checked who answers.</summary>
+public sealed record AnswerFromSystem(int WorkItem, JsonElement Data) : WorkItemCommand(WorkItem)
+{
+    /// <summary>Stands in <see cref="WorkItemCompleted.How"/>.</summary>
+    public const string How = "other-system";
+
+    public static readonly Refusal NotAwaited = new(
+        "answer-not-awaited",
+        "Hồ sơ không chờ trả lời này: bước đã xong hoặc đã hết hạn.",
+        "The case does not wait for this answer: the step is done, or its deadline has passed."
+    );
+}

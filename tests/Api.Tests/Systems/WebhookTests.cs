@@ -1,0 +1,161 @@
+using System.Collections.Immutable;
+using System.Net.Http.Json;
+using System.Text.Json;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Systems;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Portal;
+using Procedures.Running;
+using static Procedures.Api.Tests.Systems.ConnectedHost;
+
+namespace Procedures.Api.Tests.Systems;
+
+public sealed class SqliteWebhookTests(ConnectedHost host) : WebhookTests(host), IClassFixture<ConnectedHost>;
+
+[Trait("needs", "postgres")]
+public sealed class PostgresWebhookTests(ConnectedPostgresHost host)
+    : WebhookTests(host),
+        IClassFixture<ConnectedPostgresHost>;
+
+public abstract class WebhookTests(ConnectedHost host)
+{
+    [Fact]
+    public async Task The_chosen_fields_leave_once_and_signed()
+    {
+        var (sent, asked) = await host.FileAsync();
+
+        await Task.WhenAll(host.SendAsync(sent), host.SendAsync(sent));
+
+        var payload = (await host.Receiver.RequestsAsync($"{sent}")).ShouldHaveSingleItem().GetProperty("payload");
+        payload.Text("type").ShouldBe("case.sent");
+        payload.GetProperty("data").GetProperty("fields").GetRawText().ShouldBe("""{"topic":"Sổ họp"}""");
+        var question = (await host.Receiver.RequestsAsync($"{asked}")).ShouldHaveSingleItem().GetProperty("payload");
+        question.Text("type").ShouldBe("case.asked");
+        question.GetProperty("data").Text("answerBy").ShouldStartWith("2026-01-");
+        var page = await Visitor.AtAsync(host, host.Secretary, $"/cases/{sent.Case}?tab=history");
+        page.Text.ShouldContain("xếp gửi sang hệ thống khác (số hồ sơ, Nội dung)");
+        await page.FollowAsync("Tiến trình");
+        page.Texts("#sent-data ~ p .tag").ShouldBe(["Đã gửi", "Đã gửi"]);
+    }
+
+    [Theory]
+    [InlineData("500")]
+    [InlineData("307")]
+    public async Task A_message_comes_again_after_a_pause_and_follows_no_redirect(string status)
+    {
+        var (sent, _) = await host.FileAsync();
+        await host.Receiver.AnswerAsync(status);
+        (await host.SendAsync(sent)).LastAnswer.ShouldBe($"HTTP {status}");
+        await host.Receiver.AnswerAsync("204");
+        (await host.SendAsync(sent)).State.ShouldBe(Webhook.Queued);
+
+        await host.RunSqlAsync("update webhook_outbox set due_at = due_at - 60000");
+
+        (await host.SendAsync(sent)).State.ShouldBe(Webhook.Delivered);
+        (await host.Receiver.RequestsAsync($"{sent}")).Length.ShouldBe(2);
+    }
+
+    [Fact]
+    public async Task The_simulator_shows_what_would_be_sent()
+    {
+        var administrator = await host.AsAsync(host.UserWith("administrator"));
+        var scenario = JsonElement.Parse(
+            """
+            { "name": "Nộp", "given": { "clock": "2026-01-05" },
+              "steps": [{ "do": "open" }, { "do": "complete", "step": "request", "data": { "topic": "Sổ họp" } }] }
+            """
+        );
+
+        var view = await administrator
+            .PostAsJsonAsync("/api/procedures/filing/simulate", new { version = "filing-1", scenario })
+            .JsonAsync();
+
+        view.Items("mails").Single(mail => mail.Text("step") == "send").Text("text").ShouldEndWith("Nội dung: Sổ họp");
+    }
+
+    [Fact]
+    public async Task Tries_come_to_an_end()
+    {
+        var (sent, _) = await host.FileAsync();
+        await host.Receiver.AnswerAsync("503");
+        await host.RunSqlAsync("update webhook_outbox set attempts = 80");
+
+        (await host.SendAsync(sent)).State.ShouldBe(Webhook.Failed);
+    }
+
+    [Fact]
+    public async Task The_administrator_hears_of_a_failure_and_sends_again_or_gives_up()
+    {
+        var (sent, asked) = await host.FileAsync();
+        await host.Receiver.AnswerAsync("422");
+        (await host.SendAsync(sent)).State.ShouldBe(Webhook.Failed);
+        (await Visitor.AtAsync(host, host.Secretary, $"/cases/{sent.Case}")).Text.ShouldContain("Không gửi được");
+        var page = await host.AdministratorAtAsync("/work");
+        await page.FollowAsync("Xem và xử lý");
+        await host.Receiver.AnswerAsync("204");
+
+        await page.PostAsync("trouble", ("resend", page.Values("[name=resend]")[0]));
+        await page.PostAsync("trouble", ("giveUp", page.Values("[name=giveUp]").Single()));
+
+        (await host.SendAsync(sent)).State.ShouldBe(Webhook.Delivered);
+        (await host.SendAsync(asked)).State.ShouldBe(Webhook.Dropped);
+        await page.OpenAsync("/administration/protocol");
+        page.Link("Xem và xử lý").ShouldBeNull();
+        page.Text.ShouldContain("Cho gửi lại thông tin của hồ sơ LT");
+        page.Text.ShouldContain("Thôi gửi thông tin của hồ sơ LT");
+    }
+
+    [Fact]
+    public async Task A_question_whose_step_has_ended_is_not_sent()
+    {
+        var (_, asked) = await host.FileAsync();
+        var secretary = await host.AsAsync(host.Secretary);
+        var work = ACase.FirstItem(await secretary.GetAsync($"/api/cases/{asked.Case}").JsonAsync());
+        var item = await secretary.GetAsync($"/api/work-items/{work}").JsonAsync();
+        await secretary.CompleteAsync(item, new() { ["shelf"] = "Kệ 1" }, "answered").JsonAsync();
+
+        (await host.SendAsync(asked)).State.ShouldBe(Webhook.Dropped);
+        (await host.Receiver.RequestsAsync($"{asked}")).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task A_queued_value_stays_inside_once_a_new_version_makes_it_private()
+    {
+        var definitions = host.Get<DefinitionStore>();
+        var first = Drawing.Replace("filing", "tightened");
+        await definitions.ImportAsync(first, publish: true);
+        var (sent, _) = await host.FileAsync("tightened");
+        var before = definitions.Latest("tightened")!;
+        var second = first
+            .Replace("tightened-1", "tightened-2")
+            .Replace("\"version\": 1", "\"version\": 2")
+            .Replace("required", "private")
+            .Replace("request.topic", "case.number");
+        await definitions.ImportAsync(second, publish: true);
+        var migrate = new MigrateCase(before, "tightened-2", ImmutableSortedDictionary<string, string>.Empty, "Bản mới")
+        {
+            By = Actor.Clock with { Administrator = true },
+        };
+        (await host.Get<CaseRunner>().HandleAsync(sent.Case, migrate)).ShouldBeOfType<RunResult.Done>();
+
+        (await host.SendAsync(sent)).LastAnswer.ShouldBe("withheld");
+        (await host.Receiver.RequestsAsync($"{sent}")).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task An_unknown_connection_is_a_warning_in_the_designer_and_a_visible_fault_later()
+    {
+        var drawing = Drawing.Replace("filing", "unplugged").Replace("\"archive\"", "\"library\"");
+        var administrator = await host.AsAsync(host.UserWith("administrator"));
+        var checks = await administrator
+            .PostAsJsonAsync("/api/designer/checks", new { definition = JsonElement.Parse(drawing) })
+            .JsonAsync();
+        checks.Items("problems").ShouldContain(problem => problem.Text("check") == "incomplete-sending");
+        await host.Get<DefinitionStore>().ImportAsync(drawing, publish: true);
+
+        await host.SendAsync((await host.FileAsync("unplugged")).Sent);
+
+        (await host.AdministratorAtAsync(SystemsPage)).Text.ShouldContain("chưa kết nối hệ thống này");
+    }
+}
