@@ -336,6 +336,9 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
             case InputEditor.YesNo:
                 await TickAsync(label, value);
                 break;
+            case InputEditor.Choice when !input.IsPlain:
+                await hand.SelectAsync(value.ToString(), await InsideAsync(label));
+                break;
             case InputEditor.Class or InputEditor.Choice or InputEditor.Place or InputEditor.Procedure:
                 await SelectAsync(label, value);
                 break;
