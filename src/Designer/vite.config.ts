@@ -2,7 +2,7 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 
-const needPage = ['*/*.test.tsx', '{bpmn,canvas,editor,elsa,phases,procedures,test,words}/*.test.ts'];
+const needPage = ['*/*.test.tsx', '{bpmn,canvas,editor,elsa,papers,phases,procedures,test,words}/*.test.ts'];
 
 // The Api serves what is built as its own static files; the page itself is one of its Razor pages. Names are fixed: every file is asked for anew by its ETag.
 export default defineConfig({

@@ -81,6 +81,7 @@ try
     app.MapProcedures();
     app.MapChecks();
     app.MapSimulator();
+    app.MapPaperFields();
     app.MapCases();
     app.MapWorkItems();
     app.MapSuggestions();

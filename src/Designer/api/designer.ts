@@ -55,6 +55,16 @@ export const findUnits = (q: string, signal?: AbortSignal): Promise<{ items: rea
   get(`/api/designer/units?${of({ q })}`, signal);
 /** A deadline and its reminders as real dates, through the working calendar; asked for as JSON. */
 export const reckonDeadline = (asked: string): Promise<Reckoned> => post('/api/designer/deadline', JSON.parse(asked));
+
+/** Something of a case that a paper may print. */
+export interface PaperField {
+  readonly path: string;
+  readonly label: Text;
+  readonly group: Text;
+}
+export const paperFields = (definition: Workflow, step: string): Promise<readonly PaperField[]> =>
+  post('/api/designer/paper-fields', { definition, step });
+
 export const serverChecks = async (definition: Workflow): Promise<readonly Problem[]> =>
   (await post<{ problems: readonly Problem[] }>('/api/designer/checks', { definition })).problems;
 

@@ -9,6 +9,7 @@ import { free, textOf } from '../model/text';
 import { activityOf, procedureOf } from '../model/workflow';
 import { effectWords, isRows, rowFieldsOf } from '../words/describe';
 import { conditionWords } from '../words/sentences';
+import { WordingEditor } from '../papers/WordingEditor';
 import { t, words } from '../words/say';
 import { ConditionField } from './ConditionEditor';
 import { CheckField, Field, ManyField, SelectField, TextField, TextPair } from './fields';
@@ -407,8 +408,13 @@ export function DocumentEditor({ edits }: { readonly edits: Edits }) {
         }));
   return (
     <>
+      <WordingEditor paper={own} />
       <TextPair label={t('Tên văn bản', 'Name of the paper')} edits={own} />
-      <TextField label={t('Mẫu số', 'Code')} help={t('Ví dụ 9-KNĐ', 'For example 9-KNĐ')} edits={at(own, 'code')} />
+      <TextField
+        label={t('Mẫu số', 'Code')}
+        help={t('Nếu có, ví dụ 9-KNĐ', 'If it has one, such as 9-KNĐ')}
+        edits={at(own, 'code')}
+      />
       <TextField
         label={t('Ký hiệu', 'Series')}
         help={t('Ví dụ QĐ/ĐU', 'For example QĐ/ĐU')}
@@ -450,12 +456,14 @@ export function Printed({ edits }: { readonly edits: Edits<JsonObject> }) {
   const { vocabulary } = useFrame();
   return (
     <>
-      <SelectField
-        label={t('Mẫu trình bày', 'Template')}
-        edits={at(edits, 'template')}
-        options={vocabulary.templates ?? []}
-        empty={t('Mẫu chung', 'The plain template')}
-      />
+      {edits.value?.['wording'] === undefined && (
+        <SelectField
+          label={t('Mẫu trình bày', 'Template')}
+          edits={at(edits, 'template')}
+          options={vocabulary.templates ?? []}
+          empty={t('Mẫu chung', 'The plain template')}
+        />
+      )}
       <SelectField
         label={t('Ký thừa lệnh (T/L)', 'Signs by order (T/L)')}
         edits={at(edits, 'signs')}

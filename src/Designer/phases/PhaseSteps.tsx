@@ -141,13 +141,13 @@ function Target({ from, way, all, acts }: Shared & WayProps) {
   const to = all.find((step) => step.id === way.to);
   if (to === undefined)
     return (
-      <button type="button" className="target missing" onClick={() => acts.connect(from.id, way.ports[0].id)}>
+      <button type="button" className="far-step missing" onClick={() => acts.connect(from.id, way.ports[0].id)}>
         {t('chưa nối đến bước nào', 'leads nowhere yet')}
       </button>
     );
   const goesBack = to === from || (to.level === 1 && all.indexOf(to) < all.indexOf(from));
   return (
-    <button type="button" className={`target ${goesBack ? 'earlier' : ''}`} onClick={() => session.choose([to.id])}>
+    <button type="button" className={`far-step ${goesBack ? 'earlier' : ''}`} onClick={() => session.choose([to.id])}>
       {goesBack ? t('Về', 'Back to') : '→'} {to.number} · {words(labelOf(to.activity))}
     </button>
   );

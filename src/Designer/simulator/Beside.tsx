@@ -17,7 +17,7 @@ export function Beside({ told, drawing }: { readonly told: Told; readonly drawin
     ['history', t('Lịch sử', 'History'), undefined],
   ];
   return (
-    <section className="beside" aria-label={t('Những gì đã xảy ra', 'What has happened')}>
+    <section className="happened" aria-label={t('Những gì đã xảy ra', 'What has happened')}>
       <div className="switch" role="group" aria-label={t('Xem', 'Show')}>
         {tabs.map(([id, label, count]) => (
           <button key={id} type="button" aria-pressed={tab === id} onClick={() => setTab(id)}>
@@ -57,14 +57,26 @@ export function Beside({ told, drawing }: { readonly told: Told; readonly drawin
           <ul className="plain-list">
             {told.papers.map((paper, index) => (
               <li key={index}>
-                <Icon name="stamp" size={16} />
-                <span>
-                  <strong>{paper.name}</strong>
-                  <small>
-                    {t('số', 'no.')} {paper.number} · {day(paper.date)} · {paper.issuer}
-                    {paper.lapsed ? ` · ${t('hết hiệu lực', 'lapsed')}` : ''}
-                  </small>
-                </span>
+                <details open={index === told.papers.length - 1}>
+                  <summary>
+                    <Icon name="stamp" size={16} />
+                    <span>
+                      <strong>{paper.name}</strong>
+                      <small>
+                        {t('số', 'no.')} {paper.number} · {day(paper.date)} · {paper.issuer}
+                        {paper.lapsed ? ` · ${t('hết hiệu lực', 'lapsed')}` : ''}
+                      </small>
+                    </span>
+                  </summary>
+                  {/* the host has checked the template and escaped every value */}
+                  <article
+                    className="paper"
+                    lang="vi"
+                    tabIndex={0}
+                    aria-label={paper.name}
+                    dangerouslySetInnerHTML={{ __html: paper.html ?? '' }}
+                  />
+                </details>
               </li>
             ))}
           </ul>

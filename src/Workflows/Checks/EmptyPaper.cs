@@ -18,14 +18,16 @@ internal sealed class EmptyPaper : DefinitionCheck
                 Warning(
                     step.Id,
                     "document",
-                    $"{At(step).Vi}: văn bản in ra sẽ không có nội dung. Đề nghị chọn mẫu văn bản, hoặc thêm trường vào biểu mẫu của bước.",
-                    $"{At(step).En}: the printed paper will have no content. Choose a template, or add fields to the step's form."
+                    $"{At(step).Vi}: văn bản in ra sẽ không có nội dung. Đề nghị soạn nội dung, chọn mẫu văn bản, hoặc thêm trường vào biểu mẫu của bước.",
+                    $"{At(step).En}: the printed paper will have no content. Write its text, choose a template, or add fields to the step's form."
                 )
             );
 
     private static bool IssuesEmptyPaper(HumanStep step) =>
-        step.Issues is { Template: null or TemplateTexts.Plain } paper
-        && step.Fields.All(field =>
-            field.Id == paper.NumberField || field.Id == paper.DateField || field.Type == FieldType.File
-        );
+        step.Issues is { Wording: { } wording }
+            ? string.IsNullOrWhiteSpace(wording.Body)
+            : step.Issues is { Template: null or TemplateTexts.Plain } paper
+                && step.Fields.All(field =>
+                    field.Id == paper.NumberField || field.Id == paper.DateField || field.Type == FieldType.File
+                );
 }

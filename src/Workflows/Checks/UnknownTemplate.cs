@@ -43,6 +43,7 @@ internal sealed class UnknownTemplate : DefinitionCheck
                         []
                     )
                 ),
+            .. drawing.Papers.SelectMany(one => InWording(definition, one.Node, $"{one.Path}.wording.text", one.Paper)),
             .. Sent(definition)
                 .Where(sent =>
                     !definition.Papers.Any(paper => paper.Code == sent.Code && paper.IsOf(sent.Of, sent.Outcome))
@@ -83,6 +84,25 @@ internal sealed class UnknownTemplate : DefinitionCheck
                     ((string?)null, $"interrupts[#{one.Index}].document", one.Item.Id, one.Item.Id, one.Item.Document!)
                 ),
         ];
+
+    private IEnumerable<DefinitionProblem> InWording(
+        Definition definition,
+        string? node,
+        string path,
+        PrintedPaper paper
+    )
+    {
+        var unknown = paper.Wording?.Paths.Except(PaperWording.FieldsOf(definition, paper).Select(field => field.Path))
+            ?? [];
+        return unknown.Select(field =>
+            Error(
+                node,
+                path,
+                $"Văn bản “{paper.Name.Vi}” không in được trường {{{field}}}. Đề nghị xóa đi rồi chèn lại từ danh sách.",
+                $"The paper “{paper.Name.En}” cannot print the field {{{field}}}. Remove it and choose one from the list."
+            )
+        );
+    }
 
     private IEnumerable<DefinitionProblem> InTemplate(
         Drawing drawing,

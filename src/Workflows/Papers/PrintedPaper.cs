@@ -34,6 +34,9 @@ public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string>
     /// <summary>Rule ids whose legal basis it cites, or <see cref="ByCompetence"/>.</summary>
     public ImmutableArray<string> Grounds { get; init; } = [];
 
+    /// <summary>Words that are written in the drawing, in place of a template.</summary>
+    public PaperWording? Wording { get; init; }
+
     /// <summary>Ground: the row of the competence table.</summary>
     public const string ByCompetence = "competence";
 

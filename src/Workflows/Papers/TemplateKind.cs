@@ -157,7 +157,7 @@ public sealed partial class TemplateKind : OwnKind
         var by = new Dictionary<string, bool> { [key] = true };
         return drawn.SelectMany(definition =>
             definition
-                .Papers.Where(paper => Takes(paper.Template ?? TemplateTexts.Plain))
+                .Papers.Where(paper => paper.Wording is null && Takes(paper.Template ?? TemplateTexts.Plain))
                 .Select(paper => (definition, paper))
         );
 

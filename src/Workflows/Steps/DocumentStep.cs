@@ -105,10 +105,11 @@ internal static class DocumentKind
         var source = activity["document"].Input;
         if (!source.IsObject)
             source.Error("Thiếu văn bản sẽ ban hành.", "The document to be issued is missing.");
-        var code = source.IsObject ? source["code"].RequiredText("code") : "";
+        // a paper of the office's own has no form number
+        var formNumber = source["code"].Text is { Length: > 0 } given ? given : null;
         var document = new IssuedDocument(
-            code,
-            source.Label(code),
+            formNumber ?? id,
+            source.Label(formNumber ?? label.Vi),
             source["series"].Text ?? "",
             source["issuer"].Text ?? "",
             source["numberField"].Text,
@@ -120,6 +121,7 @@ internal static class DocumentKind
             Signs = source["signs"].Text,
             Grounds = source["grounds"].Texts,
             List = source["list"].Flag,
+            Wording = PaperWording.Read(source["wording"]),
         };
         return StepReader.Human(
             activity,

@@ -34,6 +34,9 @@ public sealed record IssuedDocument(
     /// <summary>Rule ids whose legal basis the paper cites, or "competence".</summary>
     public ImmutableArray<string> Grounds { get; init; } = [];
 
+    /// <summary>Words that are written in the drawing, in place of a template.</summary>
+    public PaperWording? Wording { get; init; }
+
     internal PrintedPaper PrintedAt(string step) =>
         new(Code, Name, [step], Template)
         {
@@ -45,6 +48,7 @@ public sealed record IssuedDocument(
             Signs = Signs,
             Grounds = Grounds,
             List = List,
+            Wording = Wording,
         };
 
     /// <summary>The number and the date, where the form asks for them. Those of rows are drawn.</summary>

@@ -77,7 +77,7 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
         }
         await Assertions.Expect(page.Locator(".told li")).ToHaveCountAsync(7);
         await Assertions
-            .Expect(page.Locator(".beside"))
+            .Expect(page.Locator(".happened"))
             .ToContainTextAsync(new System.Text.RegularExpressions.Regex("Đã đi [1-9]"));
         await LookAsync(drawer);
         await page.PictureAsync("designer-simulator", 1440, 900, at: ".given");

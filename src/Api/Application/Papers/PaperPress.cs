@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Procedures.Definitions;
 using Procedures.Own;
 using Procedures.Papers;
 
@@ -49,6 +50,8 @@ public sealed class PaperPress
 /// <param name="otherwise">null: there is nothing else</param>
 public sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
 {
+    private const int MostWorded = 20;
+    private readonly ConcurrentDictionary<(string Name, string Text), PaperType> worded = [];
     private readonly TemplateEngine engine = new(texts, isShipped: otherwise is null);
 
     public TemplateTexts Texts => texts;
@@ -59,6 +62,17 @@ public sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
 
     /// <summary>The same with one more template of the program's own.</summary>
     public PaperType With(string name, string text) => new(texts.With(name, text), otherwise?.With(name, text));
+
+    /// <summary>For a paper that is worded in its drawing: the same, with these words in place of its template.</summary>
+    public PaperType For(PrintedPaper paper, Definition definition)
+    {
+        if (paper.Wording is not { } wording)
+            return this;
+        if (worded.Count > MostWorded)
+            worded.Clear();
+        var text = wording.ToTemplate(PaperWording.FieldsOf(definition, paper));
+        return worded.GetOrAdd((NameOf(paper.Template), text), key => With(key.Name, key.Text));
+    }
 
     /// <summary>The template as it is written; the plain one where there is none.</summary>
     public string TextOf(string? template) => texts[NameOf(template)] ?? "";

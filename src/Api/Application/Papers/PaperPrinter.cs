@@ -94,7 +94,7 @@ public sealed class PaperPrinter(
         var (state, definition) = (AsOf(found.Entries, paper.Entry), found.Drawing);
         var made = found.Entries.First(entry => entry.Number == paper.Entry);
         var then = register.Current.AsEnteredUntil(made.At);
-        var type = press.On(then.Own, paper.Date);
+        var type = press.On(then.Own, paper.Date).For(paper.Drawn, definition);
         var people = await members.NamesAsync(PaperWriter.PeopleIn(paper, state, definition, then.Directory), made.At);
         var context = views.Context(reader, Language.Vietnamese) with
         {

@@ -67,10 +67,11 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
         return null;
     }
 
-    /// <summary>Every paper of every case of a story.</summary>
+    /// <summary>Every paper of every case of a story, or of one.</summary>
     public static IEnumerable<(string Procedure, CasePaper Paper, PaperWriter Writer)> Of(
         SimulatedProvince province,
-        Citations citations
+        Citations citations,
+        SimulatedCase? only = null
     )
     {
         var viewer = new Viewer("", new PersonId(1), "", "", [], false, province.Today);
@@ -88,31 +89,33 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
             person => person,
             person => province.Register.History(person)[^1].Record.Name
         );
-        return province.Cases.SelectMany(one =>
-            CasePapers
-                .Of(one.Entries, one.Definition, context)
-                .Select(paper =>
-                {
-                    var state = PaperPrinter.AsOf(one.Entries, paper.Entry);
-                    PaperWriter Writer(IReadOnlyList<Dictionary<string, object?>> list) =>
-                        new(
-                            paper,
-                            state,
-                            one.Entries.First(entry => entry.Number == paper.Entry),
-                            one.Definition,
-                            context,
-                            names,
-                            citations
-                        )
-                        {
-                            List = list,
-                            Comments = PaperWriter.CommentsIn(one.Entries, paper.Entry),
-                            Competence = province.CompetenceOfPaper(one, state, paper.Date),
-                        };
-                    // a paper for many cases has a row for this one
-                    return (one.Definition.Id, paper, Writer(paper.Drawn.List ? [Writer([]).AsRow(1)] : []));
-                })
-        );
+        return province
+            .Cases.Where(one => only is null || one == only)
+            .SelectMany(one =>
+                CasePapers
+                    .Of(one.Entries, one.Definition, context)
+                    .Select(paper =>
+                    {
+                        var state = PaperPrinter.AsOf(one.Entries, paper.Entry);
+                        PaperWriter Writer(IReadOnlyList<Dictionary<string, object?>> list) =>
+                            new(
+                                paper,
+                                state,
+                                one.Entries.First(entry => entry.Number == paper.Entry),
+                                one.Definition,
+                                context,
+                                names,
+                                citations
+                            )
+                            {
+                                List = list,
+                                Comments = PaperWriter.CommentsIn(one.Entries, paper.Entry),
+                                Competence = province.CompetenceOfPaper(one, state, paper.Date),
+                            };
+                        // a paper for many cases has a row for this one
+                        return (one.Definition.Id, paper, Writer(paper.Drawn.List ? [Writer([]).AsRow(1)] : []));
+                    })
+            );
     }
 
     private static Scenario Story(Definition definition, HumanStep step, PrintedPaper paper, DateOnly today)

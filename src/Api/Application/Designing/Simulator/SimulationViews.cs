@@ -3,6 +3,7 @@ using System.Text.Json;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
@@ -24,7 +25,8 @@ public sealed class SimulationViews(
     Viewer administrator,
     Language language,
     MailAddresses addresses,
-    ReferenceData current
+    ReferenceData current,
+    PaperPress press
 )
 {
     private readonly Dictionary<PersonId, string> memberNames = run
@@ -53,9 +55,7 @@ public sealed class SimulationViews(
                 .. Told.Mails.SelectMany(Mails),
                 .. Told.Cases.SelectMany(told => SimulatedMessages.Of(told, language)),
             ],
-            Papers = @case is null
-                ? []
-                : [.. @case.State.Papers.Select(paper => Paper(paper, @case.Definition, context))],
+            Papers = @case is null ? [] : Papers(@case, context),
             History = @case is null
                 ? []
                 :
@@ -291,7 +291,30 @@ public sealed class SimulationViews(
             ? $" ({Told.Organisations.Roles.NameOf(post.Role, language == Language.English)}, {Told.Organisations.NameOf(post.Organisation, language == Language.English)})"
             : "";
 
-    private static SimulatedPaperView Paper(IssuedPaper paper, Definition definition, ViewContext context) =>
+    private SimulatedPaperView[] Papers(SimulatedCase @case, ViewContext context)
+    {
+        var printed = SimulatedPapers
+            .Of(Told, press.Citations, @case)
+            .ToLookup(one => (one.Paper.Step, one.Paper.Number, one.Paper.Date));
+        return [.. @case.State.Papers.Select(paper => Paper(paper, HtmlOf(paper), @case.Definition, context))];
+
+        string? HtmlOf(IssuedPaper issued) =>
+            printed[(issued.Step, issued.Number, issued.Date)]
+                .Select(one =>
+                    press
+                        .On(current.Own, issued.Date)
+                        .For(one.Paper.Drawn, @case.Definition)
+                        .Print(one.Paper.Drawn.Template, one.Writer.Write())
+                )
+                .LastOrDefault();
+    }
+
+    private static SimulatedPaperView Paper(
+        IssuedPaper paper,
+        string? html,
+        Definition definition,
+        ViewContext context
+    ) =>
         new(
             paper.Code,
             (definition.Nodes.GetValueOrDefault(paper.Step) as HumanStep)?.Issues?.Name is { } name
@@ -302,7 +325,7 @@ public sealed class SimulationViews(
             context.Organisations.NameOf(paper.Issuer, context.English),
             paper.Step,
             paper.Lapsed,
-            null
+            html
         );
 
     private SimulatedRefusalView? Refusal(ViewContext context)

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Designing.Simulator;
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
@@ -346,7 +347,8 @@ internal sealed class SimulatorDesk(
     Simulations simulations,
     DefinitionStore definitions,
     ReferenceDataCache register,
-    MailAddresses addresses
+    MailAddresses addresses,
+    PaperPress press
 )
 {
     private static readonly Refusal Empty = new(
@@ -409,6 +411,7 @@ internal sealed class SimulatorDesk(
             asking.Viewer,
             asking.Language,
             addresses,
-            register.Current
+            register.Current,
+            press
         ).Show(tried.Problems);
 }

@@ -1,0 +1,44 @@
+using System.Text.Json;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Designing;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
+using Procedures.Papers;
+
+namespace Procedures.Api.Host.Endpoints.Designing;
+
+/// <summary>What the paper of a step may print, in a drawing that need not be saved yet.</summary>
+internal static class PaperFieldEndpoints
+{
+    public sealed record DraftPaperRequest(JsonElement? Definition, string? Step);
+
+    public sealed record DraftPaperField(string Path, TextView Label, TextView Group);
+
+    public static void MapPaperFields(this IEndpointRouteBuilder routes) =>
+        routes
+            .MapPost("/api/designer/paper-fields", FieldsOf)
+            .RequireAuthorization(Policies.Administrator)
+            .WithTags("Designer")
+            .WithMetadata(LargeDrawing.Limit)
+            .Describe("ListDraftPaperFields", "The fields that the paper of a step may print");
+
+    private static Results<Ok<DraftPaperField[]>, ProblemHttpResult> FieldsOf(
+        DraftPaperRequest request,
+        HttpContext http
+    )
+    {
+        if (CheckEndpoints.Read(request.Definition, out var document) is { } refused)
+            return Problems.Of(refused, http);
+        var definition = document!.ToDefinition();
+        if (definition.Papers.FirstOrDefault(paper => paper.Of is [var step] && step == request.Step) is not { } paper)
+            return Problems.Of(Refusals.NotFound, http);
+        var fields = PaperWording.FieldsOf(definition, paper);
+        return TypedResults.Ok(
+            fields
+                .Select(field => new DraftPaperField(field.Path, TextView.Of(field.Label), TextView.Of(field.Group)))
+                .ToArray()
+        );
+    }
+}

@@ -1,0 +1,109 @@
+import { useEffect, useState } from 'react';
+import type { PaperField } from '../api/designer';
+import { paperFields } from '../api/designer';
+import { SelectField } from '../inspector/fields';
+import type { Edits } from '../inspector/frame';
+import { at, useFrame, withProperty } from '../inspector/frame';
+import type { Json, JsonObject } from '../model/json';
+import { objectOf, objectsOf, same } from '../model/json';
+import type { Activity } from '../model/workflow';
+import { activityOf } from '../model/workflow';
+import { t } from '../words/say';
+import type { Pattern } from './wording';
+import { patterns } from './wording';
+import { WordingText } from './WordingText';
+
+/** Milliseconds without an edit. */
+const Pause = 400;
+
+const wordingOf = ({ id, about, lines, to }: Pattern): JsonObject => ({
+  pattern: id,
+  about,
+  text: lines.join('\n'),
+  to,
+});
+
+/** The end of a series names the level that issues the paper. */
+function symbolOf(step: Activity | undefined): string {
+  const place = objectsOf(step?.['who'])[0]?.['of'];
+  if (place === 'cell') return 'CB';
+  return place === 'province' ? 'TU' : 'ĐU';
+}
+
+/** The paper after a pattern was chosen. What somebody has typed stays. */
+function withPattern(paper: JsonObject, next: Pattern, symbol: string): JsonObject {
+  const wording = objectOf(paper['wording']);
+  const before = patterns.find((pattern) => pattern.id === wording['pattern']);
+  const isUntouched = before === undefined || same(wording, wordingOf(before));
+  const typed = (property: string, preset: string | undefined): Json | undefined =>
+    paper[property] === preset ? undefined : paper[property];
+  return {
+    issuer: 'handler',
+    ...withProperty(paper, 'template', undefined),
+    vi: typed('vi', before?.name.vi) ?? next.name.vi,
+    series: typed('series', `${before?.letters}/${symbol}`) ?? `${next.letters}/${symbol}`,
+    wording: isUntouched ? wordingOf(next) : { ...wording, pattern: next.id },
+  };
+}
+
+/** Writes the paper of a step, beginning from a pattern. */
+export function WordingEditor({ paper }: { readonly paper: Edits<JsonObject> }) {
+  const wording: Edits<JsonObject> = { ...at(paper, 'wording'), value: objectOf(paper.value?.['wording']) };
+  const { workflow, step = '' } = useFrame();
+  const pattern = at(wording, 'pattern');
+  const choose = (id: Json | undefined): void => {
+    const next = patterns.find((each) => each.id === id);
+    if (next === undefined) wording.change(undefined);
+    else paper.change(withPattern(paper.value ?? {}, next, symbolOf(activityOf(workflow, step))));
+  };
+  return (
+    <>
+      <SelectField
+        label={t('Soạn văn bản tại đây', 'Write the paper here')}
+        help={t(
+          'Phần đầu và chỗ ký được điền sẵn. Xem bản in ở “Chạy thử”.',
+          'The head and the signature are filled in. “Try it” shows the paper.',
+        )}
+        edits={{ ...pattern, change: choose }}
+        options={patterns.map(({ id, name }) => ({ id, label: name }))}
+        empty={t('Không, dùng mẫu có sẵn', 'No, use a template')}
+      />
+      {pattern.value !== undefined && <Parts wording={wording} />}
+    </>
+  );
+}
+
+function Parts({ wording }: { readonly wording: Edits<JsonObject> }) {
+  const fields = usePaperFields();
+  return (
+    <>
+      <WordingText label={t('Trích yếu', 'What it is about')} rows={2} edits={at(wording, 'about')} fields={fields} />
+      <WordingText
+        label={t('Nội dung văn bản', 'Text')}
+        help={t(
+          'Mỗi dòng là một đoạn. Chữ trong [ ] được lấy từ hồ sơ.',
+          'Each line is a paragraph. Words in [ ] come from the case.',
+        )}
+        rows={10}
+        edits={at(wording, 'text')}
+        fields={fields}
+      />
+      {wording.value?.['pattern'] !== 'minutes' && (
+        <WordingText label={t('Nơi nhận', 'Recipients')} rows={3} edits={at(wording, 'to')} fields={fields} />
+      )}
+    </>
+  );
+}
+
+/** The host knows what the paper of this step may print. It is asked about the draft as it stands. */
+function usePaperFields(): readonly PaperField[] {
+  const { workflow, step = '' } = useFrame();
+  const [fields, setFields] = useState<readonly PaperField[]>([]);
+  const isFirst = fields.length === 0;
+  useEffect(() => {
+    // while the host is away, the last list serves
+    const timer = setTimeout(() => void paperFields(workflow, step).then(setFields, console.warn), isFirst ? 0 : Pause);
+    return () => clearTimeout(timer);
+  }, [workflow, step, isFirst]);
+  return fields;
+}

@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { marksOf, shownText, storedText } from './wording';
+
+const field = (path: string, label: string, group: string) => ({ path, label: { vi: label }, group: { vi: group } });
+const marks = marksOf([
+  field('a.day', 'Ngày', 'Xin'),
+  field('b.day', 'Ngày', 'Duyệt'),
+  field('b.on', 'Ngày', 'Duyệt'),
+  field('c.x', 'Số [cũ]', 'Ký'),
+]);
+
+it.each([
+  ['{a.day} và {b.day}', '[Ngày] và [Ngày – Duyệt]'],
+  ['{b.on} {gone.field}', '{b.on} {gone.field}'],
+  ['[ghi tay] [{c.x}] [Ngà', '[ghi tay] [[Số cũ]] [Ngà'],
+])('shows %s by name and stores it as it was', (stored, shown) => {
+  expect(shownText(stored, marks)).toBe(shown);
+  expect(storedText(shown, marks)).toBe(stored);
+});

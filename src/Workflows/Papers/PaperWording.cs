@@ -1,0 +1,119 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using Procedures.Definitions;
+
+namespace Procedures.Papers;
+
+/// <summary>
+/// A paper that is written at its step, in plain text with fields such as <c>{subject.name}</c>.
+/// Its pattern adds the head and the signature. It belongs to the drawing, so it is published and exported with it.
+/// </summary>
+/// <param name="Body">a paragraph on each line</param>
+/// <param name="Recipients">one on each line</param>
+public sealed partial record PaperWording(string Pattern, string About, string Body, string Recipients)
+{
+    private const string Decision = "decision";
+    private const string Letter = "letter";
+    private const string Minutes = "minutes";
+    private const int MostCharacters = 10_000;
+
+    /// <summary>What a wording may name: the fields that print something.</summary>
+    public static ImmutableArray<PaperField> FieldsOf(Definition definition, PrintedPaper paper) =>
+        [.. PaperFields.Of([(definition, paper)], rules: null).Where(field => !field.IsAsked)];
+
+    internal IEnumerable<string> Paths =>
+        FieldMark().Matches($"{About} {Body} {Recipients}").Select(mark => mark.Groups["path"].Value).Distinct();
+
+    internal static PaperWording? Read(Source source)
+    {
+        if (source.IsNothing)
+            return null;
+        var wording = new PaperWording(TextOf("pattern"), TextOf("about"), TextOf("text"), TextOf("to"));
+        if (wording.Pattern is not (Decision or Letter or Minutes))
+            source["pattern"]
+                .Error(
+                    "Đề nghị chọn loại văn bản: quyết định, công văn hoặc biên bản.",
+                    "Choose the pattern: decision, letter or minutes."
+                );
+        if (wording.About.Length + wording.Body.Length + wording.Recipients.Length > MostCharacters)
+            source["text"]
+                .Error(
+                    "Văn bản dài quá 10.000 ký tự. Đề nghị rút ngắn.",
+                    "The paper has more than 10,000 characters. Shorten it."
+                );
+        return wording;
+
+        string TextOf(string property) => Spelling.Of(source[property].Text ?? "");
+    }
+
+    /// <summary>The text of its template. Only the known fields become marks; all else stays text.</summary>
+    public string ToTemplate(IEnumerable<PaperField> fields)
+    {
+        var known = fields.ToDictionary(field => field.Path);
+        var about = $"<p class=\"about\">{Merged(About)}</p>";
+        var lines = LinesOf(Body);
+        var grounds = Pattern == Decision ? lines.TakeWhile(line => Ground().IsMatch(line)).ToArray() : [];
+        var recipients = string.Concat(LinesOf(Recipients).Select(line => $"<li>- {Merged(Undashed(line))}</li>"));
+        string[] parts =
+        [
+            "{{> _head}}",
+            Pattern switch
+            {
+                Decision => $"<h1>Quyết định</h1>{about}",
+                Minutes => $"<h1>Biên bản</h1>{about}",
+                _ => $"<div class=\"letter\"><h1>Công văn</h1>{about}</div>",
+            },
+            "{{> _grounds}}",
+            .. grounds.Select(line => $"<p class=\"ground\">- {Merged(Undashed(line))}</p>"),
+            Pattern == Decision ? "<p class=\"act\">{{paper.bodyName}}<br>quyết định</p>" : "",
+            .. lines
+                .Skip(grounds.Length)
+                .Select(line => $"<p>{Article().Replace(Merged(line), "<strong>$0</strong>")}</p>"),
+            "<div class=\"ends\">",
+            Pattern == Minutes
+                ? Signature("NGƯỜI GHI BIÊN BẢN")
+                : $"<ul class=\"to\"><li>Nơi nhận:</li>{recipients}</ul>",
+            Pattern == Minutes ? Signature("CHỦ TRÌ HỘI NGHỊ") : "{{> _sign}}",
+            "</div>",
+        ];
+        return string.Join('\n', parts);
+
+        string Merged(string text) =>
+            FieldOrSign()
+                .Replace(text, found =>
+                    known.TryGetValue(found.Groups["path"].Value, out var field) ? MarkOf(field) : Escaped(found.Value)
+                );
+    }
+
+    /// <summary>A list has a line for each row. What an official typed keeps its lines.</summary>
+    private static string MarkOf(PaperField field) =>
+        field.Columns.IsEmpty
+            ? $"<span class=\"words\">{field.Mark}</span>"
+            : field.Mark.Replace("<p>", "<br>", StringComparison.Ordinal).Replace("</p>", "", StringComparison.Ordinal);
+
+    private static string Signature(string post) =>
+        $"<div class=\"sign\"><p>{post}</p><p class=\"room\">(ký, ghi rõ họ tên)</p></div>";
+
+    private static string Escaped(string text) =>
+        string.Concat(text.Select(sign => char.IsLetterOrDigit(sign) ? $"{sign}" : $"&#{(int)sign};"));
+
+    private static string[] LinesOf(string text) =>
+        text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+
+    private static string Undashed(string line) => line.TrimStart('-', '–', ' ');
+
+    private const string FieldPattern = @"\{(?<path>[A-Za-z0-9][A-Za-z0-9_.-]*)\}";
+
+    [GeneratedRegex(FieldPattern)]
+    private static partial Regex FieldMark();
+
+    /// <summary>A field, or a sign that means something to HTML or Handlebars.</summary>
+    [GeneratedRegex(FieldPattern + @"|[{}<>&\\]")]
+    private static partial Regex FieldOrSign();
+
+    [GeneratedRegex(@"^[-– ]*(Căn cứ|Xét|Theo đề nghị) ", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Ground();
+
+    [GeneratedRegex(@"^Điều \d+[.:]")]
+    private static partial Regex Article();
+}
