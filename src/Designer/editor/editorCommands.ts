@@ -357,7 +357,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       label: t('Lưu quy trình thành tệp', 'Save the procedure as a file'),
       icon: 'download',
       group: groupWords.procedure,
-      run: () => exportJson(session.state().history.present),
+      run: () => void exportJson(session.state().history.present),
     },
     {
       id: 'bpmn',

@@ -1,5 +1,7 @@
+import { bundleOf } from '../api/bundles';
 import type { Surroundings } from '../editor/context';
 import type { Workflow } from '../model/workflow';
+import { t } from '../words/say';
 import { svgOf } from './svg';
 
 function save(content: Blob, name: string): void {
@@ -14,20 +16,20 @@ function save(content: Blob, name: string): void {
 const fileName = (workflow: Workflow, ending: string): string =>
   `${workflow.definitionId}-${workflow.version}.${ending}`;
 
-export const exportJson = (workflow: Workflow): void =>
-  save(
-    new Blob(
-      [
-        JSON.stringify(
-          { $schema: 'https://elsaworkflows.io/schemas/workflow-definition/v3.0.0/schema.json', ...workflow },
-          null,
-          2,
-        ),
-      ],
-      { type: 'application/json' },
-    ),
-    fileName(workflow, 'json'),
+const ElsaSchema = 'https://elsaworkflows.io/schemas/workflow-definition/v3.0.0/schema.json';
+
+/** Saves the drawing with its bundle. Without the server, the drawing alone can still be saved. */
+export async function exportJson(workflow: Workflow): Promise<void> {
+  const procedureBundle = await bundleOf(workflow).catch(() => undefined);
+  const question = t(
+    'Chưa lấy được các mẫu, quy định và kịch bản kèm theo. Chỉ lưu sơ đồ?',
+    'The templates, rules and scenarios could not be fetched. Save the drawing alone?',
   );
+  if (procedureBundle === undefined && !confirm(question)) return;
+  const json = JSON.stringify({ $schema: ElsaSchema, ...workflow, procedureBundle }, null, 2);
+  save(new Blob([json], { type: 'application/json' }), fileName(workflow, 'json'));
+}
+
 export async function exportBpmn(workflow: Workflow, surroundings: Surroundings): Promise<void> {
   const { toBpmn } = await import('../bpmn/toBpmn');
   save(new Blob([toBpmn(workflow, surroundings)], { type: 'application/xml' }), fileName(workflow, 'bpmn'));

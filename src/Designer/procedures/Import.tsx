@@ -1,13 +1,15 @@
 import { useState } from 'react';
+import type { Imported } from '../api/bundles';
+import { importBundle } from '../api/bundles';
 import { importDefinition } from '../api/definitions';
 import { Dialog } from '../editor/Dialog';
 import { sentenceOf } from '../editor/states';
 import { withoutIdle } from '../elsa/fromElsa';
 import { summaryOf } from '../elsa/summary';
 import type { Kinds } from '../model/kinds';
-import type { Workflow } from '../model/workflow';
 import { activitiesOf, nameOf } from '../model/workflow';
 import { number, t, words } from '../words/say';
+import { BundleChoice, isHarmless } from './BundleChoice';
 import type { Importing } from './importing';
 
 /** Before a file is taken in: what it is, what it would write over, what becomes of its steps. After it: the same once more, with the way to the drawing. */
@@ -22,18 +24,25 @@ export function Import({
   readonly close: () => void;
   readonly done: (name: string) => void;
 }) {
-  const { workflow, over, changes, file, became } = importing;
+  const { workflow, over, changes, file, became, bundled } = importing;
   const [wrong, setWrong] = useState('');
   const [busy, setBusy] = useState(false);
   const [lean, setLean] = useState(false);
-  const [drawn, setDrawn] = useState<Workflow>();
+  const [chosen, setChosen] = useState(bundled?.items.filter(isHarmless) ?? []);
+  const [drawn, setDrawn] = useState<Imported>();
   const name = words(nameOf(workflow)) || workflow.definitionId;
   const idle = became.filter((each) => each.how === 'idle').length;
   const go = () => {
     setBusy(true);
-    importDefinition(lean ? withoutIdle(workflow, became) : workflow, over !== undefined).then(
+    const drawing = lean ? withoutIdle(workflow, became) : workflow;
+    const overwrite = over !== undefined;
+    const imported: Promise<Imported> =
+      bundled === undefined || chosen.length === 0
+        ? importDefinition(drawing, overwrite)
+        : importBundle(drawing, bundled.bundle, chosen, overwrite);
+    imported.then(
       (made) => {
-        if (became.length === 0) done(name);
+        if (became.length === 0 && !made.awaitsApproval) done(name);
         else setDrawn(made);
       },
       (reason: unknown) => {
@@ -46,10 +55,17 @@ export function Import({
     return (
       <Dialog title={t('Đã nhập quy trình', 'The procedure was taken in')} close={() => done(name)} wide>
         <p role="status">
-          {t(
-            `“${name}” đã thành bản nháp. Mỗi bước đã đổi có ghi chú nói trước đây bước làm gì.`,
-            `“${name}” is a draft now. Each step that changed has a note of what it did.`,
-          )}
+          {t(`“${name}” đã thành bản nháp.`, `“${name}” is a draft now.`)}
+          {became.length > 0 &&
+            t(
+              ' Mỗi bước đã đổi có ghi chú nói trước đây bước làm gì.',
+              ' Each step that changed has a note of what it did.',
+            )}
+          {drawn.awaitsApproval &&
+            t(
+              ' Các mẫu và quy định kèm theo đang chờ người thứ hai duyệt; đồng chí theo dõi ở mục Duyệt quyền.',
+              ' Its templates and rules wait for a second person; follow them under Approvals.',
+            )}
         </p>
         <Became importing={importing} kinds={kinds} without={lean} />
         <div className="acts">
@@ -64,11 +80,6 @@ export function Import({
     );
   return (
     <Dialog title={t('Nhập quy trình', 'Import a procedure')} close={close} wide>
-      {wrong !== '' && (
-        <p className="error" role="alert">
-          {wrong}
-        </p>
-      )}
       <p>
         {t(
           `Tệp ${file}: “${name}”, ${activitiesOf(workflow).length} bước.`,
@@ -110,6 +121,7 @@ export function Import({
         </>
       )}
       {became.length > 0 && <Became importing={importing} kinds={kinds} without={false} />}
+      {bundled !== undefined && <BundleChoice bundled={bundled} chosen={chosen} choose={setChosen} />}
       {idle > 0 && (
         <div className="choice">
           <input type="checkbox" id="import-lean" checked={lean} onChange={(event) => setLean(event.target.checked)} />
@@ -120,6 +132,11 @@ export function Import({
             )}
           </label>
         </div>
+      )}
+      {wrong !== '' && (
+        <p className="error" role="alert">
+          {wrong}
+        </p>
       )}
       <div className="acts">
         <button type="button" className="button main" disabled={busy} onClick={go}>

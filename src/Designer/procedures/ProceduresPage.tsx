@@ -1,13 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Summary } from '../api/definitions';
-import {
-  deleteDefinition,
-  exportAddress,
-  listDefinitions,
-  listPublished,
-  openDraft,
-  stepKinds,
-} from '../api/definitions';
+import { deleteDefinition, listDefinitions, listPublished, openDraft, stepKinds } from '../api/definitions';
 import { switches, takeBackIntoUse, versions } from '../api/designer';
 import { ApiFailure } from '../api/http';
 import { vocabulary } from '../api/vocabulary';
@@ -16,6 +9,7 @@ import { Failed, Loading } from '../editor/states';
 import { Icon } from '../icons/Icon';
 import type { Kinds, Option } from '../model/kinds';
 import { folded } from '../model/text';
+import { exportJson } from '../picture/exports';
 import { moment, number, t, words } from '../words/say';
 import { Import } from './Import';
 import type { Importing } from './importing';
@@ -104,6 +98,14 @@ export function ProceduresPage() {
       });
       if (typeof read === 'string') setSaid({ words: read, bad: true });
       else setImporting(read);
+    } catch (reason) {
+      setSaid({ words: sentence(reason), bad: true });
+    }
+  };
+
+  const download = async (id: string): Promise<void> => {
+    try {
+      await exportJson((await openDraft(id)).workflow);
     } catch (reason) {
       setSaid({ words: sentence(reason), bad: true });
     }
@@ -236,15 +238,15 @@ export function ProceduresPage() {
                       {each.savedBy !== undefined && <small className="soft">{each.savedBy}</small>}
                     </td>
                     <td className="row-acts">
-                      <a
+                      <button
+                        type="button"
                         className="quiet"
-                        href={exportAddress(each.definitionId, 'Latest')}
-                        download={`${each.definitionId}.json`}
+                        onClick={() => void download(each.definitionId)}
                         title={t('Lưu thành tệp', 'Save as a file')}
                         aria-label={t(`Lưu ${each.name} thành tệp`, `Save ${each.name} as a file`)}
                       >
                         <Icon name="download" />
-                      </a>
+                      </button>
                       <a
                         className="quiet"
                         href={`/designer/${encodeURIComponent(each.definitionId)}/versions`}

@@ -1,3 +1,5 @@
+import type { Bundled } from '../api/bundles';
+import { previewBundle } from '../api/bundles';
 import type { Vocabulary } from '../api/vocabulary';
 import { graphOf, layout } from '../canvas/layout';
 import { asToday, waysOf } from '../elsa/reading';
@@ -27,7 +29,11 @@ export async function readImport(file: File, house: House): Promise<Importing | 
   const content = decoded(new Uint8Array(await file.arrayBuffer()));
   if (content.trimStart().startsWith('<')) return readBpmn(content, file.name, house);
   const workflow = workflowIn(content);
-  return typeof workflow === 'string' ? workflow : lookedAt(workflow, file.name, house);
+  if (typeof workflow === 'string') return workflow;
+  const { procedureBundle, ...drawing } = workflow as Workflow & { readonly procedureBundle?: Json };
+  const importing = await lookedAt(drawing, file.name, house);
+  if (procedureBundle === undefined) return importing;
+  return { ...importing, bundled: await previewBundle(importing.workflow.definitionId, procedureBundle) };
 }
 
 /** Windows saves "Unicode" as UTF-16, with a mark at the beginning. */
@@ -104,6 +110,7 @@ export interface Importing extends FromElsa {
   readonly file: string;
   readonly over: Workflow | undefined;
   readonly changes: readonly Difference[];
+  readonly bundled?: Bundled;
 }
 
 export interface House {

@@ -80,6 +80,8 @@ public static class OwnFile
             if (root.ValueKind != JsonValueKind.Object || !root.TryGetProperty("entries", out _))
                 return null;
             var pack = root.Deserialize<Pack>(Json);
+            if (pack?.Entries.Any(entry => entry?.Kind is null || string.IsNullOrWhiteSpace(entry.Key)) == true)
+                throw new FormatException("an entry has no kind or no key");
             return pack?.FormatVersion == Format ? pack : throw new FormatException("the file is of another format");
         }
         catch (JsonException wrong)

@@ -30,6 +30,8 @@ public sealed record Scenario(
                 ?? throw new FormatException("a scenario file is empty");
             if (scenario.Cases.IsDefaultOrEmpty || scenario.Cases.Any(one => one?.Given is null || one.Steps.IsDefault))
                 throw new FormatException("a scenario has cases, each with what is given and steps");
+            if (scenario.Cases.SelectMany(one => one.Steps).Any(step => step is null))
+                throw new FormatException("a step of a scenario is empty");
             foreach (
                 var step in scenario
                     .Cases.SelectMany(one => one.Steps)

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Designing.Bundles;
 using Procedures.Api.Application.Designing.Descriptions;
 using Procedures.Api.Application.Designing.Simulator;
 
@@ -16,6 +17,8 @@ public static class DesigningRegistration
             .AddSingleton<PublishingWork>()
             .AddSingleton<VersionComparison>()
             .AddSingleton<Patterns>()
+            .AddSingleton<BundleExport>()
+            .AddSingleton<BundleImport>()
             .AddSingleton<ScenarioReview>()
             .AddSingleton<Simulations>();
 }

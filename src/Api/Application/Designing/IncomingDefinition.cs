@@ -3,6 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Procedures.Api.Application.Designing.Bundles;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -24,7 +25,16 @@ public sealed class IncomingDefinition
         throwOnInvalidBytes: true
     );
 
-    private static readonly string[] OfTheAnswer = ["links", "revision", "state", "savedAt", "savedBy", "importNotes"];
+    private static readonly string[] OfTheAnswer =
+    [
+        "links",
+        "revision",
+        "state",
+        "savedAt",
+        "savedBy",
+        "importNotes",
+        ProcedureBundle.Property,
+    ];
     private static readonly string[] OfTheVersion =
     [
         "id",

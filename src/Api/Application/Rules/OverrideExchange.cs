@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Text;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Papers;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Own;
@@ -69,8 +67,9 @@ public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clo
     {
         if (!viewer.KeepsRules())
             return (null, Refusal.NotAllowed);
-        var look = (await registers.RefreshAsync(cancel)).Look(clock.Today);
-        return Read(name, text, look) is { } lines
+        var register = await registers.RefreshAsync(cancel);
+        var look = register.Look(clock.Today);
+        return OverrideFileReader.Read(name, text, register, clock.Today, (_, _) => true) is { } lines
             ? ([.. lines.Select((line, at) => View(line, at, look, language))], null)
             : (null, Unreadable);
     }
@@ -89,8 +88,9 @@ public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clo
     {
         if (!viewer.KeepsRules())
             return (0, Refusal.NotAllowed);
-        var look = (await registers.RefreshAsync(cancel)).Look(clock.Today);
-        if (Read(name, text, look) is not { } lines)
+        var register = await registers.RefreshAsync(cancel);
+        var read = OverrideFileReader.Read(name, text, register, clock.Today, (_, at) => chosen?.Contains(at) != false);
+        if (read is not { } lines)
             return (0, Unreadable);
         var taken = lines
             .Where((line, at) => line is { Fault: null, IsKnown: false } && chosen?.Contains(at) != false)
@@ -101,7 +101,15 @@ public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clo
             return (0, tooLong);
         if (string.IsNullOrWhiteSpace(reason) && taken.Any(line => line.Reason.Length == 0))
             return (0, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
-        var refusal = await acts.AddAsync(
+        var refusal = await EnterAsync(viewer, taken, reason, cancel);
+        return refusal is null ? (taken.Length, null) : (0, refusal);
+    }
+
+    /// <summary>Enters lines that have no fault, all of them or none.</summary>
+    internal Task<Refusal?> EnterAsync(Viewer viewer, OwnProposal[] taken, string? reason, CancellationToken cancel)
+    {
+        var look = registers.Current.Look(clock.Today);
+        return acts.AddAsync(
             viewer,
             [
                 .. taken.Select(line => new OwnEntry(0, line.Kind, line.Key, line.From, line.To, line.Content)
@@ -117,7 +125,6 @@ public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clo
             seen: null,
             cancel
         );
-        return refusal is null ? (taken.Length, null) : (0, refusal);
     }
 
     /// <summary>Bytes of a file as text, whatever editor wrote it; null: it is none.</summary>
@@ -133,18 +140,6 @@ public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clo
             return reader.ReadToEnd();
         }
         catch (DecoderFallbackException)
-        {
-            return null;
-        }
-    }
-
-    private static ImmutableArray<OwnProposal>? Read(string name, string text, OwnLook look)
-    {
-        try
-        {
-            return OwnFile.Read(name, text, TemplateEngine.Compiling(look));
-        }
-        catch (FormatException)
         {
             return null;
         }

@@ -7,7 +7,12 @@ namespace Procedures.Api.Storage.Designing;
 /// <summary>A story of a procedure. <c>Author</c> is null for one that comes with the program: it is read, never written.</summary>
 public sealed record StoredScenario(string Name, string Json, string? Author, Instant? At)
 {
+    private const int LongestName = 80;
+
     public bool IsShipped => Author is null;
+
+    public static bool IsName(string name) =>
+        name.Length <= LongestName && !name.Contains('/', StringComparison.Ordinal) && !string.IsNullOrWhiteSpace(name);
 }
 
 /// <summary>The stories of each procedure: files beside its drawing, and what administrators saved.</summary>

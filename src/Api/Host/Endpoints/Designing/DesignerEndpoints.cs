@@ -45,6 +45,7 @@ internal static class DesignerEndpoints
             .Describe("UseProcedureAgain", "Take a procedure back into use");
         designer.MapEditing();
         designer.MapPublishing();
+        designer.MapBundles();
     }
 
     private static Results<NoContent, ProblemHttpResult> Answer(Refusal? refusal, HttpContext http) =>

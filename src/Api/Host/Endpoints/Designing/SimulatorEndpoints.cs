@@ -261,7 +261,7 @@ internal static class SimulatorEndpoints
         HttpContext http
     )
     {
-        if (name.Length > 80 || name.Contains('/', StringComparison.Ordinal) || string.IsNullOrWhiteSpace(name))
+        if (!StoredScenario.IsName(name))
             return Problems.Of(BadName, http);
         if (scenarios.IsShipped(id, name.Trim()))
             return Problems.Of(ReadOnly, http);

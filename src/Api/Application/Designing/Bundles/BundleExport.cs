@@ -1,0 +1,61 @@
+using System.Text.Json;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Checks;
+using Procedures.Definitions;
+using Procedures.Own;
+using Procedures.Papers;
+
+namespace Procedures.Api.Application.Designing.Bundles;
+
+/// <summary>Collects what a drawing needs in another installation. Shipped content is there already.</summary>
+public sealed class BundleExport(ReferenceDataCache registers, ScenarioStore scenarios, CaseClock clock)
+{
+    public async Task<ProcedureBundle> OfAsync(WorkflowDocument document, CancellationToken cancel)
+    {
+        var register = await registers.RefreshAsync(cancel);
+        var drawing = new Drawing(document, ReferenceDataCache.CheckFacts(register, null));
+        var entries = NeededBy(drawing, register.Look(clock.Today)).SelectMany(thing => thing.Standing);
+        var office = register.Directory.NameOf(register.Directory.Root);
+        var saved = (await scenarios.OfAsync(drawing.Definition.Id, cancel)).Where(file => !file.IsShipped);
+        return new(
+            ProcedureBundle.Format,
+            JsonElement.Parse(OwnFile.Write(OwnLayer.Empty.With(entries), office, clock.Today)),
+            saved.ToDictionary(file => file.Name, file => JsonElement.Parse(file.Json))
+        );
+    }
+
+    private static List<OwnThing> NeededBy(Drawing drawing, OwnLook look)
+    {
+        var own = OwnKinds.All.SelectMany(look.All).Where(thing => thing.Own(look.Today) is not null).ToArray();
+        var templates = TemplateTexts.On(look.Shipped, look.Layer, look.Today);
+        var needed = own.Where(IsUsed).ToList();
+        for (var next = 0; next < needed.Count; next++)
+            needed.AddRange([.. own.Except(needed).Where(other => Names(needed[next], other))]);
+        return needed;
+
+        bool IsUsed(OwnThing thing) =>
+            thing.Kind is TemplateKind
+                ? TemplateKind.UsesOf(thing.Key, templates, [drawing.Definition]).Any()
+                : thing.Kind.UsedIn(drawing, thing.Key).Any();
+    }
+
+    /// <summary>A template names its parts. Other content names posts and bodies by their ids.</summary>
+    private static bool Names(OwnThing thing, OwnThing other) =>
+        thing
+            .Standing.Select(entry => entry.Content)
+            .OfType<JsonElement>()
+            .Any(content =>
+                other.Kind switch
+                {
+                    TemplateKind => PaperTemplate
+                        .Read(TemplateKind.TextOf(content))
+                        .Parts.Any(part => part.Name == other.Key),
+                    { Id: "post" or "body" } => content
+                        .GetRawText()
+                        .Contains($"\"{other.Key}\"", StringComparison.Ordinal),
+                    _ => false,
+                }
+            );
+}

@@ -1,0 +1,159 @@
+using System.Text.Json;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Designing.Bundles;
+
+/// <summary>Imports a drawing with the items of its bundle that the administrator has seen and chosen.</summary>
+public sealed class BundleImport(
+    ReferenceDataCache registers,
+    OverrideExchange overrides,
+    ScenarioStore scenarios,
+    DefinitionWork definitions,
+    CaseClock clock
+)
+{
+    private const int MostItems = 500;
+
+    private static readonly Refusal Unreadable = new(
+        "unreadable-bundle",
+        "Không đọc được các mẫu, quy định và kịch bản kèm theo: phần này bị hỏng, quá lớn hoặc của phiên bản mới hơn.",
+        "The templates, rules and scenarios in the file cannot be read: they are damaged, too large or of a later release."
+    );
+    private static readonly Refusal Meanwhile = new(
+        "changed-meanwhile",
+        "Có người vừa sửa một mục đã chọn. Đề nghị chọn lại tệp để xem nội dung mới.",
+        "Somebody has just changed a chosen item. Choose the file again to see it."
+    );
+
+    private sealed record Contents(BundledOverride[] Overrides, BundledScenario[] Scenarios)
+    {
+        public BundleItemView[] Views =>
+            [.. Overrides.Select(item => item.View), .. Scenarios.Select(item => item.View)];
+    }
+
+    /// <summary>Writes nothing.</summary>
+    public async Task<(BundleItemView[]? Items, Refusal? Refusal)> PreviewAsync(
+        string procedure,
+        JsonElement? bundle,
+        Language language,
+        CancellationToken cancel
+    ) =>
+        await ReadAsync(procedure, bundle, _ => true, language, cancel) is { } contents
+            ? (contents.Views, null)
+            : (null, Unreadable);
+
+    /// <summary>
+    /// Checks everything before it writes. The overrides come last and as an act of their own, because they may wait
+    /// for a second person. The same request again completes an interrupted import.
+    /// </summary>
+    /// <param name="chosen">the revision that the preview showed, by the id of the item</param>
+    public async Task<(BundleImported? Imported, Refusal? Refusal)> ImportAsync(
+        IncomingDefinition drawing,
+        JsonElement? bundle,
+        IReadOnlyDictionary<string, string> chosen,
+        bool overwrite,
+        Viewer viewer,
+        Language language,
+        CancellationToken cancel
+    )
+    {
+        var procedure = drawing.DefinitionId ?? "";
+        if (procedure.Length == 0 || !ForeignIds.IsOurs(procedure))
+            return (null, DefinitionRefusals.BadId(procedure));
+        if (await ReadAsync(procedure, bundle, chosen.ContainsKey, language, cancel) is not { } contents)
+            return (null, Unreadable);
+        foreach (var item in contents.Views.Where(IsTaken))
+        {
+            if (item.Fault is { } fault)
+                return (
+                    null,
+                    new(
+                        "faulty-item",
+                        $"Không nhập được “{item.Name}”. {fault}",
+                        $"“{item.Name}” cannot be imported. {fault}"
+                    )
+                );
+            if (item.Revision != chosen[item.Id])
+                return (null, Meanwhile);
+        }
+
+        if ((await definitions.ImportAsync(drawing, null, overwrite, viewer, cancel)).Refusal is { } notSaved)
+            return (null, notSaved);
+        var files = contents
+            .Scenarios.Where(item => IsTaken(item.View))
+            .ToDictionary(item => item.Name, item => item.Json);
+        if (files.Count > 0)
+            await scenarios.SaveAsync(procedure, files, viewer.Name, CancellationToken.None);
+        var lines = contents.Overrides.Where(item => IsTaken(item.View)).SelectMany(item => item.Lines).ToArray();
+        var reason = $"Nhập cùng quy trình “{drawing.Name}”";
+        var refusal =
+            lines.Length == 0 ? null : await overrides.EnterAsync(viewer, lines, reason, CancellationToken.None);
+        var waits = refusal?.Code == TwoPersonRule.Waits.Code;
+        return refusal is null || waits ? (new(procedure, waits), null) : (null, refusal);
+
+        bool IsTaken(BundleItemView item) => chosen.ContainsKey(item.Id) && !item.Same;
+    }
+
+    private async Task<Contents?> ReadAsync(
+        string procedure,
+        JsonElement? json,
+        Func<string, bool> isChosen,
+        Language language,
+        CancellationToken cancel
+    )
+    {
+        if (Parse(json) is not { } bundle)
+            return null;
+        var register = await registers.RefreshAsync(cancel);
+        var read = OverrideFileReader.Read(
+            "bundle.json",
+            bundle.Overrides.GetRawText(),
+            register,
+            clock.Today,
+            (line, _) => isChosen(BundledOverride.IdOf(line))
+        );
+        if (read is not { } lines)
+            return null;
+        var look = register.Look(clock.Today);
+        var items = lines.OrderBy(line => line.From).GroupBy(BundledOverride.IdOf);
+        var here = (await scenarios.OfAsync(procedure, cancel)).ToDictionary(file => file.Name);
+        return new(
+            [.. items.Select(item => BundledOverride.Of([.. item], look, language))],
+            [
+                .. bundle.Scenarios.Select(file =>
+                    BundledScenario.Of(file.Key, file.Value, here.GetValueOrDefault(file.Key), language)
+                ),
+            ]
+        );
+    }
+
+    private static ProcedureBundle? Parse(JsonElement? json)
+    {
+        try
+        {
+            var bundle = json?.Deserialize<ProcedureBundle>(JsonSerializerOptions.Web);
+            return
+                bundle is { FormatVersion: ProcedureBundle.Format, Scenarios.Count: <= MostItems }
+                && IsWithinLimits(bundle.Overrides)
+                ? bundle
+                : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    private static bool IsWithinLimits(JsonElement file) =>
+        file.ValueKind == JsonValueKind.Object
+        && file.GetRawText().Length <= OverrideExchange.MostBytes
+        && file.TryGetProperty("entries", out var entries)
+        && entries.ValueKind == JsonValueKind.Array
+        && entries.GetArrayLength() <= MostItems;
+}

@@ -1,0 +1,76 @@
+using System.Text.Json;
+using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Shared;
+using Procedures.Own;
+
+namespace Procedures.Api.Application.Designing.Bundles;
+
+/// <summary>One template, rule or post of a bundle.</summary>
+/// <param name="Lines">what importing it enters</param>
+internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<OwnProposal> Lines)
+{
+    public static string IdOf(OwnProposal line) => $"{line.Kind}/{line.Key}";
+
+    /// <param name="lines">all lines about the item, by first day</param>
+    public static BundledOverride Of(OwnProposal[] lines, OwnLook look, Language language)
+    {
+        var first = lines[0];
+        var kind = OwnKinds.Find(first.Kind);
+        var revision = string.Join(',', look.Layer.Standing(first.Kind, first.Key).Select(entry => entry.Number));
+        var view = new BundleItemView(IdOf(first), kind?.Name.In(language) ?? first.Kind, first.Key, revision)
+        {
+            Fault = lines.FirstOrDefault(line => line.Fault is not null)?.Fault?.In(language),
+        };
+        if (kind is null || view.Fault is not null)
+            return new(view, []);
+
+        // A province's value has its own key, but it replaces the country's value.
+        var existing = look.Find(kind, first.Key) ?? look.Find(kind, kind.CountsBy(first.Key) ?? first.Key);
+        var here = existing?.Shown(look.Today).Content;
+        var changes = existing is null ? [.. lines] : ChangesOf(lines, kind, look);
+        var named = lines.LastOrDefault(line => line.Content is not null)?.Content ?? here;
+        view = view with
+        {
+            Name = named is null ? first.Key : kind.NameOf(first.Key, named.Value).In(language),
+            Exists = existing is not null,
+            Same = changes.Count == 0,
+            Here = here is null ? null : Words(here),
+            InFile = [.. changes.Select(line => $"{Words(line.Content)} ({Period(line).In(language)})")],
+        };
+        return new(view, changes);
+
+        string Words(JsonElement? content) =>
+            (content is { } said ? kind.Words(first.Key, said, look) : new Text("Dùng lại bản gốc", "As shipped")).In(
+                language
+            );
+    }
+
+    /// <summary>
+    /// A rule keeps the dates of its legal basis. A template changes from today, so earlier papers print as before.
+    /// The file's content also starts today where a later entry of this office would hide it.
+    /// </summary>
+    private static List<OwnProposal> ChangesOf(OwnProposal[] lines, OwnKind kind, OwnLook look)
+    {
+        var today = look.Today;
+        var changes = lines.Where(line => !line.IsKnown && (kind.HasBasis || line.From > today)).ToList();
+        if (
+            lines.LastOrDefault(line => line.From <= today && !(line.To < today)) is not { Content: { } wanted } current
+        )
+            return changes;
+        var after = look.Layer.With(OverrideFileReader.EntriesOf(changes, look.Layer));
+        if (
+            after.At(current.Kind, current.Key, today)?.Content is not { } holding
+            || !JsonElement.DeepEquals(holding, wanted)
+        )
+            changes.Add(current with { From = today });
+        return changes;
+    }
+
+    private static Text Period(OwnProposal line)
+    {
+        var from = Written.Date(line.From);
+        return line.To is { } to
+            ? new($"từ {from} đến {Written.Date(to)}", $"from {from} to {Written.Date(to)}")
+            : new($"từ {from}", $"from {from}");
+    }
+}

@@ -1,0 +1,51 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Procedures.Api.Storage.Designing;
+using Procedures.Simulation;
+
+namespace Procedures.Api.Application.Designing.Bundles;
+
+/// <summary>One scenario of a bundle.</summary>
+/// <param name="Json">what importing it saves</param>
+internal sealed record BundledScenario(BundleItemView View, string Name, string Json)
+{
+    private static readonly Text Kind = new("Kịch bản chạy thử", "Scenario");
+    private static readonly Text Unreadable = new(
+        "Không đọc được tên hoặc nội dung của kịch bản này.",
+        "The name or the content of this scenario cannot be read."
+    );
+    private static readonly Text InRealCell = new(
+        "Kịch bản này dùng một chi bộ thật của nơi xuất tệp; ở đây có thể không chạy đúng.",
+        "It plays in a real cell of the exporting office and may fail here."
+    );
+
+    public static BundledScenario Of(string name, JsonElement content, StoredScenario? here, Language language)
+    {
+        var json = JsonSerializer.Serialize(content);
+        var revision = here is null ? "" : Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(here.Json)));
+        var view = new BundleItemView($"scenario/{name}", Kind.In(language), name, revision);
+        if (!StoredScenario.IsName(name) || Read(json) is not { } scenario)
+            return new(view with { Fault = Unreadable.In(language) }, name, json);
+        view = view with
+        {
+            Name = string.IsNullOrWhiteSpace(scenario.Name) ? name : scenario.Name,
+            Exists = here is not null,
+            Same = here is not null && JsonElement.DeepEquals(JsonElement.Parse(here.Json), content),
+            Warning = scenario.Cases.Any(variant => variant.Given.Unit is not null) ? InRealCell.In(language) : null,
+        };
+        return new(view, name, json);
+    }
+
+    private static Scenario? Read(string json)
+    {
+        try
+        {
+            return Scenario.Read(json);
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
+    }
+}

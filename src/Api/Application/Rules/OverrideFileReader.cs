@@ -1,0 +1,61 @@
+using System.Collections.Immutable;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Storage.Rules;
+using Procedures.Own;
+
+namespace Procedures.Api.Application.Rules;
+
+/// <summary>Judges the lines of a file of overrides together: a template may use a part from the same file.</summary>
+internal static class OverrideFileReader
+{
+    /// <summary>Each round resolves one more level of lines that need other lines.</summary>
+    private const int MostRounds = 10;
+
+    /// <summary>Null: the file cannot be read.</summary>
+    /// <param name="isChosen">whether the line at this position will be entered, so that others may rely on it</param>
+    public static ImmutableArray<OwnProposal>? Read(
+        string name,
+        string text,
+        ReferenceData register,
+        DateOnly today,
+        Func<OwnProposal, int, bool> isChosen
+    )
+    {
+        try
+        {
+            var alone = JudgedIn(register);
+            var together = alone;
+            var accepted = new SortedSet<int>();
+            for (var round = 0; round < MostRounds; round++)
+            {
+                var before = accepted.Count;
+                accepted.UnionWith(
+                    Enumerable.Range(0, alone.Length).Where(at => together[at].Fault is null && isChosen(alone[at], at))
+                );
+                if (accepted.Count == before)
+                    break;
+                together = JudgedIn(register.With(EntriesOf(accepted.Select(at => alone[at]), register.Own)));
+            }
+            return [.. alone.Zip(together, (line, judged) => line with { Fault = judged.Fault })];
+        }
+        catch (Exception wrong)
+            when (wrong is FormatException or InvalidOperationException or ArgumentException or NotSupportedException)
+        {
+            return null;
+        }
+
+        ImmutableArray<OwnProposal> JudgedIn(ReferenceData data) =>
+            OwnFile.Read(name, text, TemplateEngine.Compiling(data.Look(today)));
+    }
+
+    /// <summary>The lines as the next entries of a layer.</summary>
+    public static IEnumerable<OwnEntry> EntriesOf(IEnumerable<OwnProposal> lines, OwnLayer layer) =>
+        lines.Select(
+            (line, at) =>
+                new OwnEntry(layer.Last + 1 + at, line.Kind, line.Key, line.From, line.To, line.Content)
+                {
+                    Basis = line.Basis,
+                    State = line.State,
+                }
+        );
+}

@@ -1,0 +1,83 @@
+using System.Text.Json;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Designing.Bundles;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+
+namespace Procedures.Api.Host.Endpoints.Designing;
+
+/// <summary>Moves a procedure between installations with its templates, rule values and scenarios.</summary>
+internal static class BundleEndpoints
+{
+    public sealed record BundleExportRequest(JsonElement? Definition);
+
+    public sealed record BundlePreviewRequest(string? DefinitionId, JsonElement? Bundle);
+
+    public sealed record BundlePreview(IReadOnlyList<BundleItemView> Items);
+
+    /// <param name="Chosen">the items to import: the revision that the preview showed, by id</param>
+    /// <param name="Overwrite">whether the drawing may replace a draft</param>
+    public sealed record BundleImportRequest(
+        JsonElement? Definition,
+        JsonElement? Bundle,
+        Dictionary<string, string>? Chosen,
+        bool? Overwrite
+    );
+
+    public static void MapBundles(this RouteGroupBuilder designer)
+    {
+        var bundles = designer.MapGroup("bundles").WithMetadata(LargeDrawing.Limit);
+        bundles.MapPost("export", Export).Describe("ExportBundle", "The overrides and scenarios that a drawing needs");
+        bundles.MapPost("preview", Preview).Describe("PreviewBundle", "What a bundle would add or replace");
+        bundles.MapPost("import", Import).Describe("ImportBundle", "Import a drawing with chosen items of its bundle");
+    }
+
+    private static async Task<Results<Ok<ProcedureBundle>, ProblemHttpResult>> Export(
+        BundleExportRequest request,
+        BundleExport bundles,
+        HttpContext http
+    ) =>
+        CheckEndpoints.Read(request.Definition, out var document) is { } refusal
+            ? Problems.Of(refusal, http)
+            : TypedResults.Ok(await bundles.OfAsync(document!, http.RequestAborted));
+
+    private static async Task<Results<Ok<BundlePreview>, ProblemHttpResult>> Preview(
+        BundlePreviewRequest request,
+        BundleImport bundles,
+        Asking asking,
+        HttpContext http
+    )
+    {
+        var (items, refusal) = await bundles.PreviewAsync(
+            request.DefinitionId ?? "",
+            request.Bundle,
+            asking.Language,
+            http.RequestAborted
+        );
+        return refusal is null ? TypedResults.Ok(new BundlePreview(items!)) : Problems.Of(refusal, http);
+    }
+
+    private static async Task<Results<Ok<BundleImported>, ProblemHttpResult>> Import(
+        BundleImportRequest request,
+        BundleImport bundles,
+        Asking asking,
+        HttpContext http
+    )
+    {
+        var json = request.Definition?.GetRawText() ?? "{}";
+        if (!IncomingDefinition.TryRead(json, imported: true, out var drawing, out var unread))
+            return Problems.Of(unread, http);
+        var (imported, refusal) = await bundles.ImportAsync(
+            drawing,
+            request.Bundle,
+            request.Chosen ?? [],
+            request.Overwrite ?? false,
+            asking.Viewer,
+            asking.Language,
+            http.RequestAborted
+        );
+        return refusal is null ? TypedResults.Ok(imported) : Problems.Of(refusal, http);
+    }
+}

@@ -1,0 +1,54 @@
+import type { Json } from '../model/json';
+import type { Workflow } from '../model/workflow';
+import { ApiFailure, post } from './http';
+
+/** A bundle holds the templates, rule values and scenarios that travel with a drawing. Only the server reads it. */
+const root = '/api/designer/bundles';
+
+export interface BundleItem {
+  readonly id: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly revision: string;
+  readonly exists: boolean;
+  readonly same: boolean;
+  readonly here?: string | null;
+  readonly inFile: readonly string[];
+  readonly warning?: string | null;
+  readonly fault?: string | null;
+}
+
+export interface Bundled {
+  readonly bundle: Json;
+  readonly items: readonly BundleItem[];
+  /** Why none of the bundle can be imported. The drawing still can. */
+  readonly fault?: string;
+}
+
+export interface Imported {
+  readonly definitionId: string;
+  readonly awaitsApproval?: boolean;
+}
+
+export const bundleOf = (definition: Workflow): Promise<Json> => post(`${root}/export`, { definition });
+
+export async function previewBundle(definitionId: string, bundle: Json): Promise<Bundled> {
+  try {
+    const { items } = await post<Pick<Bundled, 'items'>>(`${root}/preview`, { definitionId, bundle });
+    return { bundle, items };
+  } catch (reason) {
+    if (reason instanceof ApiFailure && reason.code === 'unreadable-bundle')
+      return { bundle, items: [], fault: reason.message };
+    throw reason;
+  }
+}
+
+export function importBundle(
+  definition: Workflow,
+  bundle: Json,
+  items: readonly BundleItem[],
+  overwrite: boolean,
+): Promise<Imported> {
+  const chosen = Object.fromEntries(items.map((item) => [item.id, item.revision]));
+  return post(`${root}/import`, { definition, bundle, chosen, overwrite });
+}
