@@ -343,6 +343,17 @@ public sealed record Visit(int Count, string Outcome, DateOnly EventDate, Instan
                 : null
         );
 
+    /// <summary>What was typed at a path, or else what the step found there.</summary>
+    internal Value ValueAt(string path, Node? step)
+    {
+        if (Value.At(Data, path) is { IsEmpty: false } typed)
+            return typed;
+        var stored = Found is { } found ? Value.At(found, path) : Value.Empty;
+        if (stored.Number is null || step is not HumanStep human)
+            return stored;
+        return human.Paths.FirstOrDefault(known => known.Path == path)?.Read(stored) ?? stored;
+    }
+
     /// <summary>The same in words, with its arithmetic.</summary>
     public Text? Words { get; init; }
     public Seat? Seat { get; init; }
@@ -406,6 +417,17 @@ public sealed record DossierState(
         Checked = "checked",
         Expired = "expired",
         LapsedState = "lapsed";
+
+    public static Text NameOf(string state) =>
+        state switch
+        {
+            None => new("Chưa có", "Missing"),
+            Have => new("Đã có, chưa kiểm tra", "Received, not checked"),
+            Checked => new("Đã kiểm tra", "Checked"),
+            Expired => new("Hết hạn", "Expired"),
+            LapsedState => new("Hết hiệu lực", "Lapsed"),
+            _ => new(state),
+        };
 }
 
 /// <summary>A paper issued by the case. A lapsed one keeps its number, which is never used again.</summary>

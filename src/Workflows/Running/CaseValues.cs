@@ -177,9 +177,7 @@ internal sealed class CaseValues(
             "outcome" => Value.Of(visit.Outcome),
             "eventDate" => Value.Of(visit.EventDate),
             "handler" => Organisation(visit.Handler ?? State.Organisation),
-            _ => Value.At(visit.Data, rest) is { IsEmpty: false } given ? given
-            : visit.Found is { } found ? Value.At(found, rest)
-            : Value.Empty,
+            _ => visit.ValueAt(rest, run.Definition.Nodes.GetValueOrDefault(id)),
         };
     }
 

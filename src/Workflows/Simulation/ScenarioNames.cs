@@ -39,13 +39,26 @@ internal sealed class ScenarioNames(SimulatedCase? @case)
     public string Field(string step, string id) =>
         Quoted(HumanStepOf(step)?.Fields.FirstOrDefault(field => field.Id == id)?.Label, id);
 
+    public string Option(string step, string field, string value) =>
+        HumanStepOf(step)?.Field(field)?.Options.FirstOrDefault(option => option.Id == value)?.Label.Vi ?? Value(value);
+
+    /// <param name="move">the step, its old due day and its new one, with spaces between them</param>
+    public string Move(string move) =>
+        move.Split(' ') is [var step, var before, var after]
+            ? $"{Step(step)} từ {Value(before)} sang {Value(after)}"
+            : move;
+
     public string Result(string id)
     {
         var end = Drawing?.Nodes.Values.OfType<FinishNode>().FirstOrDefault(end => end.Result == id);
         return Quoted(end?.Label ?? PeriodEnds.NameOf(id), id);
     }
 
-    public string Paper(string code) => Quoted(Drawing?.Papers.FirstOrDefault(paper => paper.Code == code)?.Name, code);
+    public string Paper(string code) =>
+        Quoted(
+            Drawing?.Papers.FirstOrDefault(paper => paper.Code == code)?.Name ?? Drawing?.DossierLine(code)?.Name,
+            code
+        );
 
     public string Refused(string? step, Refusal refusal)
     {
@@ -62,6 +75,12 @@ internal sealed class ScenarioNames(SimulatedCase? @case)
     }
 
     public static string Record(string id) => Quoted(RecordKinds.All.FirstOrDefault(kind => kind.Id == id)?.Name, id);
+
+    public static string RecordValue(string record, string id)
+    {
+        var values = RecordKinds.All.Where(kind => kind.Id == record).SelectMany(kind => kind.Values);
+        return Quoted(values.FirstOrDefault(value => value.Id == id).Name, id);
+    }
 
     public static string RegisterField(string id) =>
         Quoted(MemberField.All.FirstOrDefault(field => field.Id == id)?.Name, id);
@@ -83,6 +102,7 @@ internal sealed class ScenarioNames(SimulatedCase? @case)
             true => "có",
             false => "không",
             DateOnly day => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture),
+            string text when Definitions.Value.Of(text).Day is { } day => Value(day),
             _ => $"{value}",
         };
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using Procedures.Definitions;
+using Procedures.Organisations;
 
 namespace Procedures.Simulation;
 
@@ -18,9 +19,10 @@ public sealed partial class ScenarioRun
         /// <summary>Gives the name of a value that is an id.</summary>
         public Func<string, string> NameOf { get; init; } = ScenarioNames.Value;
 
-        public string Say(object? value) =>
+        public string Say(object? value, OrganisationDirectory organisations) =>
             value switch
             {
+                OrganisationId id => organisations.NameOf(id),
                 string id => NameOf(id),
                 string[] ids => ScenarioNames.Value(string.Join(", ", ids.Select(NameOf))),
                 _ => ScenarioNames.Value(value),
@@ -43,10 +45,11 @@ public sealed partial class ScenarioRun
 
     private void Differs(Topic topic, object? expected, object? found)
     {
+        var organisations = Province.Organisations;
         JsonElement? written = found is null || topic.IsConverted ? null : JsonSerializer.SerializeToElement(found);
         Fail(
             $"{topic.English} is {Print(found)}, not {Print(expected)}",
-            $"{topic.Vietnamese}: {topic.Say(found)}; kịch bản ghi {topic.Say(expected)}.",
+            $"{topic.Vietnamese}: {topic.Say(found, organisations)}; kịch bản ghi {topic.Say(expected, organisations)}.",
             new(topic.Path, written)
         );
     }

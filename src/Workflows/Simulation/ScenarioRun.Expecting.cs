@@ -98,7 +98,11 @@ public sealed partial class ScenarioRun
             );
         if (expected.Moves is { } moves)
             SameSet(
-                new(["moves"], "what the calendar moves", "Các hạn đổi theo lịch làm việc") { IsConverted = true },
+                new(["moves"], "what the calendar moves", "Các hạn đổi theo lịch làm việc")
+                {
+                    IsConverted = true,
+                    NameOf = Names.Move,
+                },
                 moves.Select(move => $"{move.Of} {move.From:yyyy-MM-dd} {move.To:yyyy-MM-dd}"),
                 moved
                     .Where(move => moves.Any(one => one.Of == move.Of))
@@ -152,7 +156,7 @@ public sealed partial class ScenarioRun
                 )
                 {
                     IsConverted = true,
-                    NameOf = value => value == NoForm ? "bước chưa mở" : ScenarioNames.Value(value),
+                    NameOf = value => value == NoForm ? "bước chưa mở" : Names.Option(step, field.Name, value),
                 },
                 Value.From(JsonSerializer.SerializeToElement(Named(field.Value))).Print(),
                 OfferOf(step, null) is { } offer ? Value.At(offer.Prefill, field.Name).Print() : NoForm
@@ -351,7 +355,10 @@ public sealed partial class ScenarioRun
         }
         foreach (var (code, state) in expected.Dossier ?? ImmutableSortedDictionary<string, string>.Empty)
             Same(
-                new(["dossier", code], $"the line {code}", $"Tình trạng giấy tờ {Names.Paper(code)}"),
+                new(["dossier", code], $"the line {code}", $"Tình trạng giấy tờ {Names.Paper(code)}")
+                {
+                    NameOf = id => DossierState.NameOf(id).Vi,
+                },
                 state,
                 Current.State.Dossier.GetValueOrDefault(code)?.State
             );
@@ -373,6 +380,7 @@ public sealed partial class ScenarioRun
                     )
                     {
                         IsConverted = property.Name == "cell",
+                        NameOf = value => RegisteredName(property.Name, value),
                     },
                     property.Value.ValueKind == JsonValueKind.Null ? null
                         : property.Name == "cell" ? Place(property.Value.GetString()!)?.ToString()
@@ -417,10 +425,11 @@ public sealed partial class ScenarioRun
                     new(
                         ["records", at, "values", value.Name],
                         $"{record.Record}.{value.Name}",
-                        $"Nội dung ghi ở mục {name}"
+                        $"{ScenarioNames.RecordValue(record.Record, value.Name)} ở mục {name}"
                     )
                     {
                         IsConverted = true,
+                        NameOf = GradeName,
                     },
                     Value.From(value.Value).Print(),
                     Value.At(noted.Data, value.Name).Print()
@@ -470,7 +479,14 @@ public sealed partial class ScenarioRun
                 table.Decider
             );
         if (competence.Body is { } body)
-            Same(new(["competence", "body"], "the body", "Tập thể quyết định"), body, table.DeciderBody);
+            Same(
+                new(["competence", "body"], "the body", "Tập thể quyết định")
+                {
+                    NameOf = id => Province.Organisations.Bodies.NameOf(id),
+                },
+                body,
+                table.DeciderBody
+            );
         if (competence.Needed is { } needed)
             Same(
                 new(["competence", "needed"], "votes needed", "Số phiếu cần có"),
@@ -482,6 +498,23 @@ public sealed partial class ScenarioRun
                     )
             );
     }
+
+    private string GradeName(string value)
+    {
+        var grades = Province
+            .Rules.All.Select(rule => rule.Content)
+            .OfType<Rules.GradesRule>()
+            .SelectMany(rule => rule.Grades);
+        return grades.FirstOrDefault(grade => grade.Id == value)?.Vi ?? ScenarioNames.Value(value);
+    }
+
+    private string RegisteredName(string property, string value) =>
+        property switch
+        {
+            "state" => MemberStates.NameOf(value),
+            "cell" when Value.Of(value).Whole is { } cell => Province.Organisations.NameOf(new OrganisationId(cell)),
+            _ => ScenarioNames.Value(value),
+        };
 
     private static string? Registered(MemberRecord row, string property) =>
         property switch

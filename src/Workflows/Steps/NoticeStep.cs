@@ -74,7 +74,7 @@ internal static class NoticeKind
                 InputEditor.Path,
                 "Mỗi dòng một thư",
                 "One for each row",
-                "Đường dẫn đến các dòng; người nhận và nội dung theo từng dòng (row.…); để trống: một thư chung",
+                "Đường dẫn đến các dòng; người nhận và nội dung theo từng dòng; để trống: một thư chung",
                 "A path to rows; each mail is to whom its row names and says what stands there (row.…); empty: one for all"
             ),
         ],

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
@@ -20,6 +21,12 @@ public sealed record RecordPath(string Path, string Type, Text Label)
 
     /// <summary>Name of a list that is drawn at the step: there is such a path for each of its items, with the item's id and words where this one says <c>{id}</c> and <c>{name}</c>.</summary>
     public string? EachOf { get; init; }
+
+    /// <summary>The number is a share. It is stored as 0.5 and printed as "50 %".</summary>
+    internal bool IsShare { get; init; }
+
+    /// <summary>Gives a stored value the meaning that JSON cannot hold.</summary>
+    public Value Read(Value stored) => IsShare && stored.Number is { } share ? Value.Share(share, 1) : stored;
 
     /// <summary>That of one item.</summary>
     internal RecordPath Of(string id, Text name) =>

@@ -156,6 +156,26 @@ public sealed class MeetingTests
     }
 
     [Fact]
+    public void The_share_that_attended_is_a_number_in_conditions_and_a_percentage_in_texts()
+    {
+        var drawn = new Drawn()
+            .Activity("meeting", "Procedures.Meeting", Drawing + "}")
+            .Decision("few", """{"field":"meeting.share","op":"is","value":0.85}""")
+            .Activity(
+                "tell",
+                "Procedures.Notice",
+                """{"to":[{"role":"cell-secretary","of":"cell"}],"mail":{"subject":{"vi":"Dự họp"},"text":{"vi":"{meeting.attended} người, đạt {meeting.share}."}}}"""
+            )
+            .Finish("end")
+            .Lines("meeting.held > few, few.True > tell, tell.Done > end, few.False > end, meeting.not-held > end");
+        var @case = Unopened(drawn.Read());
+        @case.Open();
+        @case.On("12-03-2026").Completes("meeting", data: Result(absent: Members(3)));
+        @case.Events.OfType<NoticeSent>().Single().Body.Vi.ShouldBe("17 người, đạt 85 %.");
+        @case.State.Visits["meeting"].Record!.Value.GetProperty("share").GetRawText().ShouldBe("0.85");
+    }
+
+    [Fact]
     public void Quorum_that_is_lost_in_the_middle_leaves_nothing_adopted_and_the_meeting_is_held_again()
     {
         var @case = Opened().On("12-03-2026").TimePasses();

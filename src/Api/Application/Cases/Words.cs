@@ -25,16 +25,7 @@ internal static class Words
             CaseStatus.Withdrawn => "withdrawn",
         };
 
-    public static string Dossier(string state, ViewContext context) =>
-        state switch
-        {
-            DossierState.None => context.Say("Chưa có", "Missing"),
-            DossierState.Have => context.Say("Đã có, chưa kiểm tra", "Received, not checked"),
-            DossierState.Checked => context.Say("Đã kiểm tra", "Checked"),
-            DossierState.Expired => context.Say("Hết hạn", "Expired"),
-            DossierState.LapsedState => context.Say("Hết hiệu lực", "Lapsed"),
-            _ => state,
-        };
+    public static string Dossier(string state, ViewContext context) => context.Say(DossierState.NameOf(state));
 
     /// <summary>The name of the case's end: the label of the finish node that gave it.</summary>
     public static string? Outcome(CaseState @case, Definition definition, ViewContext context) =>

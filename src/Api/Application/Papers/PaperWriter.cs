@@ -286,7 +286,7 @@ public sealed class PaperWriter(
                     words,
                     path.Path,
                     path.Columns.IsEmpty
-                        ? Said(path, value)
+                        ? Said(path, path.Read(value))
                         : value
                             .Items.OfType<ObjectValue>()
                             .Select(row =>

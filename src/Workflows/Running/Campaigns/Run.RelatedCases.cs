@@ -125,11 +125,13 @@ internal sealed partial class Run
             );
     }
 
-    private Value SaidIn(RelatedCase one, string step, string path) =>
-        Behind(one, step) is not { } visit ? Value.Empty
-        : Value.At(visit.Data, path) is { IsEmpty: false } given ? given
-        : visit.Found is { } found ? Value.At(found, path)
-        : Value.Empty;
+    private Value SaidIn(RelatedCase one, string step, string path)
+    {
+        if (Behind(one, step) is not { } visit)
+            return Value.Empty;
+        var drawing = facts.Drawings?.Invoke(one.Case!.DefinitionVersion);
+        return visit.ValueAt(path, drawing?.Nodes.GetValueOrDefault(step));
+    }
 
     private Campaign? CampaignOf(RelatedCase one) =>
         one is { Version: { } version, Step: { } step }

@@ -259,9 +259,7 @@ internal sealed partial class Run
         {
             "outcome" => Value.Of(visit.Outcome),
             "eventDate" => Value.Of(visit.EventDate),
-            _ => Value.At(visit.Data, field) is { IsEmpty: false } typed ? typed
-            : visit.Found is { } found ? Value.At(found, field)
-            : Value.Empty,
+            _ => visit.ValueAt(field, definition.Nodes.GetValueOrDefault(step)),
         };
 
         // one that has not come to the step yet says nothing of it

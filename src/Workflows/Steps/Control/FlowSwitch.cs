@@ -56,7 +56,7 @@ internal static class FlowSwitchKind
         "Elsa.FlowSwitch",
         new("Chọn nhánh", "Switch"),
         new(
-            "Nhiều trường hợp, mỗi trường hợp một cổng; không có trường hợp nào đúng thì ra Default.",
+            "Nhiều trường hợp, mỗi trường hợp một cổng; không có trường hợp nào đúng thì đi lối “Còn lại”.",
             "Several cases, a port each; Default when none holds."
         ),
         (activity, id, label) =>

@@ -463,7 +463,7 @@ internal static class SubCasesKind
                     InputEditor.Text,
                     "Loại ghi nhận",
                     "Kind of record",
-                    "Ví dụ: rating",
+                    "Ví dụ: xếp loại",
                     "For example: rating"
                 ),
                 StepInput.Json(
@@ -685,7 +685,7 @@ internal static class SubCasesKind
                         InputEditor.Text,
                         "Lấy từ",
                         "Taken from",
-                        "organisation.…, hoặc bước.trường của hồ sơ con",
+                        "Thông tin của tổ chức, hoặc một trường của hồ sơ con",
                         "organisation.…, or step.field of the sub-case"
                     ),
                     StepInput.Text(

@@ -406,7 +406,7 @@ internal static class GradedVoteKind
                 InputEditor.Path,
                 "Mức đề nghị trên danh sách",
                 "Grade on a list",
-                "Đường dẫn, ví dụ appraisal.proposed",
+                "Trường ghi mức được đề nghị",
                 "A path, as appraisal.proposed"
             ),
             Quota.Input,

@@ -93,7 +93,7 @@ public sealed record Quota(string Rule, string Grade, Term Group)
             InputEditor.Text,
             "Mức",
             "Grade",
-            "Mã mức, ví dụ excellent",
+            "Mức xếp loại bị giới hạn",
             "Id of the grade, as excellent"
         ),
         StepInput.Json(
@@ -133,7 +133,7 @@ public sealed record Quota(string Rule, string Grade, Term Group)
             InputEditor.Path,
             "Xếp theo điểm",
             "Ordered by points",
-            "Đường dẫn tới điểm, ví dụ appraisal.points",
+            "Trường ghi điểm",
             "A path, as appraisal.points"
         ),
         StepInput.Text(

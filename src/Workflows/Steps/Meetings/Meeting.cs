@@ -446,7 +446,7 @@ internal static class MeetingKind
                 InputEditor.Rule,
                 "Thời lượng tối thiểu",
                 "Least minutes",
-                "Mã quy định; ngắn hơn vẫn tính, có ghi chú. Đọc từ trường length",
+                "Mã quy định; ngắn hơn vẫn tính, có ghi chú. So với thời gian họp đã ghi",
                 "A rule id; a shorter meeting counts and is called short. Read from the field length"
             ),
             StepInput.Text(
@@ -454,7 +454,7 @@ internal static class MeetingKind
                 InputEditor.Rule,
                 "Thời lượng khi kết hợp",
                 "Least minutes when combined",
-                "Mã quy định, khi trường combined là Có",
+                "Mã quy định, khi họp kết hợp",
                 "A rule id, where the field combined says yes"
             ),
             StepInput.Object(

@@ -190,7 +190,7 @@ public static class MeetingFields
         new("due", "number", new("Số người phải dự", "Expected")),
         new("excused", "number", new("Vắng có lý do", "Absent with reason")),
         new("absent", "number", new("Vắng không lý do", "Absent without reason")),
-        new("share", "number", new("Tỷ lệ dự họp", "Share that attended")),
+        new("share", "number", new("Tỷ lệ dự họp", "Share that attended")) { IsShare = true },
         new(
             "longestAbsence",
             "number",
