@@ -27,7 +27,18 @@ export interface Vocabulary {
   readonly operators: readonly Option[];
   /** By which papers may be printed. */
   readonly templates?: readonly Option[];
+  readonly builtIn?: BuiltInNames;
   readonly today: string;
+}
+
+/** Names for the ids that a drawing uses and does not define itself. */
+interface BuiltInNames {
+  /** By type of step. */
+  readonly paths: Readonly<
+    Record<string, readonly { readonly path: string; readonly label: Text; readonly options: readonly Option[] }[]>
+  >;
+  /** By the name of a property. */
+  readonly values: Readonly<Record<string, readonly Option[]>>;
 }
 
 export interface RuleValue {

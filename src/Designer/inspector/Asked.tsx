@@ -10,12 +10,13 @@ import { t } from '../words/say';
 import { useDrawn } from './drawn';
 import type { Frame } from './frame';
 import { FrameContext, useFrame } from './frame';
+import { Loading } from './Loading';
 
 /** Where a property speaks of others than this case, what can be chosen is theirs first: who may be in a scope, or the case that was opened. */
 export function Asked({ of, children }: { readonly of: Whom; readonly children: ReactNode }) {
   const frame = useFrame();
   const activity = frame.step === undefined ? undefined : activityOf(frame.workflow, frame.step);
-  const opened = useDrawn(
+  const { found: opened, isLoading } = useDrawn(
     activity === undefined || of !== 'subCase'
       ? []
       : proceduresOf(activity, frame.kinds.get(activity.type)?.inputs ?? []),
@@ -25,7 +26,12 @@ export function Asked({ of, children }: { readonly of: Whom; readonly children: 
       of === 'subCase' ? ofSubCase(frame, opened) : { ...frame, paths: withOwn(ofScope(frame.paths), frame.paths) },
     [of, frame, opened],
   );
-  return <FrameContext value={theirs}>{children}</FrameContext>;
+  return (
+    <FrameContext value={theirs}>
+      {children}
+      {isLoading && <Loading />}
+    </FrameContext>
+  );
 }
 
 const inScope = t('Từng đơn vị, đảng viên', 'Each unit or member');

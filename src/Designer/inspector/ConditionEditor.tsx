@@ -1,6 +1,6 @@
 import { Icon } from '../icons/Icon';
 import type { Json, JsonObject } from '../model/json';
-import { isList, isObject, listOf, stringOf } from '../model/json';
+import { isList, isObject, listOf, stringOf, stringsOf } from '../model/json';
 import { isRows, rowFieldsOf } from '../words/describe';
 import { conditionWords, operatorWords } from '../words/sentences';
 import { t, words } from '../words/say';
@@ -10,6 +10,8 @@ import { useFrame } from './frame';
 import { PathButton } from './picks';
 import { addAbove } from './reach';
 import { Literal, Term } from './TermEditor';
+import { optionsAt } from '../words/values';
+import { Among, InRow } from './Within';
 
 /** The forms a condition has; rows joined by all or any, turned round, asked of the rows of a list. */
 type Form = 'all' | 'any' | 'not' | 'each' | 'some' | 'row';
@@ -169,15 +171,17 @@ function Condition({
             choose={(path) => edits.change({ ...condition, [form]: path })}
             wants={isRows}
           />
-          <Condition
-            edits={{
-              value: condition['that'],
-              path: `${edits.path}.that`,
-              change: (value, burst) => edits.change({ ...condition, that: value ?? freshRow }, burst),
-            }}
-            remove={remove}
-            rows={rowFields(list, rows)}
-          />
+          <InRow of={list}>
+            <Condition
+              edits={{
+                value: condition['that'],
+                path: `${edits.path}.that`,
+                change: (value, burst) => edits.change({ ...condition, that: value ?? freshRow }, burst),
+              }}
+              remove={remove}
+              rows={rowFields(list, rows)}
+            />
+          </InRow>
         </div>
       );
     }
@@ -280,6 +284,7 @@ function Row({
     vocabulary.operators.length > 0
       ? vocabulary.operators
       : Object.entries(operatorWords).map(([id, [vi, en]]) => ({ id, label: { vi, en } }));
+  const options = optionsAt(field, { paths, vocabulary });
   const computed = isObject(value);
   return (
     <div className="condition-row">
@@ -321,14 +326,16 @@ function Row({
               {...rowsProps}
             />
           ) : op === 'in' || op === 'not-in' ? (
-            <Several label={t('Giá trị', 'Value')} edits={put('value')} options={known?.options ?? []} />
+            <Several label={t('Giá trị', 'Value')} edits={put('value')} options={options} />
           ) : (
-            <Literal
-              label={t('Giá trị', 'Value')}
-              edits={put('value')}
-              type={known?.type ?? 'any'}
-              options={known?.options ?? []}
-            />
+            <Among options={options}>
+              <Literal
+                label={t('Giá trị', 'Value')}
+                edits={put('value')}
+                type={known?.type ?? 'any'}
+                options={known?.options ?? []}
+              />
+            </Among>
           )}
           {!locked && (
             <button
@@ -355,7 +362,7 @@ function Row({
   );
 }
 
-function Several({
+export function Several({
   label,
   edits,
   options,
@@ -369,6 +376,7 @@ function Several({
 }) {
   const { locked } = useFrame();
   const chosen = listOf(edits.value);
+  const others = stringsOf(chosen).filter((id) => !options.some((option) => option.id === id));
   if (options.length === 0) {
     return (
       <input
@@ -390,7 +398,7 @@ function Several({
   }
   return (
     <div className="many-options" role="group" aria-label={label}>
-      {options.map((option) => (
+      {[...options, ...others.map((id) => ({ id, label: { vi: id } }))].map((option) => (
         <label key={option.id}>
           <input
             type="checkbox"

@@ -16,6 +16,10 @@ import { OfferedKinds } from './OfferedKinds';
 import { addAbove } from './reach';
 import { ScoresEditor } from './ScoresEditor';
 import { TermField } from './TermEditor';
+import { InRow } from './Within';
+import { fieldOptions } from './suggestions';
+import { pathWords } from '../words/describe';
+import { isFixedRows } from '../words/sentences';
 
 const optionSources = [
   { id: 'cell-officials', label: { vi: 'Đảng viên chính thức của chi bộ', en: 'Official members of the cell' } },
@@ -26,6 +30,14 @@ const optionSources = [
   { id: 'neighbour-cells', label: { vi: 'Các chi bộ khác cùng đảng bộ', en: 'Other cells of the same committee' } },
   { id: 'cell-members', label: { vi: 'Đảng viên của chi bộ', en: 'Members of the cell' } },
   { id: 'committee-members', label: { vi: 'Cấp ủy viên', en: 'Members of the committee' } },
+  {
+    id: 'members',
+    label: { vi: 'Đảng viên của chi bộ, hoặc cấp ủy viên', en: 'Members of the cell or the committee' },
+  },
+  {
+    id: 'meeting-officials',
+    label: { vi: 'Đảng viên chính thức của hội nghị', en: 'Official members of the meeting' },
+  },
   { id: 'organisations', label: { vi: 'Các tổ chức đảng', en: 'Organisations' } },
   { id: 'cells', label: { vi: 'Các chi bộ của đảng bộ', en: 'Cells of the committee' } },
   { id: 'dossier-codes', label: { vi: 'Giấy tờ trong hồ sơ', en: 'Papers of the dossier' } },
@@ -49,7 +61,7 @@ export function FormEditor({
   readonly name: string;
   readonly inside?: boolean;
 }) {
-  const { vocabulary } = useFrame();
+  const { vocabulary, paths } = useFrame();
   const value = objectsOf(edits.value);
   const types = vocabulary.fieldTypes.filter((type) => !inside || type.id !== 'repeat');
   const typeWords = (id: string) => {
@@ -62,7 +74,7 @@ export function FormEditor({
       change={(next, burst) => edits.change(next.length === 0 ? undefined : next, burst)}
       path={edits.path}
       name={name}
-      summary={(field) => words(textOf(field)) || stringOf(field['id'])}
+      summary={(field) => words(textOf(field)) || pathWords(stringOf(field['id']), paths)}
       detail={(field) =>
         [
           typeWords(stringOf(field['type'])),
@@ -110,10 +122,14 @@ function One({
   /** In a group: what its own row holds. */ readonly columns?: readonly JsonObject[];
 }) {
   const type = stringOf(field['type']);
-  const { workflow, paths, vocabulary } = useFrame();
+  const frame = useFrame();
+  const { workflow, paths, vocabulary } = frame;
+  const options = fieldOptions(field, frame);
   const id = stringOf(field['id']);
   // rows filled in at a step; and those of whichever step sent the case here
-  const repeats = [...paths.values()].filter((path) => path.type === 'repeat' && path.path.includes('.'));
+  const repeats = [...paths.values()].filter(
+    (path) => !path.isUnlisted && path.type === 'repeat' && path.path.includes('.'),
+  );
   const rowSources = [
     ...repeats.map((path) => ({
       id: path.path,
@@ -208,7 +224,9 @@ function One({
       {type === 'repeat' && (
         <div className="f">
           <span className="label">{t('Các cột của nhóm lặp', 'Columns of the group')}</span>
-          <FormEditor edits={at(edits, 'fields')} name={t('Các cột', 'Columns')} inside />
+          <InRow of={id}>
+            <FormEditor edits={at(edits, 'fields')} name={t('Các cột', 'Columns')} inside />
+          </InRow>
         </div>
       )}
       {type === 'scores' && <ScoresEditor edits={edits} />}
@@ -233,7 +251,14 @@ function One({
       )}
       <details className="more">
         <summary>{t('Thêm cho trường này', 'More of this field')}</summary>
-        <TermField label={t('Điền sẵn', 'Filled in beforehand')} edits={at(edits, 'prefill')} rows={columns} />
+        <InRow of={isFixedRows(field['prefill']) ? id : ''}>
+          <TermField
+            label={t('Điền sẵn', 'Filled in beforehand')}
+            edits={at(edits, 'prefill')}
+            options={options}
+            rows={columns}
+          />
+        </InRow>
         <ConditionField label={t('Bắt buộc khi', 'Required when')} edits={at(edits, 'requiredWhen')} />
         <ConditionField label={t('Chỉ hiện khi', 'Shown when')} edits={at(edits, 'shownWhen')} />
         <CheckField label={t('Chỉ để xem', 'Read only')} edits={at(edits, 'readOnly')} />
@@ -254,6 +279,7 @@ function One({
           <TermField
             label={t('Ví dụ (bản dùng thử)', 'Example (demo)')}
             edits={at(edits, 'example')}
+            options={type === 'member' || type === 'organisation' ? optionSources : options}
             type={type}
             rows={columns}
           />

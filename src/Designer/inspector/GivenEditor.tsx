@@ -14,6 +14,10 @@ import { at, useFrame } from './frame';
 import { asTyped } from './picks';
 import { enter } from './reach';
 import { TermField } from './TermEditor';
+import { Loading } from './Loading';
+import { InRow } from './Within';
+import { fieldOptions } from './suggestions';
+import { isFixedRows } from '../words/sentences';
 
 /** Fields of a form, each with a value of this case: the first form of the procedure that is named beside it; where none is, the step's own. */
 export function GivenEditor({
@@ -25,7 +29,8 @@ export function GivenEditor({
   readonly help: string | undefined;
   readonly edits: Edits;
 }) {
-  const { workflow, step, kinds, locked, fields: own } = useFrame();
+  const frame = useFrame();
+  const { workflow, step, kinds, locked, fields: own } = frame;
   const [picking, setPicking] = useState(false);
   const list = useId();
   const beside = valueAt(
@@ -33,7 +38,9 @@ export function GivenEditor({
     pathOf(edits.path).slice(0, -1),
   );
   const procedure = stringOf(objectOf(beside)['procedure']);
-  const opened = useDrawn(procedure === '' ? [] : [procedure])[0];
+  const rows = stringOf(valueAt(beside, ['for', 'rows']));
+  const { found, isLoading } = useDrawn(procedure === '' ? [] : [procedure]);
+  const opened = found[0];
   const fields = procedure === '' ? own : opened === undefined ? [] : firstFormOf(opened, kinds);
   const value = objectOf(edits.value);
   const given: Edits<JsonObject> = {
@@ -58,9 +65,19 @@ export function GivenEditor({
     <Field label={label} help={help} path={edits.path}>
       {({ id, describedBy }) => (
         <>
+          {isLoading && <Loading />}
           <div id={list}>
             {Object.keys(value).map((field) => (
-              <TermField key={field} label={nameOf(field)} edits={at(given, field)} />
+              <InRow key={field} of={isFixedRows(value[field]) ? field : rows}>
+                <TermField
+                  label={nameOf(field)}
+                  edits={at(given, field)}
+                  options={fieldOptions(
+                    fields.find((each) => each['id'] === field),
+                    frame,
+                  )}
+                />
+              </InRow>
             ))}
           </div>
           <button

@@ -3,7 +3,7 @@ import type { JsonObject } from '../model/json';
 import { isList, stringOf } from '../model/json';
 import type { Input, Option, StepKind } from '../model/kinds';
 import { textOf } from '../model/text';
-import { helpOf, joinWords } from '../words/describe';
+import { helpOf, joinWords, pathWords } from '../words/describe';
 import { t, words } from '../words/say';
 import { Asked } from './Asked';
 import { BranchesEditor, CasesEditor } from './branches';
@@ -24,6 +24,7 @@ import {
   DocumentEditor,
   EffectsEditor,
   JsonEditor,
+  RecordValues,
   RemindersEditor,
   StepDossierEditor,
 } from './others';
@@ -32,6 +33,8 @@ import { PathField, RuleField, StepField } from './picks';
 import { RealDates } from './RealDates';
 import { TermField } from './TermEditor';
 import { WhoEditor, WhoOrNobody } from './WhoEditor';
+import { NamedField } from './NamedField';
+import { notedRecordOf, suggestionsFor } from './suggestions';
 
 export const isWords = (input: Input): boolean => input.property === 'neutral' || input.property === 'question';
 
@@ -47,23 +50,31 @@ const optionsOf = (input: Input, vocabulary: Vocabulary): readonly Option[] =>
         ),
       ];
 
+/** Rows of a shared sheet are sorted by their letters. */
+const sortsLast: Option = { id: 'zzz', label: { vi: 'Cuối phiếu', en: 'Last on the sheet' } };
+
 interface Edited {
   readonly input: Input;
   readonly kind: StepKind | undefined;
   readonly edits: Edits;
 }
 
-export const InputEditor = (edited: Edited) =>
-  edited.input.asks === undefined ? (
+export function InputEditor(edited: Edited) {
+  const isTableColumn = /^table\.columns\[\d+\]\.(of|typed)$/.test(edited.edits.path);
+  const asks = isTableColumn ? 'subCase' : edited.input.asks;
+  return asks === undefined ? (
     <EditorOf {...edited} />
   ) : (
-    <Asked of={edited.input.asks}>
+    <Asked of={asks}>
       <EditorOf {...edited} />
     </Asked>
   );
+}
 
 function EditorOf({ input, kind, edits }: Edited) {
-  const { vocabulary, fields } = useFrame();
+  const frame = useFrame();
+  const { vocabulary, fields, paths } = frame;
+  const suggestions = suggestionsFor(edits.path, frame);
   const label = words(input.label);
   const help = helpOf(input) || undefined;
   const human = kind?.isHuman === true;
@@ -101,7 +112,12 @@ function EditorOf({ input, kind, edits }: Edited) {
     case 'term':
       return (
         <>
-          <TermField label={label} help={help} edits={edits} />
+          <TermField
+            label={label}
+            help={help}
+            edits={edits}
+            options={edits.path === 'together.order' ? [sortsLast] : []}
+          />
           {input.property === 'until' && edits.value !== undefined && edits.value !== null && (
             <RealDates deadline={{ due: edits.value }} />
           )}
@@ -150,7 +166,7 @@ function EditorOf({ input, kind, edits }: Edited) {
           edits={edits}
           options={fields.map((field) => ({
             id: stringOf(field['id']),
-            label: words(textOf(field)) || stringOf(field['id']),
+            label: words(textOf(field)) || pathWords(stringOf(field['id']), paths),
           }))}
         />
       );
@@ -213,8 +229,11 @@ function EditorOf({ input, kind, edits }: Edited) {
     case 'text':
       if (input.property === 'eventDate') return <EventDate label={label} help={help} edits={edits} />;
       if (isWords(input)) return <TextObject label={label} help={help} edits={edits} />;
+      if (suggestions !== undefined)
+        return <NamedField label={label} help={help} edits={edits} options={suggestions} />;
       return <TextField label={label} help={help} edits={edits} />;
     case 'json':
+      if (edits.path === 'noted.values') return <RecordValues record={notedRecordOf(frame)} edits={edits} />;
       if (isWords(input)) return <TextObject label={label} help={help} edits={edits} />;
       return <JsonEditor edits={edits} label={label} help={help} />;
     default:

@@ -13,8 +13,17 @@ import { outcomesOf } from '../model/kinds';
 import { isSpokenOf } from '../model/spoken';
 import { free, kebab, textOf, withTextIn } from '../model/text';
 import type { Activity } from '../model/workflow';
-import { activitiesOf, activityOf, labelOf, notesOf, unwrapped } from '../model/workflow';
-import { deadlineWords, effectWords, labelFor, pathsFor, ruleWords, whoWords } from '../words/describe';
+import { activitiesOf, activityOf, labelOf, notesOf, procedureOf, unwrapped } from '../model/workflow';
+import {
+  deadlineWords,
+  effectWords,
+  labelFor,
+  mergedWords,
+  pathsFor,
+  ruleWords,
+  whoWords,
+  withPaths,
+} from '../words/describe';
 import { conditionWords, termWords } from '../words/sentences';
 import { t, words } from '../words/say';
 import { PhaseSection } from '../phases/PhaseSection';
@@ -28,6 +37,8 @@ import { JsonEditor } from './others';
 import { ProcedureInspector } from './ProcedureInspector';
 import { addRow, keepFocus, neighbour, outwards } from './reach';
 import { Section } from './Section';
+import { relatedPaths } from '../words/relatedPaths';
+import { useDrawn } from './drawn';
 
 /** What is chosen, with all its properties: a step, or the procedure itself. Escape leads one room outwards, and from the outermost back to the drawing. */
 export function Inspector({
@@ -74,13 +85,20 @@ export function Inspector({
     event.stopPropagation();
   };
 
+  const related = procedureOf(workflow)['related'];
+  const { found: drawings, isLoading } = useDrawn(objectsOf(related).map((each) => stringOf(each['procedure'])));
+  const ofRelated = useMemo(
+    () => objectsOf(related).flatMap((each) => relatedPaths(each, drawings, { kinds, vocabulary })),
+    [related, drawings, kinds, vocabulary],
+  );
+
   const frame = useMemo(
     (): Frame => ({
       workflow,
       step: activity?.id,
       kinds,
       vocabulary,
-      paths: pathsFor(workflow, vocabulary, kinds, activity?.id),
+      paths: withPaths(pathsFor(workflow, vocabulary, kinds, activity?.id), ofRelated),
       fields: objectsOf(activity?.['fields']),
       english,
       locked,
@@ -89,7 +107,7 @@ export function Inspector({
         if (activity !== undefined) session.edit(withActivity(activity.id, change), '', burst);
       },
     }),
-    [workflow, activity, kinds, vocabulary, english, locked, found, session],
+    [workflow, activity, kinds, vocabulary, english, locked, found, session, ofRelated],
   );
 
   return (
@@ -97,6 +115,7 @@ export function Inspector({
       <aside
         className="inspector"
         ref={panel}
+        aria-busy={isLoading}
         aria-label={t('Thuộc tính', 'Properties')}
         onBlur={() => session.pause()}
         onKeyDown={keyed}
@@ -450,11 +469,15 @@ function summaryOf(input: Input, activity: Activity, kind: StepKind | undefined,
     case 'list':
       return count(value, t('dòng', 'rows'));
     case 'term':
-      return value === undefined ? '' : termWords(value, { paths, vocabulary });
+      return value === undefined
+        ? ''
+        : input.asks === undefined
+          ? termWords(value, { paths, vocabulary })
+          : t('đã đặt', 'set');
     case 'document':
       return words(textOf(value));
     case 'mail':
-      return words(textOf(objectOf(value)['subject']));
+      return mergedWords(words(textOf(objectOf(value)['subject'])), paths, vocabulary);
     case 'choice':
       return labelFor(vocabulary.connections ?? [], stringOf(value));
     case 'rule':

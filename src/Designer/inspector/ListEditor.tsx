@@ -9,6 +9,7 @@ import { t, words } from '../words/say';
 import type { Edits } from './frame';
 import { useFrame } from './frame';
 import { addAbove } from './reach';
+import { mergedWords } from '../words/describe';
 
 /** A list of things that are edited one by one and whose order counts: dragged by the handle, or moved by its buttons and Alt+arrows. What happens to a row is said aloud, and the focus stays with it. */
 export function ListEditor({
@@ -37,7 +38,7 @@ export function ListEditor({
   /** Neither added, removed nor moved. */
   readonly fixed?: boolean;
 }) {
-  const { locked, problems } = useFrame();
+  const { locked, problems, paths, vocabulary } = useFrame();
   const session = useSession();
   const [open, setOpen] = useState<ReadonlySet<number>>(new Set());
   const [drag, setDrag] = useState<number>();
@@ -54,7 +55,10 @@ export function ListEditor({
     });
   const labelOf = (index: number) => {
     const item = value[index];
-    return (item === undefined ? '' : summary(item, index)) || t('(chưa có tên)', '(no name yet)');
+    return (
+      (item === undefined ? '' : mergedWords(summary(item, index), paths, vocabulary)) ||
+      t('(chưa có tên)', '(no name yet)')
+    );
   };
   const head = (index: number) =>
     list.current?.querySelectorAll<HTMLElement>(':scope > li > .item-head > .item-open')[index];

@@ -5,7 +5,7 @@ import { Icon } from '../icons/Icon';
 import type { JsonObject } from '../model/json';
 import { isObject, stringOf } from '../model/json';
 import type { Paths } from '../words/describe';
-import { pathWords, ruleWords } from '../words/describe';
+import { mergeFieldWords, ruleWords } from '../words/describe';
 import { t, words } from '../words/say';
 import type { Edits, Frame } from './frame';
 import { at, useFrame } from './frame';
@@ -91,14 +91,12 @@ const ruleChoices = ({ vocabulary }: Frame): readonly Choice[] =>
 /** The text as it will read: merge fields stand in words. */
 export function Merged({ text, paths }: { readonly text: string; readonly paths: Paths }) {
   const { vocabulary } = useFrame();
-  const said = (name: string) =>
-    name.startsWith('rule.') ? ruleWords(vocabulary, name.slice(5)) : pathWords(name, paths);
   return (
     <>
       {text.split(/(\{[^{}\s]+\})/).map((part, index) =>
         /^\{[^{}\s]+\}$/.test(part) ? (
           <mark key={index} title={part}>
-            {said(part.slice(1, -1))}
+            {mergeFieldWords(part.slice(1, -1), paths, vocabulary)}
           </mark>
         ) : (
           <span key={index}>{part}</span>

@@ -4,7 +4,7 @@ import { objectOf, objectsOf, stringOf } from '../model/json';
 import type { Input } from '../model/kinds';
 import { isSpokenOf } from '../model/spoken';
 import { free, kebab, textOf } from '../model/text';
-import { helpOf } from '../words/describe';
+import { helpOf, labelFor } from '../words/describe';
 import { t, words } from '../words/say';
 import { TextField, TextPair } from './fields';
 import type { Edits } from './frame';
@@ -79,7 +79,7 @@ export function ObjectsEditor({
   readonly name: string;
   readonly draw: Draw;
 }) {
-  const { workflow } = useFrame();
+  const { workflow, vocabulary } = useFrame();
   const value = objectsOf(edits.value);
   const taken = (item?: JsonObject): ReadonlySet<string> =>
     new Set(value.filter((each) => each !== item).map((each) => stringOf(each['id'])));
@@ -105,7 +105,9 @@ export function ObjectsEditor({
       change={(next, burst) => edits.change(next.length === 0 ? undefined : next, burst)}
       path={edits.path}
       name={name}
-      summary={(item) => (input.isNamed ? words(textOf(item)) : saidBy(item, input))}
+      summary={(item) =>
+        input.isNamed || 'vi' in item ? words(textOf(item)) : labelFor(vocabulary.published ?? [], saidBy(item, input))
+      }
       fresh={() => (input.isNamed ? { id: free('muc', taken()), vi: '' } : {})}
       addLabel={t('Thêm dòng', 'Add a row')}
       empty={helpOf(input) || t('Chưa có dòng nào.', 'No rows yet.')}

@@ -2,7 +2,7 @@ import { useSession } from '../editor/context';
 import { Icon } from '../icons/Icon';
 import { withSubject } from '../model/follow';
 import type { Json, JsonObject } from '../model/json';
-import { isObject, objectOf, objectsOf, stringOf } from '../model/json';
+import { isObject, objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import { free, textOf } from '../model/text';
 import { matterOf, procedureOf, withProcedure } from '../model/workflow';
 import { deadlineWords, whoWords } from '../words/describe';
@@ -26,6 +26,8 @@ import { SequelsEditor } from './SequelsEditor';
 import { SituationsEditor } from './SituationsEditor';
 import { TermField } from './TermEditor';
 import { WhoEditor } from './WhoEditor';
+import { NamedField } from './NamedField';
+import { columnOptions } from './suggestions';
 
 const subjects = [
   { id: 'applicant', label: { vi: 'Người xin vào Đảng', en: 'An applicant' } },
@@ -322,10 +324,12 @@ export function ProcedureInspector() {
                 <span className="label">{t('Ai được gia hạn', 'Who may extend it')}</span>
                 <WhoEditor edits={at(item, 'extendedBy')} name={t('Ai được gia hạn', 'Who may extend it')} />
               </div>
-              <TextField
+              <NamedField
                 label={t('Trường ghi lý do quá hạn', 'Field for the reason of a delay')}
                 edits={at(item, 'breachReason')}
-                mono
+                options={[stringOf(span['until']), ...stringsOf(span['until'])].flatMap((end) =>
+                  columnOptions(paths, end.split('.')[0] ?? ''),
+                )}
               />
               <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono />
               <RealDates deadline={span} />

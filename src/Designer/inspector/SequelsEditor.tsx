@@ -8,6 +8,7 @@ import { GivenEditor } from './GivenEditor';
 import { ListEditor } from './ListEditor';
 import { PathField } from './picks';
 import { TermField } from './TermEditor';
+import { InRow } from './Within';
 
 /** Cases of other procedures that an outcome or an interrupt opens beside its own. */
 export function SequelsEditor({ edits }: { readonly edits: Edits }) {
@@ -30,8 +31,8 @@ export function SequelsEditor({ edits }: { readonly edits: Edits }) {
         fresh={() => ({ procedure: '' })}
         addLabel={t('Thêm quy trình', 'Add a procedure')}
         empty={t('Không mở hồ sơ nào khác.', 'No other case is opened.')}
-        body={(item) => (
-          <>
+        body={(item, sequel) => (
+          <InRow of={stringOf(sequel['each'])}>
             <SelectField label={t('Quy trình', 'Procedure')} edits={at(item, 'procedure')} options={published} />
             <PathField
               label={t('Cho từng dòng của', 'For each row of')}
@@ -46,7 +47,7 @@ export function SequelsEditor({ edits }: { readonly edits: Edits }) {
               edits={at(item, 'of')}
             />
             <GivenEditor label={t('Điền sẵn', 'Filled in')} help={undefined} edits={at(item, 'data')} />
-          </>
+          </InRow>
         )}
       />
     </div>

@@ -1,16 +1,18 @@
 import type { Json, JsonObject } from '../model/json';
-import { isObject, listOf, stringOf } from '../model/json';
+import { isList, isObject, listOf, stringOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { Icon } from '../icons/Icon';
 import { isRows } from '../words/describe';
 import { t, words } from '../words/say';
-import { termWords } from '../words/sentences';
-import { ConditionField } from './ConditionEditor';
+import { isFixedRows, termWords } from '../words/sentences';
+import { ConditionField, Several } from './ConditionEditor';
 import { Field } from './fields';
 import type { Edits, Frame } from './frame';
 import { useFrame } from './frame';
 import { PathButton, RuleField } from './picks';
 import { addAbove } from './reach';
+import { NamedInput } from './NamedField';
+import { Among } from './Within';
 
 /** How a value comes about. The order is that of the list. */
 const forms = [
@@ -117,12 +119,14 @@ export function TermField({
   rows,
   allowEmpty = true,
   type,
+  options = [],
 }: {
   readonly label: string;
   readonly help?: string | undefined;
   readonly edits: Edits;
   readonly rows?: Frame['fields'];
   readonly allowEmpty?: boolean;
+  readonly options?: readonly Option[];
   readonly type?: string;
 }) {
   return (
@@ -132,13 +136,15 @@ export function TermField({
           <Empty id={id} describedBy={describedBy} fill={() => edits.change('')} />
         ) : (
           <div className="row top">
-            <Term
-              id={id}
-              label={label}
-              edits={edits}
-              {...(rows === undefined ? {} : { rows })}
-              {...(type === undefined ? {} : { type })}
-            />
+            <Among options={options}>
+              <Term
+                id={id}
+                label={label}
+                edits={edits}
+                {...(rows === undefined ? {} : { rows })}
+                {...(type === undefined ? {} : { type })}
+              />
+            </Among>
             {allowEmpty && (
               <button
                 type="button"
@@ -194,11 +200,11 @@ export function Term({
   readonly rows?: Frame['fields'];
   readonly type?: string;
 }) {
-  const { locked, paths, vocabulary } = useFrame();
+  const { locked, paths, vocabulary, options } = useFrame();
   const term = edits.value;
   const form = formOf(term);
   // some computations can only be written in a file; here they are read, or replaced by another
-  const hasNoEditor = isObject(term) && Object.keys(term).length > 0 && !(form in term);
+  const hasNoEditor = isObject(term) && Object.keys(term).length > 0 && (!(form in term) || isFixedRows(term));
   const rowsProps = rows === undefined ? {} : { rows };
   return (
     <div className="term">
@@ -219,7 +225,7 @@ export function Term({
         ))}
       </select>
       {hasNoEditor ? (
-        <p className="hint">{termWords(term, { paths, vocabulary })}</p>
+        <p className="hint">{termWords(term, { paths, vocabulary, options })}</p>
       ) : (
         <Body id={id} label={label} edits={edits} form={form} rowsProps={rowsProps} type={type} />
       )}
@@ -401,7 +407,7 @@ export function Literal({
   readonly type?: string;
   readonly options?: readonly Option[];
 }) {
-  const { locked } = useFrame();
+  const { locked, options: suggested = [] } = useFrame();
   const { value } = edits;
   if (options.length > 0) {
     return (
@@ -423,6 +429,8 @@ export function Literal({
       </select>
     );
   }
+  if (isList(value) && value.every((item) => typeof item === 'string'))
+    return <Several label={label} edits={edits} options={suggested} />;
   const shape =
     type === 'yesNo' || typeof value === 'boolean'
       ? 'yesNo'
@@ -472,6 +480,15 @@ export function Literal({
         />
       );
     case 'text':
+      if (suggested.length > 0 && typeof value === 'string')
+        return (
+          <NamedInput
+            aria-label={label}
+            options={suggested}
+            value={value}
+            change={(next) => edits.change(next, 'literal')}
+          />
+        );
       return (
         <input
           aria-label={label}

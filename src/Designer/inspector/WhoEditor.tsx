@@ -6,7 +6,7 @@ import { Icon } from '../icons/Icon';
 import type { JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf } from '../model/json';
 import { activityOf, matterOf } from '../model/workflow';
-import { oneWho } from '../words/describe';
+import { administrator, oneWho } from '../words/describe';
 import { standsIn } from '../words/holding';
 import { number, t } from '../words/say';
 import { ConditionField } from './ConditionEditor';
@@ -150,7 +150,11 @@ function One({
         </>
       ) : (
         <>
-          <SelectField label={t('Chức danh', 'Post')} edits={at(edits, 'role')} options={vocabulary.roles} />
+          <SelectField
+            label={t('Chức danh', 'Post')}
+            edits={at(edits, 'role')}
+            options={who['role'] === administrator.id ? [...vocabulary.roles, administrator] : vocabulary.roles}
+          />
           <SelectField label={t('Ở', 'At')} edits={at(edits, 'of')} options={vocabulary.places} />
           {(mayTellEverybody || who['every'] === true) && (
             <CheckField

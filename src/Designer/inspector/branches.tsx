@@ -4,16 +4,18 @@ import { objectOf, objectsOf, stringOf, stringsOf, withValueAt } from '../model/
 import { free, kebab } from '../model/text';
 import { activityOf } from '../model/workflow';
 import { conditionWords } from '../words/sentences';
-import { t } from '../words/say';
+import { t, words } from '../words/say';
 import { ConditionField } from './ConditionEditor';
 import { Field, TextField } from './fields';
 import type { Edits } from './frame';
 import { useFrame } from './frame';
 import { ListEditor } from './ListEditor';
+import { caseLabelOf } from '../model/kinds';
 
 /** The ways of a switch: each its condition, taken in this order. */
 export function CasesEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
   const { paths, vocabulary } = useFrame();
+  const wayName = useWayNames();
   const value = objectsOf(edits.value);
   const labels = new Set(value.map((each) => stringOf(each['label'])));
   return (
@@ -22,7 +24,7 @@ export function CasesEditor({ edits, name }: { readonly edits: Edits; readonly n
       change={(next, burst) => edits.change(next, burst)}
       path={edits.path}
       name={name}
-      summary={(each) => stringOf(each['label'])}
+      summary={(each) => wayName(stringOf(each['label']))}
       detail={(each) => conditionWords(objectOf(each['condition'])['value'], { paths, vocabulary })}
       fresh={() => ({
         label: free('nhanh', labels),
@@ -50,6 +52,7 @@ export function CasesEditor({ edits, name }: { readonly edits: Edits; readonly n
 
 /** The branches of a fork, which run at the same time. */
 export function BranchesEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
+  const wayName = useWayNames();
   const value = stringsOf(edits.value).map((id): JsonObject => ({ id }));
   const ids = new Set(value.map((each) => stringOf(each['id'])));
   return (
@@ -58,12 +61,18 @@ export function BranchesEditor({ edits, name }: { readonly edits: Edits; readonl
       change={(next) => edits.change(next.map((each) => stringOf(each['id'])))}
       path={edits.path}
       name={name}
-      summary={(each) => stringOf(each['id'])}
+      summary={(each) => wayName(stringOf(each['id']))}
       fresh={() => ({ id: free('nhanh', ids) })}
       addLabel={t('Thêm nhánh', 'Add a branch')}
       body={(item, each) => <PortLabel id={stringOf(each['id'])} taken={ids} rename={(id) => item.change({ id })} />}
     />
   );
+}
+
+function useWayNames(): (id: string) => string {
+  const { workflow, step } = useFrame();
+  const activity = activityOf(workflow, step ?? '');
+  return (id) => (activity === undefined ? id : words(caseLabelOf(activity, id)));
 }
 
 /** The name of a way: its id is what lines hold on to; its words stand on the card. */

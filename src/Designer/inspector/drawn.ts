@@ -23,21 +23,27 @@ function drawn(procedure: string): Promise<Workflow | undefined> {
 }
 
 /** Published procedures as they are drawn; those that cannot be read now are left out. */
-export function useDrawn(procedures: readonly string[]): readonly Workflow[] {
+export function useDrawn(procedures: readonly string[]): {
+  readonly found: readonly Workflow[];
+  readonly isLoading: boolean;
+} {
   const [found, setFound] = useState<readonly Workflow[]>([]);
+  const [answered, setAnswered] = useState('');
   const names = procedures.join(' ');
   useEffect(() => {
     let left = false;
     if (names !== '')
       void Promise.all(names.split(' ').map(drawn)).then((all) => {
         const there = all.filter((each) => each !== undefined);
-        if (!left && there.length > 0) setFound(there);
+        if (left) return;
+        if (there.length > 0) setFound(there);
+        setAnswered(names);
       });
     return () => {
       left = true;
     };
   }, [names]);
-  return found;
+  return { found, isLoading: names !== '' && answered !== names };
 }
 
 /** The form with which cases of a procedure begin. */

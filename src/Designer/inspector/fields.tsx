@@ -6,6 +6,7 @@ import type { Option } from '../model/kinds';
 import { t, words } from '../words/say';
 import type { Edits } from './frame';
 import { at, useFrame } from './frame';
+import { pathWords } from '../words/describe';
 
 /** A label, its help, what the checks say of it, and the control. */
 export function Field({
@@ -173,7 +174,7 @@ export function CheckField({ label, help, edits }: Control) {
   );
 }
 
-/** One of a few. What is stored and not among them stays, and is shown as it is. */
+/** One of a few. What is stored and not among them stays, and is named if it is a path. */
 export function SelectField({
   label,
   help,
@@ -182,7 +183,7 @@ export function SelectField({
   options,
   empty,
 }: Control & { readonly options: readonly Option[]; readonly empty?: string | undefined }) {
-  const { locked } = useFrame();
+  const { locked, paths } = useFrame();
   const value = stringOf(edits.value);
   return (
     <Field label={label} path={edits.path} {...rest(compact, help)}>
@@ -201,7 +202,9 @@ export function SelectField({
               {words(option.label)}
             </option>
           ))}
-          {value !== '' && !options.some((option) => option.id === value) && <option value={value}>{value}</option>}
+          {value !== '' && !options.some((option) => option.id === value) && (
+            <option value={value}>{pathWords(value, paths)}</option>
+          )}
         </select>
       )}
     </Field>
@@ -264,7 +267,7 @@ export function ManyField({
   edits,
   options,
 }: Control & { readonly options: readonly { readonly id: string; readonly label: string }[] }) {
-  const { locked, problems } = useFrame();
+  const { locked, problems, paths } = useFrame();
   const id = useId();
   const chosen = (
     Array.isArray(edits.value) ? edits.value : typeof edits.value === 'string' ? [edits.value] : []
@@ -293,7 +296,7 @@ export function ManyField({
       )}
       {own.length > 0 && <span className="error">{own.map((problem) => words(problem.text)).join(' ')}</span>}
       <div className="many-options">
-        {[...options, ...unknown.map((each) => ({ id: each, label: each }))].map((option) => (
+        {[...options, ...unknown.map((each) => ({ id: each, label: pathWords(each, paths) }))].map((option) => (
           <label key={option.id}>
             <input
               type="checkbox"

@@ -2,7 +2,7 @@ import { createContext, useContext } from 'react';
 import type { Problem } from '../api/designer';
 import type { Vocabulary } from '../api/vocabulary';
 import type { Json, JsonObject } from '../model/json';
-import type { Kinds } from '../model/kinds';
+import type { Kinds, Option } from '../model/kinds';
 import type { Activity, Workflow } from '../model/workflow';
 import type { Paths } from '../words/describe';
 
@@ -15,6 +15,8 @@ export interface Frame {
   readonly paths: Paths;
   /** Fields that outcomes, checks and deadlines may name: the form of this step. */
   readonly fields: readonly JsonObject[];
+  /** The names of the fixed values that the term in hand may give. */
+  readonly options?: readonly Option[];
   readonly english: boolean;
   readonly locked: boolean;
   readonly problems: readonly Problem[];

@@ -6,7 +6,7 @@ import { SessionContext, SurroundingsContext } from '../editor/context';
 import { nothingFound } from '../editor/problems';
 import type { Session } from '../editor/session';
 import { sessionOf, workflowOf } from '../editor/session';
-import { add, emptyWorkflow, stepOf } from '../model/edits';
+import { add, emptyWorkflow, stepOf, withActivity } from '../model/edits';
 import type { Json } from '../model/json';
 import { objectOf, objectsOf, valueAt } from '../model/json';
 import type { Workflow } from '../model/workflow';
@@ -69,6 +69,29 @@ describe('a situation', () => {
       vi: 'Rơi thẻ',
       data: { rows: [{ member: '{member}', reason: 'lost' }] },
     });
+  });
+});
+
+describe('a field that stores an id', () => {
+  const fields = [
+    { id: 'first', type: 'text', vi: 'Lý do' },
+    { id: 'second', type: 'text', vi: 'Lý do' },
+  ];
+  const checks = [{ id: 'a', path: 'first', vi: 'Thiếu {first}' }];
+
+  it.each([
+    ['Lý do (2)', 'second', 'Lý do (2)'],
+    ['second', 'second', 'Lý do (2)'],
+    ['unknown', 'unknown', 'unknown'],
+  ])('takes “%s” as %s', (typed, stored, shown) => {
+    const session = show(withActivity('viec', (before) => ({ ...before, fields, checks }))(task()), 'viec');
+    fireEvent.click(within(open('Checks')).getByText('Thiếu [Lý do]'));
+    const input = screen.getByLabelText<HTMLInputElement>('Hiện ở trường');
+    expect(input.value).toBe('Lý do');
+    fireEvent.change(input, { target: { value: typed } });
+    expect(input.value).toBe(typed);
+    fireEvent.blur(input);
+    expect([valueAt(step(session), ['checks', 0, 'path']), input.value]).toEqual([stored, shown]);
   });
 });
 

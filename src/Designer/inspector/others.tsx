@@ -4,7 +4,7 @@ import { Icon } from '../icons/Icon';
 import type { Json, JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
-import { foundBy, outcomesOf } from '../model/kinds';
+import { outcomesOf } from '../model/kinds';
 import { free, textOf } from '../model/text';
 import { activityOf, procedureOf } from '../model/workflow';
 import { effectWords, isRows, rowFieldsOf } from '../words/describe';
@@ -20,6 +20,10 @@ import { MailEditor, MergeText } from './MergeText';
 import { PathField, RuleField, RulesField } from './picks';
 import { TermField } from './TermEditor';
 import { WhoEditor } from './WhoEditor';
+import { NamedField } from './NamedField';
+import { checkPlaces, columnOptions } from './suggestions';
+import { InRow } from './Within';
+import { valuesOf } from '../words/values';
 
 /** The outcomes of the step that is edited, to choose from. */
 function useOutcomes(): readonly { readonly id: string; readonly label: string }[] {
@@ -96,14 +100,18 @@ export function StepDossierEditor({ edits, name }: { readonly edits: Edits; read
 
 /** Conditions that must hold before an outcome is taken; else the sentence stands at the field. */
 export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
-  const { fields, paths, workflow, step, kinds, vocabulary } = useFrame();
+  const frame = useFrame();
+  const { fields, paths, vocabulary } = frame;
   const outcomes = useOutcomes();
   const value = objectsOf(edits.value);
-  const activity = step === undefined ? undefined : activityOf(workflow, step);
-  const own = activity === undefined ? [] : foundBy(activity, kinds.get(activity.type));
-  const places = [...fields, ...own.map((each): JsonObject => ({ id: each.path, vi: words(each.label) }))].filter(
-    (field, index, all) => all.findIndex((each) => each['id'] === field['id']) === index,
-  );
+  // a check may also stand before one part of a step
+  const parts = valuesOf('part', vocabulary)
+    .filter(
+      ({ id }) =>
+        value.some((check) => stringsOf(check['outcomes']).includes(id)) &&
+        outcomes.every((outcome) => outcome.id !== id),
+    )
+    .map(({ id, label }) => ({ id, label: words(label) }));
   return (
     <ListEditor
       value={value}
@@ -123,35 +131,22 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
       empty={t('Không có điều kiện nào phải đạt.', 'Nothing has to hold.')}
       body={(item) => (
         <>
-          <ManyField label={t('Trước khi chọn', 'Before choosing')} edits={at(item, 'outcomes')} options={outcomes} />
+          <ManyField
+            label={t('Trước khi chọn', 'Before choosing')}
+            edits={at(item, 'outcomes')}
+            options={[...outcomes, ...parts]}
+          />
           <ConditionField label={t('Phải đúng', 'Must hold')} edits={at(item, 'that')} />
           <MergeText label={t('Câu nói khi không đạt', 'The sentence when it does not')} edits={at(item, 'vi')} />
           <English>
             <MergeText label={t('Câu nói – tiếng Anh', 'The sentence – English')} edits={at(item, 'en')} />
           </English>
           <CheckField label={t('Chỉ nhắc, vẫn gửi được', 'Only warns, nothing is refused')} edits={at(item, 'warns')} />
-          <Field label={t('Hiện ở trường', 'Shown at the field')} path={`${item.path}.path`}>
-            {({ id, describedBy }) => (
-              <>
-                <input
-                  id={id}
-                  type="text"
-                  list={`${id}-fields`}
-                  className="mono"
-                  value={stringOf(item.value?.['path'])}
-                  aria-describedby={describedBy}
-                  onChange={(event) => at(item, 'path').change(event.target.value, 'text')}
-                />
-                <datalist id={`${id}-fields`}>
-                  {places.map((field) => (
-                    <option key={stringOf(field['id'])} value={stringOf(field['id'])}>
-                      {words(textOf(field))}
-                    </option>
-                  ))}
-                </datalist>
-              </>
-            )}
-          </Field>
+          <NamedField
+            label={t('Hiện ở trường', 'Shown at the field')}
+            edits={{ ...at(item, 'path'), change: (next, burst) => at(item, 'path').change(next ?? '', burst) }}
+            options={checkPlaces(frame)}
+          />
           <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono />
         </>
       )}
@@ -195,7 +190,7 @@ export function EffectsEditor({
         const list = stringOf(effect['each']);
         const rows = list === '' ? {} : { rows: rowFieldsOf(paths, list) };
         return (
-          <>
+          <InRow of={list}>
             {human && (
               <SelectField
                 label={t('Khi kết quả là', 'On the outcome')}
@@ -233,6 +228,7 @@ export function EffectsEditor({
                   label={words(each.label)}
                   edits={at(item, each.name)}
                   type={each.type}
+                  options={valuesOf(each.name, vocabulary)}
                   {...rows}
                 />
               ),
@@ -251,7 +247,7 @@ export function EffectsEditor({
               edits={at(item, 'when')}
               {...(list === '' ? {} : { rows: [{ id: `@${list}` }] })}
             />
-          </>
+          </InRow>
         );
       }}
     />
@@ -259,13 +255,19 @@ export function EffectsEditor({
 }
 
 /** What is noted: the values that records of the kind have. */
-function RecordValues({ record, edits }: { readonly record: string; readonly edits: Edits }) {
+export function RecordValues({ record, edits }: { readonly record: string; readonly edits: Edits }) {
   const { vocabulary } = useFrame();
   const own: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change: edits.change };
   return (
     <>
       {(vocabulary.records?.find((each) => each.id === record)?.values ?? []).map((each) => (
-        <TermField key={each.name} label={words(each.label)} edits={at(own, each.name)} type={each.type} />
+        <TermField
+          key={each.name}
+          label={words(each.label)}
+          edits={at(own, each.name)}
+          type={each.type}
+          options={valuesOf(each.name, vocabulary)}
+        />
       ))}
     </>
   );
@@ -274,6 +276,7 @@ function RecordValues({ record, edits }: { readonly record: string; readonly edi
 /** One mail for each row that has no answer yet. */
 export function RemindersEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
   const value = objectsOf(edits.value);
+  const { paths } = useFrame();
   const row = [{ id: 'row.signedOn', label: t('Ngày của dòng', 'Date of the row') }];
   return (
     <ListEditor
@@ -295,17 +298,17 @@ export function RemindersEditor({ edits, name }: { readonly edits: Edits; readon
       })}
       addLabel={t('Thêm việc nhắc', 'Add a reminder')}
       empty={t('Không nhắc theo dòng.', 'No reminders by row.')}
-      body={(item) => (
+      body={(item, reminder) => (
         <>
           <PathField
             label={t('Các dòng được hỏi', 'Rows that were asked')}
             edits={at(item, 'rows')}
             wants={(type) => type === 'repeat'}
           />
-          <TextField
+          <NamedField
             label={t('Ngày gửi: trường của dòng', 'Sent on: field of the row')}
             edits={at(item, 'from')}
-            mono
+            options={columnOptions(paths, stringOf(reminder['rows']))}
           />
           <RuleField label={t('Nhắc sau', 'Reminded after')} edits={at(item, 'rule')} kinds={['duration']} />
           <PathField
@@ -313,21 +316,23 @@ export function RemindersEditor({ edits, name }: { readonly edits: Edits; readon
             edits={at(item, 'answers')}
             wants={(type) => type === 'repeat'}
           />
-          <TextField
+          <NamedField
             label={t('Trường chỉ dòng được hỏi', 'Field that names the row asked')}
             edits={at(item, 'key')}
-            mono
+            options={columnOptions(paths, stringOf(reminder['answers']))}
           />
-          <TextField
+          <NamedField
             label={t('Đã trả lời khi có trường', 'Answered when this field is filled')}
             edits={at(item, 'answered')}
-            mono
+            options={columnOptions(paths, stringOf(reminder['answers']))}
           />
           <div className="f">
             <span className="label">{t('Gửi cho', 'To')}</span>
             <WhoEditor edits={at(item, 'to')} name={t('Gửi cho', 'To')} />
           </div>
-          <MailEditor edits={at(item, 'mail')} extra={row} />
+          <InRow of={stringOf(reminder['rows'])}>
+            <MailEditor edits={at(item, 'mail')} extra={row} />
+          </InRow>
           <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono />
         </>
       )}

@@ -28,6 +28,7 @@ export const pathChoices = (
     group: t('Dòng này', 'This row'),
   })),
   ...[...paths.values()]
+    .filter((path) => !path.isUnlisted)
     .filter((path) => wants === undefined || wants(path.type) || path.type === 'any')
     .map((path) => ({ id: path.path, label: path.label, group: path.group, detail: '' })),
 ];
@@ -391,7 +392,9 @@ export function StepField({
   ];
   const name = (id: string) => {
     const activity = activitiesOf(frame.workflow).find((each) => each.id === id);
-    return activity === undefined ? (others.find((each) => each.id === id)?.label ?? id) : words(labelOf(activity));
+    return activity === undefined
+      ? (others.find((each) => each.id === id)?.label ?? pathWords(id, frame.paths))
+      : words(labelOf(activity));
   };
   const take = (next: readonly string[]) => edits.change(next.length === 0 ? undefined : many ? next : next.at(-1));
   return (

@@ -15,6 +15,7 @@ import type { Edits } from './frame';
 import { FrameContext, at, useFrame } from './frame';
 import { enter } from './reach';
 import { Term, TermField } from './TermEditor';
+import { unlisted } from '../words/unlistedPaths';
 
 /** What stands in an interrupt speaks of its own form as a step does of its: reason and day come with every one. */
 export function Interrupt({ interrupt, children }: { readonly interrupt: JsonObject; readonly children: ReactNode }) {
@@ -24,6 +25,7 @@ export function Interrupt({ interrupt, children }: { readonly interrupt: JsonObj
     ...formPaths('', interrupt['fields'], here),
     { path: 'on', label: t('Ngày', 'Date'), group: here, type: 'date', options: [] },
     { path: 'reason', label: t('Lý do', 'Reason'), group: here, type: 'longText', options: [] },
+    ...(interrupt['command'] === 'move' ? [unlisted('organisation', t('Nơi đến', 'To'), here)] : []),
   ];
   return (
     <FrameContext

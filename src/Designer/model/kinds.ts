@@ -288,7 +288,7 @@ export function portsOf(activity: Activity, kind: StepKind | undefined): readonl
 }
 
 /** Words for the ports of a switch or a fork: `metadata.ports: { "<label>": {vi, en} }`; else the label itself. */
-function caseLabelOf(activity: Activity, label: string): Text {
+export function caseLabelOf(activity: Activity, label: string): Text {
   const named = objectOf(objectOf(activity.metadata)['ports'])[label];
   return named === undefined ? { vi: label } : textOf(named);
 }

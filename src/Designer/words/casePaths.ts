@@ -5,6 +5,8 @@ import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, labelOf, procedureOf, unwrapped } from '../model/workflow';
 import type { KnownPath } from './describe';
 import { t, words } from './say';
+import { relatedName } from './unlistedPaths';
+import type { Vocabulary } from '../api/vocabulary';
 
 /** What comes about in a case beside its forms: its papers and their numbers, its dossier, other cases that it asks about. */
 
@@ -45,16 +47,19 @@ export const dossierPaths = (workflow: Workflow): readonly KnownPath[] => {
 };
 
 /** Other cases that the procedure asks about, and the campaign that opened this one. */
-export const besidePaths = (workflow: Workflow): readonly KnownPath[] => {
+export const besidePaths = (workflow: Workflow, vocabulary: Vocabulary): readonly KnownPath[] => {
   const group = t('Hồ sơ liên quan', 'Other cases');
   return [
     path('campaign.name', t('Tên đợt công tác', 'Name of the campaign'), group, 'text'),
-    ...objectsOf(procedureOf(workflow)['related']).flatMap((related) => {
+    ...objectsOf(procedureOf(workflow)['related']).flatMap((related, _, all) => {
       const id = stringOf(related['id']);
+      // several questions about one procedure are told apart by a number
+      const alike = all.filter((other) => other['procedure'] === related['procedure']);
+      const name = relatedName(related, vocabulary) + (alike.length > 1 ? ` (${alike.indexOf(related) + 1})` : '');
       return [
-        path(`related.${id}.count`, t(`Số hồ sơ “${id}”`, `Cases “${id}”`), group, 'number'),
-        path(`related.${id}.open`, t(`Số hồ sơ “${id}” chưa xong`, `Open cases “${id}”`), group, 'number'),
-        path(`related.${id}.names`, t(`Tên các hồ sơ “${id}”`, `Names of the cases “${id}”`), group, 'text'),
+        path(`related.${id}.count`, t(`Số hồ sơ “${name}”`, `Cases “${name}”`), group, 'number'),
+        path(`related.${id}.open`, t(`Số hồ sơ “${name}” chưa xong`, `Open cases “${name}”`), group, 'number'),
+        path(`related.${id}.names`, t(`Tên các hồ sơ “${name}”`, `Names of the cases “${name}”`), group, 'text'),
       ];
     }),
   ];

@@ -11,6 +11,7 @@ import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, labelOf, procedureOf } from '../model/workflow';
 import { besidePaths, dossierPaths, handlerPath, interruptPaths, issuedPaths } from './casePaths';
 import { t, words } from './say';
+import { builtInPaths, unlisted, unlistedPaths } from './unlistedPaths';
 
 /** Help of a property. What is for who types ids and JSON in Elsa Studio says nothing to who chooses from a list. */
 export function helpOf(input: Input): string {
@@ -44,14 +45,16 @@ export function whoWords(value: Json | undefined, vocabulary: Vocabulary): strin
     .join(t(' hoặc ', ' or '));
 }
 
+/** The vocabulary does not offer this post, but a notice may go to it. */
+export const administrator: Option = { id: 'administrator', label: { vi: 'Quản trị', en: 'Administrator' } };
+
 export function oneWho(who: JsonObject, vocabulary: Vocabulary): string {
   if (who['members'] !== undefined)
     return t('mọi đảng viên · ', 'every member · ') + labelFor(vocabulary.places, stringOf(who['members']));
   if (who['person'] !== undefined) return t('người được nêu trong hồ sơ', 'a person named in the case');
   const role = stringOf(who['role']);
   const of = stringOf(who['of']);
-  // the vocabulary does not offer the administrator, but a notice may go to him
-  const post = role === 'administrator' ? t('Quản trị', 'Administrator') : labelFor(vocabulary.roles, role);
+  const post = labelFor([...vocabulary.roles, administrator], role);
   const place = of.includes('.')
     ? t('nơi được nêu trong hồ sơ', 'a place named in the case')
     : labelFor(vocabulary.places, of);
@@ -108,6 +111,8 @@ export interface KnownPath {
   readonly group: string;
   readonly type: string;
   readonly options: readonly Option[];
+  /** It has a name, but no list offers it. */
+  readonly isUnlisted?: boolean;
 }
 export type Paths = ReadonlyMap<string, KnownPath>;
 
@@ -120,8 +125,17 @@ export function pathsFor(workflow: Workflow, vocabulary: Vocabulary, kinds: Kind
   const known = cache.get(step ?? '');
   if (known !== undefined) return known;
   const paths = new Map(gather(workflow, vocabulary, kinds, step).map((each) => [each.path, each]));
+  const own = activityOf(workflow, step ?? '');
+  const builtIn = own === undefined ? [] : builtInPaths('', own, stepGroup, vocabulary);
+  for (const each of [...builtIn, ...answerPaths(workflow), ...unlistedPaths(workflow, vocabulary)]) {
+    const drawn = paths.get(each.path);
+    if (drawn === undefined) paths.set(each.path, each);
+    // a drawing may refine a built-in field without naming it again
+    else if (drawn.label === each.path.split('.').at(-1)) paths.set(each.path, { ...drawn, label: each.label });
+  }
+  for (const each of activitiesOf(workflow).flatMap((other) => leftPaths(other, paths))) paths.set(each.path, each);
   // a step that goes through rows one by one may speak of the row that it is at
-  const each = step === undefined ? '' : stringOf(activityOf(workflow, step)?.['each']);
+  const each = stringOf(own?.['each']);
   for (const field of rowFieldsOf(paths, each))
     paths.set(
       `row.${stringOf(field['id'])}`,
@@ -176,6 +190,28 @@ export function formPaths(prefix: string, fields: Json | undefined, group: strin
 
 /** Of what every case has. */
 export const caseGroup = t('Hồ sơ', 'The case');
+export const stepGroup = t('Bước này', 'This step');
+
+/** A step that opens a case for each row knows the rows whose cases are not done. */
+function leftPaths(step: Activity, paths: Paths): readonly KnownPath[] {
+  const lists = objectsOf(step['opens']).map((opens) => stringOf(objectOf(opens['for'])['rows']));
+  return lists
+    .flatMap((list) => columnsOf(paths, list))
+    .map((column) =>
+      unlisted(
+        `${step.id}.left.${column.path}`,
+        `${t('Dòng chưa xong', 'Rows not done')} › ${column.label}`,
+        words(labelOf(step)),
+      ),
+    );
+}
+
+/** The form of a consultation gives the columns of its answers. */
+const answerPaths = (workflow: Workflow): readonly KnownPath[] =>
+  activitiesOf(workflow)
+    .filter((step) => step.type === 'Procedures.Consultation')
+    .flatMap((step) => formPaths(`${step.id}.answers.`, step['fields'], words(labelOf(step))))
+    .map((each) => ({ ...each, isUnlisted: true }));
 
 /** What a step finds, and the columns of its rows. */
 const foundPaths = (prefix: string, found: Found, group: string): readonly KnownPath[] => [
@@ -190,7 +226,7 @@ export const rowFieldsOf = (paths: Paths, list: string): readonly JsonObject[] =
   list === ''
     ? []
     : [...paths.values()]
-        .filter((each) => each.path.startsWith(`${list}.`))
+        .filter((each) => !each.isUnlisted && each.path.startsWith(`${list}.`))
         .map((each) => ({
           id: each.path.slice(list.length + 1),
           vi: each.label.split(' › ').at(-1) ?? each.label,
@@ -222,7 +258,12 @@ function gather(
       ? []
       : outcomesOf(activity, kind).map((outcome) => ({ id: stringOf(outcome['id']), label: textOf(outcome) }));
   };
-  const here = t('Bước này', 'This step');
+
+  // the form of a consultation is filled in by whoever answers
+  const choices = (activity: Activity): readonly Option[] =>
+    activity.type === 'Procedures.Consultation'
+      ? objectsOf(activity['answers']).map((answer) => ({ id: stringOf(answer['id']), label: textOf(answer) }))
+      : outcomes(activity);
   const counts = t('Số lần, thời hạn', 'Counts and deadlines');
   const interrupts = objectsOf(procedureOf(workflow)['interrupts']);
   const named = steps.map((each): Option => ({ id: each.id, label: labelOf(each) }));
@@ -230,8 +271,8 @@ function gather(
     ...(own === undefined
       ? []
       : [
-          ...formPaths('', namedFields(own, kinds), here),
-          path('outcome', t('Kết quả được chọn', 'The outcome chosen'), here, 'choice', outcomes(own)),
+          ...formPaths('', namedFields(own, kinds), stepGroup),
+          path('outcome', t('Kết quả được chọn', 'The outcome chosen'), stepGroup, 'choice', outcomes(own)),
         ]),
     ...steps.flatMap((each) => {
       const name = words(labelOf(each));
@@ -258,7 +299,15 @@ function gather(
         'any',
       ),
     ),
-    ...vocabulary.paths.map((each) => path(each.path, words(each.label), caseGroup, each.type)),
+    ...vocabulary.paths.map((each) =>
+      path(
+        each.path,
+        words(each.label),
+        caseGroup,
+        each.type,
+        each.path === 'outcome' && own !== undefined ? choices(own) : [],
+      ),
+    ),
     ...[
       ...steps.map((each) => [each.id, words(labelOf(each))] as const),
       ...interrupts.map((each) => [stringOf(each['id']), words(textOf(each))] as const),
@@ -300,15 +349,68 @@ function gather(
       ),
     ),
     ...dossierPaths(workflow),
-    ...besidePaths(workflow),
+    ...besidePaths(workflow, vocabulary),
   ];
 }
 
+export function knownAt(path: string, paths: Paths): KnownPath | undefined {
+  if (!path.startsWith('previous.')) return paths.get(path);
+  const known = paths.get(path.slice('previous.'.length));
+  return known && { ...known, group: t(`${known.group}, hồ sơ lần trước`, `${known.group}, last case`) };
+}
+
+const asColumn = (known: KnownPath, id: string): KnownPath => ({
+  ...known,
+  path: id,
+  label: known.label.split(' › ').at(-1) ?? id,
+  group: '',
+  isUnlisted: true,
+});
+
+/** The columns of a list, by their bare ids. The rows of a named value are made for the forms, so their columns stand in. */
+export function columnsOf(paths: Paths, list: string): readonly KnownPath[] {
+  const all = [...paths.values()];
+  if (list.startsWith('terms.')) {
+    const ofForms = all.filter(({ label }) => label.includes(' › '));
+    return [
+      unlisted('member', t('Đảng viên', 'Member')),
+      ...ofForms.map((each) => asColumn(each, each.path.slice(each.path.lastIndexOf('.') + 1))),
+    ];
+  }
+  const prefix = `${list.replace(/^previous\./, '')}.`;
+  return all
+    .filter((each) => each.path.startsWith(prefix))
+    .map((each) => asColumn(each, each.path.slice(prefix.length)));
+}
+
+export const columnAt = (list: string | undefined, id: string, paths: Paths): KnownPath | undefined =>
+  list === undefined ? undefined : columnsOf(paths, list).find((column) => column.path === id);
+
+export const withPaths = (paths: Paths, more: readonly KnownPath[]): Paths =>
+  more.length === 0 ? paths : new Map([...paths, ...more.map((each) => [each.path, each] as const)]);
+
+/** The paths as a row of a list sees them: its columns, with or without "row." in front. */
+export function withRow(paths: Paths, list: string): Paths {
+  const columns = columnsOf(paths, list).toReversed();
+  return withPaths(
+    paths,
+    columns.flatMap((column) => [column, paths.get(`row.${column.path}`) ?? { ...column, path: `row.${column.path}` }]),
+  );
+}
+
+export const mergeFieldWords = (name: string, paths: Paths, vocabulary: Vocabulary): string =>
+  name.startsWith('rule.') ? ruleWords(vocabulary, name.slice('rule.'.length)) : pathWords(name, paths);
+
+/** A text with its merge fields in words: "Hồ sơ [Số hồ sơ]". */
+export const mergedWords = (text: string, paths: Paths, vocabulary: Vocabulary): string =>
+  text.replace(/\{([^{}\s]+)\}/g, (_, name: string) => `[${mergeFieldWords(name, paths, vocabulary)}]`);
+
 export function pathWords(path: string, paths: Paths): string {
-  const known = paths.get(path);
+  const known = knownAt(path, paths);
   if (known === undefined) return path;
   return known.group === caseGroup ||
-    known.group === t('Bước này', 'This step') ||
+    known.group === stepGroup ||
+    known.group === '' ||
     /^(terms|visits|opened|deadline|from|dossier|document|campaign|related)\./.test(path)
     ? known.label
     : `${known.label} (${known.group})`;

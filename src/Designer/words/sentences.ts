@@ -2,12 +2,13 @@ import type { Vocabulary } from '../api/vocabulary';
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, listOf, objectOf, objectsOf, stringOf } from '../model/json';
 import type { Kinds, Option } from '../model/kinds';
-import { text } from '../model/text';
+
 import type { Activity, Workflow } from '../model/workflow';
 import { unwrapped } from '../model/workflow';
-import type { KnownPath, Paths } from './describe';
-import { effectWords, joinWords, labelFor, pathsFor, pathWords, whoWords } from './describe';
+import type { Paths } from './describe';
+import { columnAt, effectWords, joinWords, labelFor, pathsFor, pathWords, whoWords } from './describe';
 import { day, t, words } from './say';
+import { optionsAt } from './values';
 
 /** Where a sentence finds the names of paths, rules and options. */
 export interface Names {
@@ -15,6 +16,8 @@ export interface Names {
   readonly vocabulary: Vocabulary;
   /** Inside a question about rows: the path of their list. */
   readonly rows?: string;
+  /** The names of the fixed values that a term may give. */
+  readonly options?: readonly Option[] | undefined;
 }
 
 /** One line under the step's name: who, or what happens by itself. */
@@ -48,9 +51,13 @@ export function doneBy(activity: Activity, vocabulary: Vocabulary, workflow: Wor
 
 /** A term in words, for cards and the outline. */
 export function termWords(term: Json | undefined, names: Names): string {
-  if (typeof term === 'string') return columnOf(term, names)?.label.split(' › ').at(-1) ?? pathWords(term, names.paths);
+  if (typeof term === 'string') return columnAt(names.rows, term, names.paths)?.label ?? pathWords(term, names.paths);
   if (!isObject(term)) return literalWords(term);
-  if ('value' in term) return literalWords(term['value']);
+  if (isFixedRows(term))
+    return objectsOf(term['value'])
+      .map((row) => fixedRowWords(row, names))
+      .join('; ');
+  if ('value' in term) return literalWords(term['value'], names.options);
   if ('holds' in term) return t('có khi ', 'yes if ') + conditionWords(term['holds'], names);
   if ('members' in term) return t('các đảng viên có ', 'the members with ') + conditionWords(term['members'], names);
   if ('first' in term)
@@ -64,8 +71,12 @@ export function termWords(term: Json | undefined, names: Names): string {
   return ruleTermWords(term, names) ?? rowsWords(term, names) ?? computedWords(term, names) ?? '…';
 }
 
-const columnOf = (path: string, { paths, rows }: Names): KnownPath | undefined =>
-  rows === undefined ? undefined : paths.get(`${rows}.${path}`);
+export const isFixedRows = (term: Json | undefined): boolean => objectsOf(objectOf(term)['value']).length > 0;
+
+const fixedRowWords = (row: JsonObject, names: Names): string =>
+  Object.entries(row)
+    .map(([column, value]) => `${termWords(column, names)}: ${literalWords(value, optionsAt(column, names))}`)
+    .join(', ');
 
 function choiceWords(choice: JsonObject, names: Names): string {
   const value = termWords(choice['is'], names);
@@ -130,11 +141,11 @@ function computedWords(term: JsonObject, names: Names): string | undefined {
   return say?.(...parts.map((part) => termWords(part, names)));
 }
 
-export function literalWords(value: Json | undefined): string {
+export function literalWords(value: Json | undefined, options: readonly Option[] = []): string {
   if (value === true) return t('có', 'yes');
   if (value === false) return t('không', 'no');
-  if (typeof value === 'string') return /^\d{4}-\d{2}-\d{2}$/.test(value) ? day(value) : value;
-  if (isList(value)) return value.map((each) => literalWords(each)).join(', ');
+  if (typeof value === 'string') return /^\d{4}-\d{2}-\d{2}$/.test(value) ? day(value) : labelFor(options, value);
+  if (isList(value)) return value.map((each) => literalWords(each, options)).join(', ');
   return value === null || value === undefined ? '…' : JSON.stringify(value);
 }
 
@@ -179,7 +190,7 @@ function comparisonWords({ field, op, value }: JsonObject, names: Names): string
   const says = operatorWords[stringOf(op)];
   const operator = says === undefined ? stringOf(op) : t(...says);
   if (op === 'is-empty' || op === 'is-not-empty') return `${left} ${operator}`;
-  const options = optionsAt(stringOf(field), names);
+  const options = optionsAt(field, names);
   const valueWords = (item: Json | undefined): string => {
     const option = options.find(({ id }) => id === item);
     if (option !== undefined) return words(option.label);
@@ -189,21 +200,4 @@ function comparisonWords({ field, op, value }: JsonObject, names: Names): string
   return op === 'at-least'
     ? t(`${left} từ ${right} trở lên`, `${left} at least ${right}`)
     : `${left} ${operator} ${right}`;
-}
-
-const memberStates: readonly Option[] = [
-  { id: 'probationary', label: text('Dự bị', 'Probationary') },
-  { id: 'official', label: text('Chính thức', 'Official') },
-];
-
-function optionsAt(path: string, names: Names): readonly Option[] {
-  if (path === 'organisation.type') return names.vocabulary.types;
-  if (path === 'subject.posts') return names.vocabulary.roles;
-  if (path === 'subject.state') return memberStates;
-  // a named value has no options of its own, and usually passes on the field of the same name
-  const sources = path.startsWith('terms.')
-    ? [...names.paths.values()].filter((known) => known.path.endsWith(path.slice('terms'.length)))
-    : [columnOf(path, names) ?? names.paths.get(path)];
-  const grades = /grade$/i.test(path) ? names.vocabulary.rules.flatMap((rule) => rule.grades ?? []) : [];
-  return [...sources.flatMap((source) => source?.options ?? []), ...grades];
 }

@@ -14,6 +14,9 @@ public abstract partial record HumanStep
     internal virtual ImmutableArray<Field> OwnFields =>
         [.. OwnParts.SelectMany(part => part.Fields).DistinctBy(own => own.Id)];
 
+    /// <summary>The same for the designer, which shows their names.</summary>
+    public ImmutableArray<Field> BuiltInFields => OwnFields;
+
     /// <summary>The parts in which the kind is done, in their usual order, each with the kind's own fields. None: in one go.</summary>
     internal virtual ImmutableArray<Part> OwnParts => [];
 

@@ -198,7 +198,7 @@ public sealed record StepKind
             StepInput.Text(
                 "Sheet",
                 InputEditor.Text,
-                "Tên phiếu",
+                "Mã phiếu",
                 "Name of the sheet",
                 "Các bước ghi cùng tên phiếu, kể cả của quy trình khác, chung một trang",
                 "Steps of the same name share a page, also those of other procedures"

@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using Procedures.Journeys.Portal;
 using Procedures.Tests;
@@ -8,7 +7,7 @@ namespace Procedures.Journeys.Designer;
 
 /// <summary>A shipped drawing opens with nothing to mend, reads in Vietnamese, and is drawn by another BPMN tool.</summary>
 [Trait("needs", "browser")]
-public sealed partial class ShippedDrawingJourney(Browser browser, DemoApp shared)
+public sealed class ShippedDrawingJourney(Browser browser, DemoApp shared)
 {
     [Fact]
     public async Task A_large_drawing_is_read_and_exported() =>
@@ -91,8 +90,7 @@ public sealed partial class ShippedDrawingJourney(Browser browser, DemoApp share
 
     private static async Task ReadAsync(IPage page, string id)
     {
-        var words = AsciiWord().Matches(await page.Locator("main").InnerTextAsync()).Select(word => word.Value);
-        words.Where(word => !VietnameseSyllable().IsMatch(word)).ShouldBeEmpty(id);
+        Spelling.ForeignWordsIn(await page.Locator("main").InnerTextAsync()).ShouldBeEmpty(id);
         (await page.CutLabelsAsync()).ShouldBeEmpty(id);
     }
 
@@ -102,14 +100,4 @@ public sealed partial class ShippedDrawingJourney(Browser browser, DemoApp share
           return (await viewer.importXML(xml)).warnings.map(warning => warning.message);
         }
         """;
-
-    [GeneratedRegex(@"\b[A-Za-z][a-z][A-Za-z]*\b")]
-    private static partial Regex AsciiWord();
-
-    /// <summary>What Vietnamese can spell without any mark. An English id seldom fits.</summary>
-    [GeneratedRegex(
-        "^(ch|gh|kh|ngh?|nh|ph|qu|th|tr|[bcdghklmnprstvx])?[aeiouy]{1,3}(ng|nh|[mn])?$",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex VietnameseSyllable();
 }

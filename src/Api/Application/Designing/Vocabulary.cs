@@ -71,6 +71,8 @@ public sealed record Vocabulary(
         )),
     ];
 
+    public BuiltInNames? BuiltIn { get; init; }
+
     /// <summary>A text goes to the designer in both languages: <c>{vi, en}</c>.</summary>
     public static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {
@@ -133,7 +135,10 @@ public sealed record Vocabulary(
             Comparisons,
             [.. templates],
             today
-        );
+        )
+        {
+            BuiltIn = BuiltInNames.Of(published),
+        };
 
     /// <summary>What is no longer given stays readable where it is drawn.</summary>
     private static WordView Known(string id, Text name, bool retired) =>

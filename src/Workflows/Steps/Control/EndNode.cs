@@ -18,7 +18,7 @@ internal static class EndKind
         "Elsa.End",
         new("Hết nhánh", "End of branch"),
         new(
-            "Nhánh dừng ở đây; hồ sơ đi tiếp bằng các nhánh khác. (Elsa dừng cả sơ đồ ở đây; muốn vậy hãy dùng Kết thúc.)",
+            "Nhánh dừng ở đây; hồ sơ đi tiếp bằng các nhánh khác. Muốn dừng cả hồ sơ, hãy dùng Kết thúc.",
             "This branch stops; the case goes on with the others. (Elsa's own End stops the whole flowchart: use Finish for that.)"
         ),
         (_, id, label) => new EndNode(id, label)

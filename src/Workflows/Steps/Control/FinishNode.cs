@@ -34,7 +34,7 @@ internal static class FinishKind
             StepInput.Text(
                 "Result",
                 InputEditor.Text,
-                "Kết quả hồ sơ",
+                "Mã kết quả hồ sơ",
                 "Result",
                 "Mã kết quả; để trống: mã bước",
                 "Id of the result; empty: the step's id"

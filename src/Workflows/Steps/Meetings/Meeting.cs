@@ -509,7 +509,7 @@ internal static class MeetingKind
             StepInput.Text(
                 "Lines",
                 InputEditor.Text,
-                "Phiếu chung của buổi họp",
+                "Mã phiếu chung của buổi họp",
                 "Shared sheet",
                 "Việc của phiếu này là nội dung họp",
                 "Its open work is the agenda"

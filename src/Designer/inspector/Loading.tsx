@@ -1,0 +1,8 @@
+import { t } from '../words/say';
+
+/** Tells a screen reader that the names from another drawing are on their way. It takes no room, so nothing moves. */
+export const Loading = () => (
+  <span className="unseen" aria-busy>
+    {t('Đang tải tên các trường', 'Loading the names of the fields')}
+  </span>
+);

@@ -1,0 +1,96 @@
+import type { Vocabulary } from '../api/vocabulary';
+import type { JsonObject } from '../model/json';
+import { objectsOf, stringOf } from '../model/json';
+import type { Option } from '../model/kinds';
+import type { Activity, Workflow } from '../model/workflow';
+import { activitiesOf, labelOf, procedureOf } from '../model/workflow';
+import type { KnownPath } from './describe';
+import { t, words } from './say';
+
+/** Paths that few drawings use. They have a name where they stand, and the lists to choose from leave them out. */
+
+export const unlisted = (path: string, label: string, group = '', options: readonly Option[] = []): KnownPath => ({
+  path,
+  label,
+  group,
+  type: 'any',
+  options,
+  isUnlisted: true,
+});
+
+/** The fields that the kind of a step adds to its form. */
+export const builtInPaths = (
+  prefix: string,
+  step: Activity,
+  group: string,
+  vocabulary: Vocabulary,
+): readonly KnownPath[] =>
+  (vocabulary.builtIn?.paths[step.type] ?? []).map((each) =>
+    unlisted(prefix + each.path, words(each.label), group, each.options),
+  );
+
+/** The milestones of the campaigns that open a procedure. If none does yet, those of all campaigns. */
+function milestonesOf(procedure: string, vocabulary: Vocabulary): readonly Option[] {
+  const all = vocabulary.builtIn?.values['campaignMilestone'] ?? [];
+  const own = all.filter(({ id }) => id.startsWith(`${procedure}.`));
+  return (own.length > 0 ? own : all).map(({ id, label }) => ({ id: id.slice(id.indexOf('.') + 1), label }));
+}
+
+const ofEveryRecord = {
+  id: t('Dòng ghi nhận', 'Record'),
+  from: t('Từ ngày', 'From'),
+  to: t('Đến ngày', 'To'),
+  state: t('Tình trạng', 'State'),
+};
+
+const recordPaths = (vocabulary: Vocabulary): readonly KnownPath[] =>
+  (vocabulary.records ?? []).flatMap((record) => {
+    const own = record.values.map((value) => [value.name, words(value.label)] as const);
+    return [...own, ...Object.entries(ofEveryRecord)].map(([id, name]) =>
+      unlisted(`records.${record.id}.${id}`, `${words(record.label)} › ${name}`),
+    );
+  });
+
+export function relatedName(related: JsonObject, vocabulary: Vocabulary): string {
+  const procedure = vocabulary.published?.find(({ id }) => id === related['procedure']);
+  return procedure === undefined ? stringOf(related['id']) : words(procedure.label);
+}
+
+function relatedMilestones(related: JsonObject, vocabulary: Vocabulary): readonly KnownPath[] {
+  const prefix = `related.${stringOf(related['id'])}`;
+  const cases = relatedName(related, vocabulary);
+  return milestonesOf(stringOf(related['procedure']), vocabulary).flatMap(({ id, label }) => [
+    unlisted(
+      `${prefix}.due.${id}`,
+      t(`Hạn “${words(label)}” của các hồ sơ “${cases}”`, `Due day of “${words(label)}” in the cases “${cases}”`),
+    ),
+    unlisted(
+      `${prefix}.without.${id}`,
+      t(`Số hồ sơ “${cases}” chưa đạt “${words(label)}”`, `Cases “${cases}” short of “${words(label)}”`),
+    ),
+  ]);
+}
+
+export function unlistedPaths(workflow: Workflow, vocabulary: Vocabulary): readonly KnownPath[] {
+  const steps = activitiesOf(workflow);
+  const stepNames = steps.map((step): Option => ({ id: step.id, label: labelOf(step) }));
+  return [
+    unlisted('case.today', t('Hôm nay', 'Today')),
+    unlisted('period.id', t('Kỳ', 'The period')),
+    unlisted('organisation.id', t('Tổ chức', 'The organisation')),
+    ...steps.flatMap((step) => builtInPaths(`${step.id}.`, step, words(labelOf(step)), vocabulary)),
+    ...stepNames.map(({ id, label }) =>
+      unlisted(
+        `from.${id}`,
+        t(`Bước chuyển đến “${words(label)}”`, `Step that sent the case to “${words(label)}”`),
+        '',
+        stepNames,
+      ),
+    ),
+    ...recordPaths(vocabulary),
+    ...milestonesOf(workflow.definitionId, vocabulary).map(({ id, label }) =>
+      unlisted(`campaign.${id}`, t(`Hạn “${words(label)}” của đợt`, `The campaign’s due day of “${words(label)}”`)),
+    ),
+    ...objectsOf(procedureOf(workflow)['related']).flatMap((related) => relatedMilestones(related, vocabulary)),
+  ];
+}

@@ -1,0 +1,73 @@
+using Microsoft.Playwright;
+using Procedures.Journeys.Portal;
+using Procedures.Tests;
+
+namespace Procedures.Journeys.Designer;
+
+/// <summary>The inspector of a shipped step shows names, and neither ids nor JSON.</summary>
+[Trait("needs", "browser")]
+public sealed class InspectorWordsJourney(Browser browser, DemoApp shared)
+{
+    [Fact]
+    public async Task The_steps_of_a_large_drawing_read_in_Vietnamese() =>
+        await ReadAsync(await shared.UrlAsync(), ["member-discipline"]);
+
+    [Fact, Trait("run", "all")]
+    public async Task The_steps_of_every_drawing_read_in_Vietnamese()
+    {
+        await using var app = await DemoApp.StartAsync();
+        var folders = new DirectoryInfo(Path.Combine(Repository.Root, "workflows")).GetDirectories();
+        await ReadAsync(
+            app.Url,
+            folders.Where(folder => folder.GetFiles("workflow.json").Length > 0).Select(folder => folder.Name)
+        );
+    }
+
+    private async Task ReadAsync(string url, IEnumerable<string> procedures)
+    {
+        var drawer = await Drawer.AtAsync(browser, url);
+        var steps = drawer.Page.Locator(".outline .step");
+        var foreign = new List<string>();
+        foreach (var id in procedures)
+        {
+            await drawer.OpenAsync(id);
+            await drawer.KeysAsync("Control+2");
+            await steps.First.ClickAsync();
+            await drawer.Inspector.WaitForAsync();
+            var texts = await steps.EvaluateAllAsync<string[]>(ReadInspectors);
+            texts.ShouldContain("Thêm trường", id);
+            foreign.AddRange(texts.Where(IsForeign).Select(text => $"{id}: {text}"));
+        }
+        foreign.ShouldBeEmpty();
+    }
+
+    private static bool IsForeign(string text) =>
+        text.Contains('{', StringComparison.Ordinal) || Spelling.ForeignWordsIn(text).Any();
+
+    /// <summary>
+    /// Chooses each step, unfolds every row, and gives the texts and the values of the controls. It leaves out the
+    /// fields for ids and for English, and the merge fields inside a text that is being edited.
+    /// </summary>
+    private const string ReadInspectors = """
+        async steps => {
+          const all = selector => [...document.querySelectorAll(`.inspector ${selector}`)];
+          const folded = () => all('.item-open[aria-expanded=false]');
+          const textOf = element => {
+            if (/^Mã|tiếng Anh$/.test(element.labels?.[0]?.textContent)) return '';
+            if (element.matches('select')) return element.selectedOptions[0]?.text ?? '';
+            if (element.matches('input[type=text], textarea')) return element.value.replace(/\{[\w.-]+\}/g, '');
+            return [...element.childNodes].map(node => node.nodeValue).join('');
+          };
+          const texts = new Set();
+          for (const step of steps) {
+            // React draws the result of a click in a microtask
+            await step.click();
+            while (folded().length > 0) await Promise.all(folded().map(row => row.click()));
+            while (document.querySelector('.inspector[aria-busy=true], .inspector [aria-busy=true]'))
+              await new Promise(requestAnimationFrame);
+            for (const element of all(':not(option)')) texts.add(textOf(element));
+          }
+          return [...texts].filter(text => !text.startsWith('Đặt mã theo tên'));
+        }
+        """;
+}
