@@ -57,6 +57,7 @@ internal sealed class FieldNeverFilled : DefinitionCheck
     private static bool IsEmpty(Field field) =>
         field switch
         {
+            { IsFedByKind: true } => false,
             { ReadOnly: true, Prefill: null } => true,
             { Type: FieldType.Repeat } => field.Fields.IsEmpty,
             { Type: FieldType.Choice or FieldType.MultiChoice } => field.Options.IsEmpty && field.OptionsFrom is null,

@@ -142,6 +142,9 @@ public abstract partial record HumanStep
     /// <summary>What its record holds beside the fields: read as "step.path", offered by the designer, shown on the case page.</summary>
     public virtual ImmutableArray<RecordPath> Paths => [];
 
+    /// <summary>Its record repeats values that may be private, so it is shown like a private field.</summary>
+    public virtual bool HasPrivateRecord => false;
+
     /// <summary>What a template may say of its result beside the fields: "step.present", "step.vote.needed".</summary>
     internal virtual IEnumerable<RecordPath> PaperWords => Paths;
 

@@ -161,6 +161,9 @@ internal sealed record Look
         }
     }
 
+    public ImmutableArray<FieldOption> OptionsOf(Field field) =>
+        FormReader.Options(field, Standing, new RunDirectory(run, On));
+
     /// <summary>The last time that another step was done: data, record, day; null: not yet.</summary>
     public Visit? Visit(string step) => run.State.Visits.GetValueOrDefault(step);
 }

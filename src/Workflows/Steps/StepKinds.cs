@@ -15,6 +15,8 @@ public static class StepKinds
         MeetingKind.Kind,
         ElectionKind.Kind,
         GradedVoteKind.Kind,
+        PollKind.Kind,
+        RankingKind.Kind,
         HearingKind.Kind,
         DocumentKind.Kind,
         WaitKind.Kind,

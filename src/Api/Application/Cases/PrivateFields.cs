@@ -38,6 +38,7 @@ internal static class PrivateFields
             WorkItemCompleted done => done with
             {
                 Data = Visible(done.Data, FieldsOf(done.Step, definition), MaySee(viewer, done.By, @case)),
+                Record = VisibleRecord(done.Record, done.Step, definition, MaySee(viewer, done.By, @case)),
             },
             // a later version of the drawing may have made a sent value private
             DataSent sent when sent.Fields.Any(field => OutgoingContent.IsRestricted(definition, field.Path)) =>
@@ -73,6 +74,7 @@ internal static class PrivateFields
         {
             Before = Visible(corrected.Before, fields, seesPrivate),
             Data = Visible(corrected.Data, fields, seesPrivate),
+            Record = VisibleRecord(corrected.Record, corrected.Step, definition, seesPrivate),
         };
     }
 
@@ -82,7 +84,8 @@ internal static class PrivateFields
         foreach (var (step, visit) in before.Visits)
         {
             var data = Visible(visit.Data, FieldsOf(step, definition), MaySee(viewer, visit.By, @case));
-            visits = visits.SetItem(step, visit with { Data = data });
+            var record = VisibleRecord(visit.Record, step, definition, MaySee(viewer, visit.By, @case));
+            visits = visits.SetItem(step, visit with { Data = data, Record = record });
         }
         var items = before.WorkItems;
         foreach (var item in before.WorkItems.Values)
@@ -109,6 +112,16 @@ internal static class PrivateFields
 
     public static ImmutableArray<Field> FieldsOf(string step, Definition definition) =>
         definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields : [];
+
+    private static JsonElement? VisibleRecord(
+        JsonElement? record,
+        string step,
+        Definition definition,
+        bool seesPrivate
+    ) =>
+        !seesPrivate && definition.Nodes.GetValueOrDefault(step) is HumanStep { HasPrivateRecord: true }
+            ? null
+            : record;
 
     private static bool HasAny(ImmutableArray<Field> fields) =>
         fields.Any(field => field.Private || HasAny(field.Fields));

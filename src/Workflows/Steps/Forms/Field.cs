@@ -58,6 +58,9 @@ public sealed record Field(string Id, FieldType Type, Text Label)
     public bool ReadOnly { get; init; }
     public bool Private { get; init; }
 
+    /// <summary>The kind of the step gives it its value or its options while the case runs.</summary>
+    internal bool IsFedByKind { get; init; }
+
     /// <summary>Among the facts shown first where somebody decides.</summary>
     public bool Key { get; init; }
 

@@ -1,0 +1,160 @@
+using System.Collections.Immutable;
+using Procedures.Definitions;
+
+namespace Procedures.Steps;
+
+/// <summary>Where a poll or a ranking finds who competes, in which group and for how many places.</summary>
+/// <param name="Names">a column, "apply.rows.name", or one value, "subject.person"</param>
+/// <param name="Group">a column of the same rows</param>
+/// <param name="Places">one number, or a column of the rows from which the group was chosen; null: no limit</param>
+internal sealed record ContenderList(string Names, string? Group, Term? Places)
+{
+    /// <summary>The column in which a poll hands the name of a group on to the next one.</summary>
+    public const string GroupName = "groupName";
+
+    public static readonly ImmutableArray<StepInput> Inputs =
+    [
+        StepInput.Text(
+            "Names",
+            InputEditor.Path,
+            "Những người được xét",
+            "Who is considered",
+            "Cột họ tên của một danh sách ở bước trước",
+            "The column with the names, in a list of an earlier step"
+        ),
+        StepInput.Text(
+            "Group",
+            InputEditor.Path,
+            "Xét riêng theo",
+            "Separately by",
+            "Cột chức danh hoặc vị trí của danh sách đó; để trống: xét chung",
+            "The column with the title or position; empty: all together"
+        ),
+        StepInput.Json(
+            "Places",
+            InputEditor.Term,
+            "Số người được chọn",
+            "Places",
+            "Một số, hoặc cột chỉ tiêu của danh sách vị trí; để trống: không giới hạn",
+            "A number, or a column of the list of positions; empty: no limit"
+        ),
+    ];
+
+    public static ContenderList Read(Source activity)
+    {
+        var names = activity["names"].Input.Text ?? "";
+        if (names == "")
+            activity["names"].Missing(Inputs[0].Label.Vi, Inputs[0].Label.En);
+        var list = new ContenderList(names, null, activity["places"].Input.Term);
+        return list with { Group = list.Column(activity["group"].Input) };
+    }
+
+    /// <summary>Reads a path that must be a column of these rows.</summary>
+    public string? Column(Source source)
+    {
+        if (source.Text is not { Length: > 0 } path)
+            return null;
+        if (RowsOf(path) != RowsOf(Names))
+            source.Error(
+                "Cột này phải thuộc cùng danh sách với những người được xét.",
+                "This column must be in the same list as the names."
+            );
+        return path;
+    }
+
+    public IEnumerable<Use> Uses => [.. Use.Value("group", Group), .. Use.Term("places", Places)];
+
+    /// <summary>The value of a column in each row, empty ones included.</summary>
+    public static ImmutableArray<Value> Cells(Look look, string path) =>
+        RowsOf(path) is { } rows
+            ?
+            [
+                .. look
+                    .Standing.At(rows)
+                    .Items.OfType<ObjectValue>()
+                    .Select(row => Value.At(row.Json, path[(rows.Length + 1)..])),
+            ]
+            : look.Standing.At(path).Items;
+
+    /// <summary>Everybody who has a name.</summary>
+    public ImmutableArray<Contender> In(Look look)
+    {
+        var groups = GroupsIn(look);
+        var named = Cells(look, Names).Index().Where(cell => !cell.Item.IsEmpty);
+        return
+        [
+            .. named.Select(cell => new Contender(
+                cell.Index,
+                NameOf(look, cell.Item),
+                groups.ElementAtOrDefault(cell.Index) ?? new("", new(""))
+            )),
+        ];
+    }
+
+    /// <summary>A choice among the rows of a list has the row's number as its id.</summary>
+    public int PlacesOf(Look look, string group)
+    {
+        if (Places is null)
+            return int.MaxValue;
+        var places =
+            Places is PathTerm { Path: var path } && RowsOf(path) is not null && int.TryParse(group, out var row)
+                ? Cells(look, path).ElementAtOrDefault(row - 1)
+                : Places.Of(look.Standing);
+        return Math.Max(0, places?.Whole ?? 0);
+    }
+
+    /// <summary>The drawn field of a column; null when a step has computed it.</summary>
+    private static Field? FieldAt(Look look, string path) =>
+        path.Split('.') is [var step, var list, var column]
+            ? ColumnsOf(look, step, list).FirstOrDefault(field => field.Id == column)
+            : null;
+
+    private static ImmutableArray<Field> ColumnsOf(Look look, string step, string list) =>
+        (look.Definition.Nodes.GetValueOrDefault(step) as HumanStep)?.Field(list)?.Fields ?? [];
+
+    private FieldOption[] GroupsIn(Look look)
+    {
+        if (Group is null)
+            return [];
+        var options = FieldAt(look, Group) is { } field ? OptionsOf(look, field) : [];
+        var handedOn = RowsOf(Group) is { } rows ? Cells(look, $"{rows}.{GroupName}") : [];
+        return
+        [
+            .. Cells(look, Group)
+                .Select(cell => cell.Print())
+                .Select(
+                    (id, row) =>
+                        options.FirstOrDefault(option => option.Id == id)
+                        ?? new(id, new(handedOn.ElementAtOrDefault(row) is { IsEmpty: false } name ? name.Print() : id))
+                ),
+        ];
+    }
+
+    /// <summary>A row of a list of positions is called by its first column alone, as a paper would print it.</summary>
+    private static ImmutableArray<FieldOption> OptionsOf(Look look, Field group)
+    {
+        var options = look.OptionsOf(group);
+        if (
+            group.OptionsFrom?.Split('.') is not [var step, var list]
+            || ColumnsOf(look, step, list) is not [{ Type: FieldType.Text } first, ..]
+        )
+            return options;
+        return
+        [
+            .. options.Zip(Cells(look, $"{step}.{list}.{first.Id}"), (option, name) =>
+                option with
+                {
+                    Label = new(name.Print()),
+                }
+            ),
+        ];
+    }
+
+    private string NameOf(Look look, Value cell) =>
+        FieldAt(look, Names) is null or { Type: FieldType.Member } && cell.Whole is { } id
+            ? look.Facts.Member(new(id), look.Today)?.Name ?? ""
+            : cell.Print();
+
+    /// <summary>"apply.rows" of "apply.rows.name"; null for a path that is no column.</summary>
+    private static string? RowsOf(string path) => path.Split('.') is [var step, var list, _] ? $"{step}.{list}" : null;
+}

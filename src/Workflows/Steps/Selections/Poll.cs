@@ -1,0 +1,265 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Rules;
+using Procedures.Running;
+using Procedures.Votes;
+
+namespace Procedures.Steps;
+
+/// <summary>A secret ballot over names, without a second round. It hands on those who passed.</summary>
+internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : HumanStep(Id, Label)
+{
+    public const string Passed = "passed";
+    public const string Nobody = "nobody";
+
+    /// <summary>A ballot names one person for a title. Otherwise every name stands alone.</summary>
+    public bool NamesOne { get; init; }
+
+    public required string Quorum { get; init; }
+
+    /// <summary>Null: the poll only advises, and everybody passes.</summary>
+    public string? Threshold { get; init; }
+
+    /// <summary>The share that is enough when nobody reaches the threshold.</summary>
+    public string? Fallback { get; init; }
+
+    /// <summary>The chair chooses between two who have exactly half of the votes each.</summary>
+    public bool SettlesHalves { get; init; }
+
+    public override string Kind => "poll";
+    public override bool IsConfirmed => true;
+    public override bool StandsAlone => true;
+    public override Text? Act => new("Ký và chuyển kết quả lấy phiếu", "Sign and send the result of the poll");
+    public override ImmutableArray<RecordPath> Paths => PollKind.Found;
+
+    internal override ImmutableArray<Field> OwnFields =>
+        Candidates.Group is not null
+            ? PollFields.All
+            :
+            [
+                .. PollFields.All.Select(one =>
+                    one with
+                    {
+                        Fields = one.Fields.RemoveAll(column => column.Id == ContenderList.GroupName),
+                    }
+                ),
+            ];
+
+    public override IEnumerable<Use> Uses =>
+        [
+            .. Use.Member("names", Candidates.Names),
+            .. Candidates.Uses,
+            .. Use.Rule<ThresholdRule>("quorum", Quorum),
+            .. Use.Rule<ThresholdRule>("threshold", Threshold),
+            .. Use.Rule<ThresholdRule>("fallback", Fallback),
+        ];
+
+    internal override JsonObject Prefill(Look look) => new() { [PollFields.Counts] = RowsOf(look, _ => null) };
+
+    internal override ImmutableArray<Field> Sheet(Look look) =>
+        TieChoice.Ask(
+            Fields,
+            Look.Try(() => HasQuorum(look, look.Typed) ? Shortlists(look, look.Typed) : null, out _) ?? []
+        );
+
+    /// <summary>Nine meet, and all are for the first name of each group.</summary>
+    internal override JsonObject Example(Look look)
+    {
+        const int Voters = 9;
+        var first = Candidates.In(look).DistinctBy(one => one.Group.Id).Select(one => one.Row).ToHashSet();
+        var example = new JsonObject
+        {
+            [PollFields.Counts] = RowsOf(look, one => first.Contains(one.Row) ? Voters : 0),
+        };
+        foreach (var total in PollFields.Totals)
+            example[total] = Voters;
+        var members = look.OptionsOf(Field(VoteSheetFields.SecondPerson)! with { OptionsFrom = "members" })
+            .Select(one => Value.Of(one.Id).Whole);
+        example[VoteSheetFields.SecondPerson] = members
+            .Except([.. MembersIn(look), look.By.Person?.Value, look.Concerned?.Value])
+            .FirstOrDefault();
+        return example;
+    }
+
+    /// <summary>A scenario tells <c>summoned</c>, <c>present</c> and the <c>votes</c> in the order of the names.</summary>
+    internal override void Lay(JsonObject example, JsonObject told)
+    {
+        JsonNode? total = null;
+        foreach (var id in PollFields.Totals)
+            example[id] = total = (told[id] ?? total ?? example[id])?.DeepClone();
+        foreach (
+            var (row, votes) in (example[PollFields.Counts] as JsonArray ?? []).Zip(
+                told[PollFields.Votes] as JsonArray ?? []
+            )
+        )
+            row![PollFields.Votes] = votes?.DeepClone();
+        base.Lay(example, told);
+        example.Remove(PollFields.Votes);
+    }
+
+    internal override OfferedSheet Offer(Look look) =>
+        new()
+        {
+            Result = Look.Try(() => Settle(look, look.Typed, new Errors([]))?.Words, out var trouble),
+            Trouble = trouble,
+        };
+
+    internal override Settled? Settle(Look look, JsonElement data, Errors errors)
+    {
+        if (
+            Value.At(data, PollFields.Summoned).Whole is not (> 0 and var summoned)
+            || Value.At(data, VoteSheetFields.Present).Whole is not { } present
+        )
+            return null;
+        if (!HasQuorum(look, data))
+        {
+            var needed = look.Rule(Quorum).Threshold.Threshold.VotesNeeded(summoned);
+            return new(
+                Steps.Outcome.NoMeeting,
+                new(
+                    $"Cần có mặt {needed}/{summoned}; có mặt {present}: không đủ điều kiện họp",
+                    $"Needs {needed} of {summoned} present; {present} came: the meeting cannot be held"
+                )
+            )
+            {
+                TookPlace = false,
+            };
+        }
+        CheckCounts(look, data, errors);
+        var winners = errors.IsEmpty ? TieChoice.Winners(Shortlists(look, data), data, errors) : [];
+        if (!errors.IsEmpty)
+            return null;
+        var members = MembersIn(look);
+        var passed = winners.Select(one => new
+        {
+            member = members[one.Row],
+            name = one.Name,
+            group = one.Group.Id,
+            groupName = one.Group.Label.Vi,
+            votes = one.Merit.First,
+        });
+        return new(winners.Count > 0 ? Passed : Nobody, WordsOf(look, data, winners))
+        {
+            Record = Settled.Recorded(new { needed = Threshold is null ? 0 : Needed(look, data, Threshold), passed }),
+        };
+    }
+
+    private void CheckCounts(Look look, JsonElement data, Errors errors)
+    {
+        var members = MembersIn(look).Where(member => member is not null).ToArray();
+        var counted = Value.At(data, $"{PollFields.Counts}.{PollFields.Member}").Items.Select(cell => cell.Whole);
+        if (
+            !counted.SequenceEqual(members)
+            || Value.At(data, $"{PollFields.Counts}.{PollFields.Votes}").Items.Length != members.Length
+        )
+            errors.Add(
+                PollFields.Counts,
+                new(
+                    "Cần số phiếu của từng người trong danh sách, theo đúng thứ tự.",
+                    "Give the votes of every name of the list, in its order."
+                )
+            );
+        if (members.Contains(Value.At(data, VoteSheetFields.SecondPerson).Whole))
+            errors.Add(
+                VoteSheetFields.SecondPerson,
+                new("Người có tên trên phiếu không xác nhận số phiếu.", "A candidate does not confirm the count.")
+            );
+        var valid = Value.At(data, VoteSheetFields.Valid).Whole;
+        var sums = Counted(look, data).Select(group => group.Sum(one => one.Merit.First));
+        foreach (var sum in sums.Where(sum => NamesOne && sum > valid))
+            errors.Add(
+                PollFields.Counts,
+                new(
+                    $"Mỗi phiếu chỉ giới thiệu một người, nhưng cộng lại được {sum}, nhiều hơn {valid} phiếu hợp lệ.",
+                    $"A ballot names one person, but the votes add up to {sum}, more than the {valid} valid ballots."
+                )
+            );
+    }
+
+    private bool HasQuorum(Look look, JsonElement data) =>
+        Value.At(data, PollFields.Summoned).Whole is > 0 and var summoned
+        && Value.At(data, VoteSheetFields.Present).Whole >= look.Rule(Quorum).Threshold.Threshold.VotesNeeded(summoned);
+
+    private Shortlist[] Shortlists(Look look, JsonElement data) =>
+        [.. Counted(look, data).Select(group => ShortlistOf(look, data, group))];
+
+    private Shortlist ShortlistOf(Look look, JsonElement data, IGrouping<string, Contender> group)
+    {
+        // the order of the list stays, so that it does not tell the result
+        if (Threshold is null)
+            return new([.. group], [], 0);
+        var places = Candidates.PlacesOf(look, group.Key);
+        var reached = Reaching(Threshold);
+        var halves = group.Where(one => one.Merit.First * 2 == BaseOf(look, data, Threshold)).ToArray();
+        if (reached.Length == 0 && SettlesHalves && halves.Length == 2)
+            return Shortlist.Of(halves, Math.Min(1, places));
+        return Shortlist.Of(reached.Length == 0 && Fallback is not null ? Reaching(Fallback) : reached, places);
+
+        Contender[] Reaching(string rule) => [.. group.Where(one => one.Merit.First >= Needed(look, data, rule))];
+    }
+
+    private IEnumerable<IGrouping<string, Contender>> Counted(Look look, JsonElement data)
+    {
+        var votes = Value
+            .At(data, PollFields.Counts)
+            .Items.OfType<ObjectValue>()
+            .Select(row => Value.At(row.Json, PollFields.Votes).Whole ?? 0);
+        return Candidates
+            .In(look)
+            .Zip(votes, (one, count) => one with { Merit = (count, 0, 0) })
+            .GroupBy(one => one.Group.Id);
+    }
+
+    private static int BaseOf(Look look, JsonElement data, string rule) =>
+        Value
+            .At(
+                data,
+                look.Rule(rule).Threshold.Base == WhoCounts.Present ? VoteSheetFields.Present : PollFields.Summoned
+            )
+            .Whole!.Value;
+
+    private static int Needed(Look look, JsonElement data, string rule) =>
+        look.Rule(rule).Threshold.Threshold.VotesNeeded(BaseOf(look, data, rule));
+
+    private Text WordsOf(Look look, JsonElement data, List<Contender> winners)
+    {
+        if (Threshold is null)
+            return new(
+                "Phiếu để tham khảo, không công bố tại hội nghị",
+                "The poll only advises and is not announced at the meeting"
+            );
+        var needed = $"{Needed(look, data, Threshold)}/{BaseOf(look, data, Threshold)}";
+        var lower = Fallback is null
+            ? new Text("", "")
+            : new(
+                $" (không ai đạt thì cần {Needed(look, data, Fallback)})",
+                $" ({Needed(look, data, Fallback)} if nobody has them)"
+            );
+        var names = string.Join(", ", winners.Select(one => $"{one.Name} ({one.Merit.First})"));
+        var result =
+            winners.Count == 0
+                ? new Text("không ai đạt", "nobody passed")
+                : new($"được giới thiệu: {names}", $"passed: {names}");
+        return new($"Cần {needed} phiếu{lower.Vi}; {result.Vi}", $"Needs {needed} votes{lower.En}; {result.En}");
+    }
+
+    private int?[] MembersIn(Look look) => [.. ContenderList.Cells(look, Candidates.Names).Select(cell => cell.Whole)];
+
+    private JsonArray RowsOf(Look look, Func<Contender, int?> votes)
+    {
+        var members = MembersIn(look);
+        return
+        [
+            .. Candidates
+                .In(look)
+                .Select(one => new JsonObject
+                {
+                    [PollFields.Member] = members[one.Row],
+                    [ContenderList.GroupName] = one.Group.Label.Vi,
+                    [PollFields.Votes] = votes(one),
+                }),
+        ];
+    }
+}

@@ -1,0 +1,74 @@
+using System.Collections.Immutable;
+using Procedures.Definitions;
+using static Procedures.Steps.VoteSheetFields;
+
+namespace Procedures.Steps;
+
+/// <summary>The form of a poll: the head of a vote, the ballots, and the votes for each name.</summary>
+internal static class PollFields
+{
+    public const string Summoned = "summoned";
+    public const string Counts = "counts";
+    public const string Member = "member";
+    public const string Votes = "votes";
+
+    /// <summary>Each is at most the one before it.</summary>
+    public static readonly ImmutableArray<string> Totals = [Summoned, Present, Issued, Collected, Valid];
+
+    private static readonly ImmutableArray<Field> OfVote = Of(new VotingBody(VotingBody.FullCommittee, null));
+
+    public static readonly ImmutableArray<Field> All =
+    [
+        Shared(MeetingDate),
+        Shared(Place),
+        Shared(Chair),
+        Shared(MinutesTaker),
+        new(Summoned, FieldType.Number, new("Số người được triệu tập", "Summoned"))
+        {
+            Required = true,
+            Whole = true,
+            Min = 1,
+            Help = new(
+                "Tính cả người được giới thiệu, nếu người đó được triệu tập.",
+                "A candidate who was summoned counts too."
+            ),
+        },
+        .. Totals.Skip(1).Select((id, before) => Shared(id) with { NotAfter = [new PathTerm(Totals[before])] }),
+        new(Counts, FieldType.Repeat, new("Phiếu của từng người", "Votes for each name"))
+        {
+            Required = true,
+            Fields =
+            [
+                new(Member, FieldType.Member, new("Đồng chí", "Candidate"))
+                {
+                    Required = true,
+                    ReadOnly = true,
+                    IsFedByKind = true,
+                },
+                new(ContenderList.GroupName, FieldType.Text, new("Chức danh", "Title"))
+                {
+                    ReadOnly = true,
+                    IsFedByKind = true,
+                },
+                new(Votes, FieldType.Number, new("Số phiếu giới thiệu", "Votes"))
+                {
+                    Required = true,
+                    Whole = true,
+                    Min = 0,
+                    NotAfter = [new PathTerm(Valid)],
+                },
+            ],
+        },
+        .. TieChoice.Fields,
+        Shared(MinutesKeptAt),
+        Shared(SecondPerson),
+    ];
+
+    /// <summary>A conference of key cadres is no body of the register, so any member may chair it.</summary>
+    private static Field Shared(string id) =>
+        OfVote.Single(field => field.Id == id) with
+        {
+            OptionsFrom = null,
+            ShownWhen = null,
+        };
+}

@@ -1,0 +1,106 @@
+using System.Collections.Immutable;
+using Procedures.Definitions;
+
+namespace Procedures.Steps;
+
+internal static class RankingKind
+{
+    public static readonly RecordPath Passed = new(
+        "passed",
+        RecordPath.Rows,
+        new("Người được chọn", "Who gets a place")
+    )
+    {
+        Columns =
+        [
+            new("number", RecordPath.Number, new("Số thứ tự trong danh sách", "Number in the list")),
+            new("name", RecordPath.Text, new("Họ và tên", "Name")),
+            new(ContenderList.GroupName, RecordPath.Text, new("Vị trí", "Position")),
+            new("points", RecordPath.Number, new("Điểm", "Points")),
+            new("total", RecordPath.Number, new("Tổng điểm", "Total")),
+        ],
+    };
+
+    public static readonly RecordPath Reserve = Passed with
+    {
+        Path = "reserve",
+        Label = new("Người đủ điểm xếp sau", "Who comes next"),
+    };
+
+    public static readonly ImmutableArray<RecordPath> Found =
+    [
+        new("candidates", RecordPath.Number, new("Số người được xét", "Candidates")),
+        Passed,
+        Reserve,
+    ];
+
+    public static readonly StepKind Kind = new(
+        "Procedures.Ranking",
+        new("Xếp hạng", "Ranking"),
+        new(
+            "Xếp một danh sách theo điểm, lấy từ cao xuống thấp cho đủ chỉ tiêu.",
+            "Orders a list by points and gives the places to the best."
+        ),
+        Read
+    )
+    {
+        Icon = "list-checks",
+        IsHuman = true,
+        Paths = Found,
+        Outcomes = [.. PollKind.Kind.Outcomes.Where(outcome => outcome.Id != Outcome.NoMeeting)],
+        Ports = StepKind.Overdue,
+        Inputs =
+        [
+            .. ContenderList.Inputs,
+            StepInput.Text(
+                "Points",
+                InputEditor.Path,
+                "Cột điểm",
+                "Points",
+                "Dòng không có điểm thì không được xếp hạng",
+                "A row without points is not ranked"
+            ),
+            StepInput.Text(
+                "Bonus",
+                InputEditor.Path,
+                "Cột điểm ưu tiên",
+                "Points of priority",
+                "Cộng vào điểm; có nhiều mức thì lấy mức cao nhất",
+                "Added to the points; of several only the highest"
+            ),
+            StepInput.Text(
+                "TieBreak",
+                InputEditor.Path,
+                "Khi ngang điểm thì xét",
+                "Between equals",
+                "Xét sau tổng điểm và điểm chưa cộng ưu tiên",
+                "Compared after the total and the points without priority"
+            ),
+            StepInput.Text(
+                "Minimum",
+                InputEditor.Rule,
+                "Điểm tối thiểu",
+                "Minimum",
+                "Chưa cộng điểm ưu tiên",
+                "Without the points of priority"
+            ),
+            .. StepKind.Human,
+            StepKind.DrawnOutcomes,
+        ],
+    };
+
+    private static Ranking Read(Source activity, string id, Text label)
+    {
+        var candidates = ContenderList.Read(activity);
+        var points = candidates.Column(activity["points"].Input);
+        if (points is null)
+            activity["points"].Missing("Cột điểm", "Points");
+        var ranking = new Ranking(id, label, candidates, points ?? "")
+        {
+            Bonus = candidates.Column(activity["bonus"].Input),
+            TieBreak = candidates.Column(activity["tieBreak"].Input),
+            Minimum = activity["minimum"].Input.Text,
+        };
+        return StepReader.Human(activity, ranking, Kind);
+    }
+}

@@ -1,0 +1,31 @@
+using System.Collections.Immutable;
+
+namespace Procedures.Steps;
+
+/// <summary>Somebody who competes for a place.</summary>
+/// <param name="Row">the row of the list, from 0</param>
+/// <param name="Group">the title or position; empty when all compete with each other</param>
+internal sealed record Contender(int Row, string Name, FieldOption Group)
+{
+    /// <summary>The higher one wins. Each later number decides only between equals.</summary>
+    public (decimal First, decimal Second, decimal Third) Merit { get; init; }
+
+    /// <summary>Two contenders may have one name, so a choice names the row too.</summary>
+    public string Label => Group.Id == "" ? $"{Row + 1}. {Name}" : $"{Row + 1}. {Name} – {Group.Label.Vi}";
+}
+
+/// <summary>Who gets the places of one group, as far as the numbers say.</summary>
+/// <param name="Tied">equals who are more than the places that are left</param>
+internal sealed record Shortlist(ImmutableArray<Contender> Certain, ImmutableArray<Contender> Tied, int PlacesLeft)
+{
+    public static Shortlist Of(IEnumerable<Contender> qualified, int places)
+    {
+        ImmutableArray<Contender> best = [.. qualified.OrderByDescending(one => one.Merit)];
+        if (best.Length <= places)
+            return new(best, [], 0);
+        var firstWithout = best[places].Merit;
+        ImmutableArray<Contender> certain = [.. best.TakeWhile(one => one.Merit != firstWithout)];
+        var left = places - certain.Length;
+        return new(certain, left == 0 ? [] : [.. best.Where(one => one.Merit == firstWithout)], left);
+    }
+}
