@@ -38,6 +38,9 @@ export function StepBox({ step, found, inspect, children }: StepBoxProps) {
         <span>
           <b>{words(labelOf(activity))}</b>
           {activity.type === 'Elsa.Finish' && <small>{t('Hồ sơ kết thúc', 'The case ends')}</small>}
+          {activity.type === 'Elsa.FlowFork' && (
+            <small>{t('Các nhánh làm cùng lúc', 'The branches run side by side')}</small>
+          )}
           {who !== '' && <small>{who}</small>}
           {time !== '' && (
             <small>

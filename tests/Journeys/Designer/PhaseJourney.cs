@@ -77,6 +77,22 @@ public sealed class PhaseJourney(Browser browser, DemoApp shared)
         (await other.LinesOfAsync(Discipline)).ShouldContain("cell-in-time:True>thuc-hien");
     }
 
+    [Fact]
+    public async Task An_official_sees_the_phases_as_the_progress_of_a_case_and_reads_the_procedure()
+    {
+        var official = await (await Official.AtAsync(browser, await shared.UrlAsync(), 360)).SignInAsync(
+            Accounts.CellSecretary
+        );
+        var page = official.Page;
+        await page.GotoAsync($"/cases/{await official.StartAdmissionAsync("Người xin vào Đảng 361")}");
+        await Assertions
+            .Expect(page.Locator("details[open]:has(.progress)"))
+            .ToContainTextAsync("I. Nhận hồ sơ · đang ở đây");
+        await Assertions.Expect(page.GetByText("VI. Kết nạp · chưa đến")).ToBeVisibleAsync();
+        await page.GetByText("Đọc cả quy trình hiện hành").ClickAsync();
+        await Assertions.Expect(page.Locator("#by-phase")).ToContainTextAsync("VI. Kết nạp");
+    }
+
     private static async Task InsertAsync(Drawer drawer)
     {
         await drawer.Page.GetByText("III. Chi bộ xem xét").ClickAsync();
