@@ -18,11 +18,13 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
         await drawer.Page.Locator(".procedures").WaitForAsync();
         await LookAsync(drawer);
         await drawer.OpenAsync("admission");
-        await drawer.Page.Keyboard.PressAsync("Control+1");
-        await drawer.Cards.First.WaitForAsync();
+        await drawer.Page.GetByText("III. Chi bộ xem xét").ClickAsync();
         await LookAsync(drawer);
         if (width == 1280)
             await drawer.Page.PictureAsync("designer", 1440, 900);
+        await drawer.Page.Keyboard.PressAsync("Control+1");
+        await drawer.Cards.First.WaitForAsync();
+        await LookAsync(drawer);
         await drawer.Page.Keyboard.PressAsync("Control+2");
         await drawer.Page.Locator("[data-row=cell-vote]").ClickAsync();
         await LookAsync(drawer);

@@ -129,23 +129,22 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
         {
             null => "",
             { Lasts.IsEmpty: false } own => string.Join(" hoặc ", own.Lasts.Select(one => one.Length.Vi).Distinct()),
-            { Rule: null, Due: { } due } when LengthsIn(due) is { Length: > 0 } lengths =>
-                $"tùy hồ sơ: {string.Join(" hoặc ", lengths)}",
+            { Rule: null, Due: { } due } when LengthsIn(due) is { Length: > 0 } lengths => string.Join("; ", lengths),
             var deadline => LengthOf(deadline.Rule),
         };
 
-    /// <summary>The lengths from which a formula computes its day.</summary>
+    /// <summary>The lengths from which a formula computes its day. Only their full words say from when they count.</summary>
     private string[] LengthsIn(Term due) =>
         [
             .. due
                 .References.Where(one => one.IsRule && ValueOf(one.Name)?.Content is DurationRule)
-                .Select(rule => LengthOf(rule.Name))
+                .Select(rule => LengthOf(rule.Name, inFull: true))
                 .Distinct(),
         ];
 
-    private string LengthOf(string? rule) =>
+    private string LengthOf(string? rule, bool inFull = false) =>
         ValueOf(rule) is { } value
-            ? (value.Short?.Vi ?? value.Vi) + (value.State == Confidence.Assumed ? "*" : "")
+            ? (inFull ? value.Vi : value.Short?.Vi ?? value.Vi) + (value.State == Confidence.Assumed ? "*" : "")
             : "theo ngày của từng hồ sơ";
 
     private string Describe(Span span) => $"{span.Name.Vi}: {LengthOf(span.Rule)}";

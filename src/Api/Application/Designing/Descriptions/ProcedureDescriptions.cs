@@ -67,6 +67,9 @@ public sealed class ProcedureDescriptions(
         };
     }
 
+    /// <summary>False of a procedure that is retired, or that a step of another one has drawn for itself.</summary>
+    public bool IsInForce(string procedure) => definitions.Published.Any(one => one.Id == procedure);
+
     private static bool HidesNothing(Definition definition) => ReferenceEquals(definition.ForOutsiders(), definition);
 
     private async Task<WorkflowDocument?> ReadAsync(DefinitionVersion version, CancellationToken cancel) =>
