@@ -391,7 +391,10 @@ export const withPaths = (paths: Paths, more: readonly KnownPath[]): Paths =>
 
 /** The paths as a row of a list sees them: its columns, with or without "row." in front. */
 export function withRow(paths: Paths, list: string): Paths {
-  const columns = columnsOf(paths, list).toReversed();
+  // a step and its list may have one id, so a column with a dot never hides a known path
+  const columns = columnsOf(paths, list)
+    .filter((column) => !(column.path.includes('.') && paths.has(column.path)))
+    .toReversed();
   return withPaths(
     paths,
     columns.flatMap((column) => [column, paths.get(`row.${column.path}`) ?? { ...column, path: `row.${column.path}` }]),
