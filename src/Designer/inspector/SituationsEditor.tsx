@@ -1,15 +1,17 @@
 import { objectsOf, stringOf } from '../model/json';
 import { free, textOf } from '../model/text';
 import { t, words } from '../words/say';
+import { firstFormOf } from './drawn';
 import { NumberField, TextField, TextObject, TextPair } from './fields';
 import type { Edits } from './frame';
-import { at } from './frame';
+import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
-import { JsonEditor } from './others';
 import { Section } from './Section';
+import { SituationAnswers } from './SituationAnswers';
 
 /** The everyday words under which the start page offers a procedure. */
 export function SituationsEditor({ edits }: { readonly edits: Edits }) {
+  const { workflow, kinds } = useFrame();
   const situations = objectsOf(edits.value);
   const name = t('Tình huống', 'Situations');
   const withoutAny =
@@ -46,7 +48,7 @@ export function SituationsEditor({ edits }: { readonly edits: Edits }) {
             />
             <TextField label={t('Biểu tượng', 'Icon')} edits={at(item, 'icon')} mono />
             <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono />
-            <JsonEditor label={t('Điền sẵn vào bước đầu', 'The first form starts with')} edits={at(item, 'data')} />
+            <SituationAnswers fields={firstFormOf(workflow, kinds)} edits={at(item, 'data')} />
           </>
         )}
       />
