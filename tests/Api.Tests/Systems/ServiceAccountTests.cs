@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using System.Security.Cryptography;
 using System.Text;
 using Microsoft.Extensions.Configuration;
 using Procedures.Api.Storage.Access;
@@ -209,11 +210,15 @@ public abstract class ServiceAccountTests(ConnectedHost host)
             .GetChildren()
             .Select(setting => $"--{setting.Path}={setting.Value}");
 
-        var saved = await InProcess.RunAsync(["backup", backup, .. source]);
-        var restored = await InProcess.RunAsync("restore", backup, $"--Database:Sqlite={folder.File("new.db")}");
+        // another test of this class may have left a restricted case, and then a backup needs a key
+        var key = $"--Backup:Key={Guid.NewGuid():N}";
+        var saved = await InProcess.RunAsync(["backup", backup, key, .. source]);
+        var restored = await InProcess.RunAsync("restore", backup, key, $"--Database:Sqlite={folder.File("new.db")}");
 
         restored.Said.ShouldContain("everything agrees", customMessage: saved.Said);
-        (await File.ReadAllTextAsync(backup)).Contains(token, StringComparison.Ordinal).ShouldBeFalse();
+        var stored = await File.ReadAllTextAsync(folder.File("new.db"));
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token)));
+        (stored.Contains(hash), stored.Contains(token)).ShouldBe((true, false));
         await using var copy = new SqliteStore(folder.File("new.db"));
         (await new WebhookOutbox(copy, host.Get<CaseClock>()).OfCaseAsync(sent.Case))[0].State.ShouldBe(Webhook.Queued);
         var accounts = new ServiceAccountStore(copy);
