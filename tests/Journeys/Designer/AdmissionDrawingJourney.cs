@@ -154,7 +154,7 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
         }
 
         // it is there when it is opened again, and nothing has to be mended
-        await drawer.OpenAsync(id);
+        await drawer.OpenCanvasAsync(id);
         await Assertions.Expect(drawer.Cards).ToHaveCountAsync(blueprint.Steps.Count);
         await Assertions.Expect(drawer.Lines).ToHaveCountAsync(blueprint.Lines.Count);
         var problems = page.Locator(".problems-bar [role=status]");
