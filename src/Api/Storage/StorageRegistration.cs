@@ -151,6 +151,7 @@ public static class StorageRegistration
         services.AddSingleton<SanctionStore>();
         services.AddSingleton<ListedMemberStore>();
         services.AddSingleton<OpeningStore>();
+        services.AddSingleton<KeptRecordStore>();
         services.AddSingleton<ScopeStore>();
         services.AddSingleton<FigureEntryStore>();
         services.AddSingleton<OpenCaseStore>();

@@ -35,6 +35,9 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
 
     public Running.CaseTally? Tally(string procedure, DateOnly since) => own.Tally(procedure, since);
 
+    public IEnumerable<ObjectValue> KeptRecords(string kind, PersonId? member, OrganisationId? keeper) =>
+        own.KeptRecords(kind, member, keeper);
+
     public bool IsWithin(int organisation, int other) => own.IsWithin(organisation, other);
 
     public Value Latest(ImmutableArray<string> paths) =>

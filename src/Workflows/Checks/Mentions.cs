@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Records;
 using Procedures.Steps;
 
 namespace Procedures.Checks;
@@ -101,6 +102,7 @@ internal static class Mentions
     private static IEnumerable<Mention> OfOpening(Opening opening, string path) =>
         [
             .. Of(null, $"{path}.{(opening.OfOrganisations ? "organisations" : "members")}", opening.Scope, []),
+            .. OfRecordKind(null, $"{path}.records", opening.Records),
             .. Of(null, $"{path}.planned", opening.Planned, []),
             .. Of(null, $"{path}.on", opening.On, []),
             .. Of(null, $"{path}.closes", opening.Closes, []),
@@ -290,8 +292,18 @@ internal static class Mentions
                         Of(node, $"{path}[#{effect.Index}].{value.Key}", value.Value, fields)
                     )
                     .Concat(Of(node, $"{path}[#{effect.Index}].when", effect.Item.When, fields))
+                    .Concat(OfRecordKind(node, $"{path}[#{effect.Index}].record", OfficeKindOf(effect.Item)))
                     .Select(mention => effect.Item.Each is { } rows ? InRow(mention, rows) : mention)
             );
+
+    private static string? OfficeKindOf(Effect effect)
+    {
+        var kind = (effect.Values.GetValueOrDefault("record") as LiteralTerm)?.Value.Print();
+        return kind is null || RecordKinds.Find(kind) is not null ? null : kind;
+    }
+
+    private static IEnumerable<Mention> OfRecordKind(string? node, string path, string? kind) =>
+        kind is null ? [] : [new Mention(node, path, [Reference.Rule(OfficeRecords.RuleOf(kind))], [])];
 
     private static IEnumerable<Mention> Sequels(
         string? node,

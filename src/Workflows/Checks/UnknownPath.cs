@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Records;
+using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -62,7 +64,7 @@ internal sealed class UnknownPath : DefinitionCheck
             mention
                 .References.Where(reference =>
                     !reference.IsRule
-                    && !IsKnown(drawing.Definition, mention, reference)
+                    && !IsKnown(drawing, mention, reference)
                     && SystemPaths.Find(reference.Name, drawing.Facts.Known.Roles) is null
                 )
                 .Select(reference =>
@@ -75,8 +77,9 @@ internal sealed class UnknownPath : DefinitionCheck
                 )
         );
 
-    private static bool IsKnown(Definition definition, Mention mention, Reference reference)
+    private static bool IsKnown(Drawing drawing, Mention mention, Reference reference)
     {
+        var definition = drawing.Definition;
         var path = reference.Name;
         if (path is "today" or "outcome" || path == "row" && !reference.Rows.IsEmpty)
             return true;
@@ -84,14 +87,14 @@ internal sealed class UnknownPath : DefinitionCheck
         // of a record's row
         if (
             reference.Rows.Any(row =>
-                row.StartsWith("records.", StringComparison.Ordinal) && IsRecord($"{row[8..]}.{ofRow}")
+                row.StartsWith("records.", StringComparison.Ordinal) && IsRecord(drawing, $"{row[8..]}.{ofRow}")
             )
         )
             return true;
         if (reference.Rows.Any(row => FieldsAt(definition, mention, row).Any(field => Has([field], ofRow))))
             return true;
-        // of a member of the register
-        if (reference.Rows.Any(row => MembersAt(definition, row)?.Has(ofRow) == true))
+        // of a row that a term takes from the register
+        if (reference.Rows.Any(row => IsColumnOfTerm(drawing, row, ofRow)))
             return true;
         // of a row that the step's kind finds
         if (
@@ -110,7 +113,10 @@ internal sealed class UnknownPath : DefinitionCheck
         return head switch
         {
             "terms" => definition.Terms.ContainsKey(rest),
-            "records" => IsRecord(rest),
+            "records" => IsRecord(drawing, rest),
+            Opening.RecordPath when !Steps(definition, head) => definition.Start.Openings.Any(opening =>
+                opening.Records is { } kind && HasColumn(drawing, kind, rest)
+            ),
             "previous" => rest.Split('.', 2) is [var before, var value]
                 && (
                     definition.Nodes.GetValueOrDefault(before) is SubCases && value.Split('.')[0] == SubCases.Left
@@ -141,16 +147,25 @@ internal sealed class UnknownPath : DefinitionCheck
         };
     }
 
-    /// <summary>The members that a term lists, or some of them.</summary>
-    private static MembersTerm? MembersAt(Definition definition, string row, int deep = 0) =>
-        deep > 5 || !row.StartsWith("terms.", StringComparison.Ordinal)
-            ? null
-            : definition.Terms.GetValueOrDefault(row[6..]) switch
-            {
-                MembersTerm members => members,
-                ValuesTerm { Column: null, Path: var path } => MembersAt(definition, path, deep + 1),
-                _ => null,
-            };
+    /// <summary>Whether the members or records that a named term lists have the column.</summary>
+    private static bool IsColumnOfTerm(Drawing drawing, string row, string column, int deep = 0) =>
+        deep <= 5
+        && row.StartsWith("terms.", StringComparison.Ordinal)
+        && drawing.Definition.Terms.GetValueOrDefault(row[6..]) switch
+        {
+            MembersTerm members => members.Has(column),
+            RecordsTerm { Give: null } records => HasColumn(drawing, records.Kind, column),
+            ValuesTerm { Column: null } some => some.With.ContainsKey(column)
+                || IsColumnOfTerm(drawing, some.Path, column, deep + 1),
+            _ => false,
+        };
+
+    /// <summary>Without the rules nobody knows the fields of an office's kind.</summary>
+    private static bool HasColumn(Drawing drawing, string kind, string column) =>
+        drawing.Facts.Rules is null || KeptRecord.Columns.Contains(column) || IsRecord(drawing, $"{kind}.{column}");
+
+    private static RecordKind? KindOf(Drawing drawing, string kind) =>
+        RecordKinds.Find(kind) ?? (drawing.Facts.Rule(OfficeRecords.RuleOf(kind))?.Content as RecordRule)?.AsKind(kind);
 
     /// <summary>What the step's kind finds, and the columns of its rows.</summary>
     private static bool IsFound(Definition definition, string step, string path) =>
@@ -162,9 +177,9 @@ internal sealed class UnknownPath : DefinitionCheck
             || found.Columns.Any(column => path == $"{found.Path}.{column.Path}")
         );
 
-    private static bool IsRecord(string path) =>
+    private static bool IsRecord(Drawing drawing, string path) =>
         path.Split('.', 2) is var parts
-        && RecordKinds.Find(parts[0]) is { } kind
+        && KindOf(drawing, parts[0]) is { } kind
         && (
             parts.Length == 1
             || parts[1] is "id" or "from" or "to" or "state"

@@ -28,11 +28,18 @@ public sealed record Opening(bool OfOrganisations, Condition Scope, Recurrence? 
     /// <summary>Nothing is opened: somebody is told that it is time, and opens the case or leaves it. Null: the job opens it.</summary>
     public Suggested? Suggest { get; init; }
 
+    /// <summary>An office's kind of record: a case opens for each record that no later one follows.</summary>
+    public string? Records { get; init; }
+
+    /// <summary>The first word of the paths that read that record.</summary>
+    internal const string RecordPath = "record";
+
     internal static Opening? Read(Source source)
     {
         var organisations = source["organisations"];
         var scope = organisations.IsNothing ? source["members"] : organisations;
-        if (scope.IsNothing)
+        var records = source["records"].Text;
+        if (scope.IsNothing && records is null)
             source.Error(
                 "Chưa chọn mở hồ sơ cho tổ chức nào hay đảng viên nào.",
                 "It is not chosen for which organisations or members cases are opened."
@@ -40,11 +47,16 @@ public sealed record Opening(bool OfOrganisations, Condition Scope, Recurrence? 
         if (source["on"].IsNothing)
             source["on"].Error("Thiếu ngày mở.", "The day of the opening is missing.");
         var every = ReadEvery(source["every"]);
-        var (condition, on) = (scope.Condition, source["on"].Term);
+        if (every is not null && records is not null)
+            source["every"]
+                .Error("Mở theo sổ theo dõi thì không chọn chu kỳ.", "An opening for records does not recur.");
+        var condition = scope.IsNothing && records is not null ? new All([]) : scope.Condition;
+        var on = source["on"].Term;
         return condition is null || on is null
             ? null
             : new Opening(!organisations.IsNothing, condition, every, on)
             {
+                Records = records,
                 Planned = source["planned"].Term,
                 Closes = source["closes"].Term,
                 MinDays = source["minDays"].Text,

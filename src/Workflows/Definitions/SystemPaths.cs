@@ -101,6 +101,7 @@ public static class SystemPaths
             "number",
             new("Số đảng viên chính thức của tổ chức", "Official members of the organisation")
         ),
+        new("organisation.committee", "repeat", new("Các cấp ủy viên của tổ chức", "The members of its committee")),
         new("organisation.hasCommittee", "yesNo", new("Tổ chức có cấp ủy", "The organisation has a committee")),
         new(
             "organisation.disciplined",

@@ -49,6 +49,9 @@ public interface IValues
     /// <summary>What the cases of a procedure have come to in the case's organisation and below it since a day; null where nobody keeps any.</summary>
     Running.CaseTally? Tally(string procedure, DateOnly since) => null;
 
+    /// <summary>The rows of a <see cref="RecordsTerm"/>. None where there is no register.</summary>
+    IEnumerable<ObjectValue> KeptRecords(string kind, PersonId? member, OrganisationId? keeper) => [];
+
     /// <summary>Whether an organisation is the other or lies below it today.</summary>
     bool IsWithin(int organisation, int other) => organisation == other;
 

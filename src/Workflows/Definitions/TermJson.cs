@@ -42,6 +42,7 @@ internal static class TermJson
         "startOfYear",
         "startOfQuarter",
         "cases",
+        "records",
     ];
 
     public static Term Parse(JsonElement json, string path)
@@ -169,6 +170,13 @@ internal static class TermJson
                 json.TryGetProperty("ended", out var ended) ? Texts(ended, $"{path}.ended") : [],
                 json.TryGetProperty("give", out _) ? Given(json, path) : null
             ),
+            "records" => new RecordsTerm(
+                Text(part, at),
+                json.TryGetProperty("member", out var member) ? Parse(member, $"{path}.member") : null,
+                json.TryGetProperty("keptBy", out var keeper) ? Parse(keeper, $"{path}.keptBy") : null,
+                Columns(json, path, "where"),
+                json.TryGetProperty("give", out _) ? Beside(json, path, "give") : null
+            ),
             "minus" => new Minus(Parse(part, at)),
             "sum" => new Sum(Many(part, at)),
             "min" => new Least(Many(part, at)),
@@ -189,12 +197,16 @@ internal static class TermJson
                 "The value while the condition holds is missing."
             );
 
-    private static ImmutableSortedDictionary<string, Term> Columns(JsonElement json, string path) =>
-        json.TryGetProperty("with", out var with) && with.ValueKind == JsonValueKind.Object
+    private static ImmutableSortedDictionary<string, Term> Columns(
+        JsonElement json,
+        string path,
+        string name = "with"
+    ) =>
+        json.TryGetProperty(name, out var with) && with.ValueKind == JsonValueKind.Object
             ? with.EnumerateObject()
                 .ToImmutableSortedDictionary(
                     column => column.Name,
-                    column => Parse(column.Value, $"{path}.with.{column.Name}"),
+                    column => Parse(column.Value, $"{path}.{name}.{column.Name}"),
                     StringComparer.Ordinal
                 )
             : ImmutableSortedDictionary<string, Term>.Empty;

@@ -19,6 +19,7 @@ public sealed record Topic(string Id, Text Name)
         new("congress", new("Đại hội", "Congresses")),
         new("rating", new("Xếp loại, khen thưởng", "Ratings and awards")),
         new("oversight", new("Kiểm tra, kỷ luật", "Inspection and discipline")),
+        new("cadres", new("Công tác cán bộ", "Cadres")),
         new("tasks", new("Công tác của cấp ủy", "A committee's work")),
         Other,
     ];

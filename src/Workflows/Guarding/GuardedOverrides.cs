@@ -2,6 +2,7 @@ using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Own;
 using Procedures.Papers;
+using Procedures.Records;
 using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Steps;
@@ -20,7 +21,7 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
     public bool CanWiden(OwnEntry entry) =>
         entry.Kind switch
         {
-            OwnRule.Kind => LimitsAccess(entry.Key) || RuleReadsSecret(entry.Key),
+            OwnRule.Kind => LimitsAccess(entry.Key) || RuleReadsSecret(entry.Key) || WidensRecords(entry.Key),
             OwnCompetence.Kind => drawings.Any(drawing =>
                 drawing.Matter == entry.Key && RoutesSecretsByCompetence(drawing)
             ),
@@ -33,6 +34,16 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
 
     private bool LimitsAccess(string rule) =>
         rule is SmallGroup or Run.ForHead || drawings.Any(drawing => drawing.Circle?.AfterClose == rule);
+
+    /// <summary>The rule changes a restricted kind of record, reads one, or lets sanctions end a record.</summary>
+    private bool WidensRecords(string rule) =>
+        before.Rules.RestrictedKinds().Any(kind => OfficeRecords.RuleOf(kind) == rule)
+        || after
+            .Rules.All.Where(value => value.Id == rule)
+            .Any(value =>
+                value.Content is RecordRule { EndedBy: RecordKinds.Sanction }
+                || GuardedRecords.AreIn(value.Content.Looks, after.Rules)
+            );
 
     private bool RuleReadsSecret(string rule)
     {

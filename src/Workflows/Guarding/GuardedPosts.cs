@@ -1,5 +1,6 @@
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Rules;
 using Procedures.Steps;
 
 namespace Procedures.Guarding;
@@ -31,6 +32,13 @@ public sealed class GuardedPosts
         guarded.UnionWith([.. guarded.Select(roles.Above)]);
         guarded.UnionWith([.. guarded.SelectMany(role => roles.ChainOf(role))]);
     }
+
+    /// <summary>The same, with the posts that read restricted kinds of records.</summary>
+    public GuardedPosts(Roles roles, IEnumerable<Definition> drawings, RuleBook rules)
+        : this(roles, drawings) =>
+        guarded.UnionWith(
+            rules.All.Select(value => value.Content).OfType<RecordRule>().SelectMany(kind => kind.Readers)
+        );
 
     /// <summary>The holders of these posts approve what others ask for.</summary>
     public static bool Approves(string role) => role is Roles.InspectionHead or Roles.CommitteeSecretary;

@@ -39,7 +39,7 @@ public sealed record RecordKind(string Id, Text Name, ImmutableArray<(string Id,
     public string? Unique { get; init; }
 }
 
-/// <summary>Every kind of record; a new one is one line here.</summary>
+/// <summary>The built-in kinds of records. An office adds its own as a <see cref="Rules.RecordRule"/>.</summary>
 public static class RecordKinds
 {
     public const string Congress = "congress",

@@ -62,6 +62,10 @@ public sealed record PostGiven(
 {
     public string? PersonName { get; init; }
 
+    /// <summary>The other holders of the post keep it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Beside { get; init; }
+
     public override Text? Refusal(TreeLook look)
     {
         if (Of is null)
@@ -97,7 +101,7 @@ public sealed record PostGiven(
                     : [new BodyMember(Place, Body!, person, PersonName ?? "", From, Until)]
             );
         var held = directory.AllPostsAt(Place).Where(post => post.Role == Role && post.IsOpenAt(From)).ToArray();
-        var ended = held.Where(post => post.Person != person).Select(post => post.EndedBefore(From));
+        var ended = held.Where(post => !Beside && post.Person != person).Select(post => post.EndedBefore(From));
         return new(
             [],
             held.Any(post => post.Person == person && post.Covers(From))

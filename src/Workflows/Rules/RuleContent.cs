@@ -22,6 +22,7 @@ namespace Procedures.Rules;
 [JsonDerivedType(typeof(BandsRule), "bands")]
 [JsonDerivedType(typeof(GatesRule), "gates")]
 [JsonDerivedType(typeof(CriteriaRule), "criteria")]
+[JsonDerivedType(typeof(RecordRule), "record")]
 public abstract record RuleContent
 {
     private protected RuleContent() { }

@@ -142,7 +142,11 @@ internal sealed class RuleKind : OwnKind
     private static RuleForm FormOf(string variant) =>
         RuleForms.ForNew.FirstOrDefault(one => one.Id == variant).Form ?? RuleForms.Duration;
 
-    public override string KeyOf(JsonElement typed) => $"own.{Slug.Of(new Typed(typed).Word(Vi) ?? "", [])}";
+    public override string KeyOf(JsonElement typed)
+    {
+        var form = new Typed(typed);
+        return RecordForm.KeyOf(form) ?? $"own.{Slug.Of(form.Word(Vi) ?? "", [])}";
+    }
 
     public override Text? Fault(string key, JsonElement content, OwnLook look)
     {

@@ -47,6 +47,11 @@ internal sealed class CaseValues(
 
     public CaseTally? Tally(string procedure, DateOnly since) => run.Tally(procedure, since);
 
+    public IEnumerable<ObjectValue> KeptRecords(string kind, PersonId? member, OrganisationId? keeper) =>
+        run.KeptRecords(kind, member, keeper)
+            .Where(kept => !kept.HasEnded(run.Today))
+            .Select(kept => new ObjectValue(kept.ToRow()));
+
     public DateOnly AddWorkingDays(DateOnly from, int days) => run.Calendar.AddWorkingDays(from, days);
 
     public DateOnly LastWorkingDayOnOrBefore(DateOnly day) => run.Calendar.LastWorkingDayOnOrBefore(day);
@@ -148,6 +153,8 @@ internal sealed class CaseValues(
                     : null
             ),
             "records" => run.Noted(rest, member?.Id),
+            Opening.RecordPath when State.Occasion?.Record is { } record && !run.Definition.Nodes.ContainsKey(head) =>
+                Value.At(record, rest),
             "previous" => run.Previous(rest),
             "campaign" => Campaign(rest),
             "related" => run.OfRelated(rest),

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Procedures.Deadlines;
 using Procedures.Organisations;
 using Procedures.Papers;
+using Procedures.Records;
 using Procedures.Rules;
 using Procedures.Votes;
 
@@ -84,6 +85,10 @@ public sealed record WaitingCase(CaseId Id, string Number, string Name, Organisa
 
 /// <summary>What the register notes of somebody or of an organisation beside his own row: array of <see cref="RegisterRecord"/>, the latest last. What was replaced or counts no more is left out.</summary>
 public sealed record RecordsFact(string Kind, PersonId? Person, OrganisationId? Organisation) : FactKey;
+
+/// <summary>The records of an office's kind that an organisation keeps: array of <see cref="KeptRecord"/>.</summary>
+/// <param name="EndedBy">the kind whose records end these</param>
+public sealed record KeptRecordsFact(string Kind, OrganisationId Keeper, string? EndedBy) : FactKey;
 
 /// <summary>Whether a case of which only its circle knows is open about somebody: a bool. What is asked with it is answered by a sentence that tells nothing.</summary>
 /// <param name="Except">the case that asks</param>
@@ -247,6 +252,8 @@ public sealed class Facts(
 
     internal ImmutableArray<RegisterRecord> Records(string kind, PersonId? person, OrganisationId? organisation) =>
         (ImmutableArray<RegisterRecord>)Get(new RecordsFact(kind, person, organisation))!;
+
+    internal ImmutableArray<KeptRecord> KeptRecords(KeptRecordsFact fact) => (ImmutableArray<KeptRecord>)Get(fact)!;
 
     internal bool IsUnderReview(UnderReviewFact fact) => (bool)Get(fact)!;
 

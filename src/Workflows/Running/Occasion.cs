@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using System.Text.Json.Serialization;
 using Procedures.Definitions;
 
@@ -12,6 +13,10 @@ public sealed record Occasion(Period? Period)
     /// <summary>The last day on which it may be entered.</summary>
     public DateOnly? Closes { get; init; }
     public ImmutableArray<string> Once { get; init; }
+
+    /// <summary>The record for which the case was opened, as it was then.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public JsonElement? Record { get; init; }
 
     /// <summary>What is planned for a day of the period happens in the period.</summary>
     /// <param name="name">what is done on the day: "Ngày họp"</param>

@@ -74,13 +74,10 @@ internal sealed class ScenarioNames(SimulatedCase? @case)
         return string.Join(' ', errors.DefaultIfEmpty(refusal.Sentence).Select(sentence => sentence.Vi));
     }
 
-    public static string Record(string id) => Quoted(RecordKinds.All.FirstOrDefault(kind => kind.Id == id)?.Name, id);
+    public static string Record(RecordKind? kind, string id) => Quoted(kind?.Name, id);
 
-    public static string RecordValue(string record, string id)
-    {
-        var values = RecordKinds.All.Where(kind => kind.Id == record).SelectMany(kind => kind.Values);
-        return Quoted(values.FirstOrDefault(value => value.Id == id).Name, id);
-    }
+    public static string RecordValue(RecordKind? kind, string id) =>
+        Quoted(kind?.Values.FirstOrDefault(value => value.Id == id).Name, id);
 
     public static string RegisterField(string id) =>
         Quoted(MemberField.All.FirstOrDefault(field => field.Id == id)?.Name, id);

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Records;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -390,7 +391,8 @@ public sealed partial class ScenarioRun
         }
         foreach (var (at, record) in (expected.Records ?? []).Index())
         {
-            var name = ScenarioNames.Record(record.Record);
+            var kind = Province.Rules.AnyKind(record.Record, Province.Today);
+            var name = ScenarioNames.Record(kind, record.Record);
             var noted = Province
                 .Register.Records(
                     record.Record,
@@ -425,7 +427,7 @@ public sealed partial class ScenarioRun
                     new(
                         ["records", at, "values", value.Name],
                         $"{record.Record}.{value.Name}",
-                        $"{ScenarioNames.RecordValue(record.Record, value.Name)} ở mục {name}"
+                        $"{ScenarioNames.RecordValue(kind, value.Name)} ở mục {name}"
                     )
                     {
                         IsConverted = true,

@@ -114,6 +114,7 @@ public sealed partial class SimulatedProvince
                     )
                 ),
             RecordsFact records => Register.Records(records.Kind, records.Person, records.Organisation),
+            KeptRecordsFact kept => Register.Kept(kept, Now),
             // a story is one case: whom it launches for is not told
             ScopeFact => null,
             LaunchedFact launched => @case!

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Procedures.Organisations;
+using Procedures.Records;
 using Procedures.Running;
 using Procedures.Votes;
 
@@ -89,6 +90,21 @@ public sealed class SimulatedRegister
                 .Select(one => one.Record)
                 .OrderBy(one => one.From)
                 .ThenBy(one => one.Id),
+        ];
+
+    internal ImmutableArray<KeptRecord> Kept(KeptRecordsFact fact, Instant now) =>
+        [
+            .. from subject in records
+                .Where(row => row.Record.Kind == fact.Kind)
+                .Select(row => (row.Person, row.Organisation))
+                .Distinct()
+            let member = subject.Person is { } person ? Member(person, now.Day, now) : null
+            let ending = fact.EndedBy is null ? [] : Records(fact.EndedBy, subject.Person, subject.Organisation)
+            from record in Records(fact.Kind, subject.Person, subject.Organisation)
+            let kept = new KeptRecord(KeptRecord.EndedBy(record, ending), member, subject.Organisation)
+            where kept.KeptBy == fact.Keeper
+            orderby record.From, record.Id
+            select kept,
         ];
 
     internal bool IsTaken(RecordNumberFact number) =>

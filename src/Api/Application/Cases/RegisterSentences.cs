@@ -1,4 +1,5 @@
 using Procedures.Organisations;
+using Procedures.Records;
 
 namespace Procedures.Api.Application.Cases;
 
@@ -53,7 +54,7 @@ internal static class RegisterSentences
 
     private static Text Of(RecordEffect effect, ViewContext context)
     {
-        var name = RecordKinds.Find(effect.Row.Kind)?.Name ?? new Text(effect.Row.Kind);
+        var name = context.Rules.AnyKind(effect.Row.Kind, context.Today)?.Name ?? new Text(effect.Row.Kind);
         var of =
             effect.Organisation is { } at ? context.Organisations.NameOf(at)
             : effect.Of is { } person ? context.NameOf(person)

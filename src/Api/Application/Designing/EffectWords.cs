@@ -79,6 +79,7 @@ internal static class EffectWords
         ["organisation"] = new("Tổ chức", "Organisation"),
         ["everywhere"] = new("Ở mọi tổ chức", "Wherever it is"),
         ["outside"] = new("Trừ nơi có chi bộ này", "But where this cell belongs"),
+        ["beside"] = new("Người đang giữ vẫn giữ", "The other holders stay"),
         ["beyond"] = new("Ngoài số đại hội quyết định", "More than the congress decided"),
     };
 
@@ -93,6 +94,9 @@ internal static class EffectWords
                 [
                     .. derived.DerivedType.GetConstructors()[0].GetParameters().Select(ValueOf),
                     .. Beside(derived.DerivedType),
+                    .. derived.DerivedType == typeof(PostGiven)
+                        ? [new("beside", "text", Values["beside"], false)]
+                        : Array.Empty<EffectValueView>(),
                 ]
             )),
     ];

@@ -116,7 +116,7 @@ public sealed class VersionInForce(
                 ? WorkflowDocument.Parse(stored)
                 : null;
         var after = WorkflowDocument.Parse(json);
-        if (!GuardedDrawings.CanWiden(published, before, after))
+        if (!GuardedDrawings.CanWiden(published, before, after) && !GuardedRecords.AreUsedBy(after, current.Rules))
             return null;
 
         IEnumerable<Text> changes = before is null

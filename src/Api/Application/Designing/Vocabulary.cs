@@ -8,6 +8,7 @@ using System.Text.Unicode;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Records;
 using Procedures.Rules;
 using Procedures.Steps;
 
@@ -124,11 +125,13 @@ public sealed record Vocabulary(
             ],
             EffectWords.All,
             [
-                .. RecordKinds.All.Select(kind => new RecordKindView(
-                    kind.Id,
-                    kind.Name,
-                    [.. kind.Values.Select(value => new EffectValueView(value.Id, value.Type, value.Name, false))]
-                )),
+                .. RecordKinds
+                    .All.Concat(rules.OfficeKinds(today).Select(kind => kind.Rule.AsKind(kind.Id)))
+                    .Select(kind => new RecordKindView(
+                        kind.Id,
+                        kind.Name,
+                        [.. kind.Values.Select(value => new EffectValueView(value.Id, value.Type, value.Name, false))]
+                    )),
             ],
             SystemPaths.With(known.Roles),
             [.. Enum.GetValues<FieldType>().Select(type => new WordView(FieldViews.TypeName(type), NameOf(type)))],
@@ -192,6 +195,7 @@ public sealed record Vocabulary(
             BandsRule => "bands",
             GatesRule => "gates",
             CriteriaRule => "criteria",
+            RecordRule => "record",
             _ => throw new InvalidOperationException($"{content.GetType().Name} has no word."),
         };
 

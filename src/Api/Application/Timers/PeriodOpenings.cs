@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Setup;
@@ -22,6 +23,7 @@ public sealed class PeriodOpenings(
     ReferenceDataCache registers,
     DueWorkStore members,
     OpeningStore reads,
+    KeptRecordStore records,
     ILogger<PeriodOpenings> log
 )
 {
@@ -108,7 +110,10 @@ public sealed class PeriodOpenings(
         if (Own(definition).Any(opening => !opening.OfOrganisations))
         {
             var had = await HadAsync(definition, ofOrganisations: false, register, now, cancel);
-            await foreach (var record in AskedAsync(definition, register.Directory, had, loader, now.Day, cancel))
+            var asked = Own(definition).All(opening => opening.Records is not null)
+                ? HoldersAsync(definition, now, cancel)
+                : AskedAsync(definition, register.Directory, had, loader, now.Day, cancel);
+            await foreach (var record in asked)
             foreach (
                 var occasion in await OccasionsAsync(
                     Facts(register, noted),
@@ -167,6 +172,27 @@ public sealed class PeriodOpenings(
 
         /// <summary>Nothing can be due for him today.</summary>
         public bool All(int subject) => Open is { } open && open.All(period => Of(period, subject));
+    }
+
+    /// <summary>The members who have a record of a kind for which the procedure opens cases.</summary>
+    private async IAsyncEnumerable<MemberRecord> HoldersAsync(
+        Definition definition,
+        Instant now,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
+    {
+        var seen = new HashSet<PersonId>();
+        foreach (var opening in Own(definition))
+        foreach (
+            var kept in await records.WithinAsync(
+                new(opening.Records!, OrganisationDirectory.Everywhere),
+                now.Day,
+                now,
+                cancel
+            )
+        )
+            if (kept.Member is { } member && seen.Add(member.Id))
+                yield return member;
     }
 
     /// <summary>Whom the openings may mean: where all of them ask for posts, who holds one; the whole register is not read for some hundred leaders.</summary>

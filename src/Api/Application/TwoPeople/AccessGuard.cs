@@ -19,7 +19,7 @@ internal sealed class AccessGuard(ActingUser by, bool applies, ReferenceData reg
     public ActingUser By => by;
     public DateOnly Today => today;
     public OrganisationDirectory Directory => register.Directory;
-    public GuardedPosts Posts => field ??= new(Directory.Roles, register.Definitions.All);
+    public GuardedPosts Posts => field ??= new(Directory.Roles, register.Definitions.All, register.Rules);
     public IEnumerable<Position> OwnPosts => by.Person is { } person ? Directory.PostsOf(person, today) : [];
 
     /// <summary>What has to wait. It becomes a request after the act has given up its transaction.</summary>

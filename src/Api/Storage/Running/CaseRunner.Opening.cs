@@ -103,7 +103,7 @@ public sealed partial class CaseRunner
         var (given, occasionKey) = (subjectKey, (byte[]?)null);
         // What is only suggested has no occasion when somebody opens it by hand.
         var isOnePerSubject = definition.Start.Openings.All(opening =>
-            opening.Suggest is not null && command.Occasion is null
+            (opening.Suggest is not null || opening.Records is not null) && command.Occasion is null
         );
         if (!definition.Start.Single || command.IsPreview && definition.Class.IsNeedToKnow())
             subjectKey = null;

@@ -99,7 +99,7 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
             NextPaperNumberFact or PaperBookFact => serials.Count > 0,
             MemberFact member => others || people.Contains(member.Person),
             RecordsFact records => register && (others || records.Person is not { } person || people.Contains(person)),
-            RollFact or CellFact or RecordNumberFact => register,
+            RollFact or CellFact or RecordNumberFact or KeptRecordsFact => register,
             _ => false,
         };
 }

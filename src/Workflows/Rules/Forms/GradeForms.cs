@@ -17,7 +17,11 @@ internal static class Continued
         };
 
     /// <summary>The ids of the rows; a new one gets one of its name.</summary>
-    public static ImmutableArray<string> Ids(ImmutableArray<Typed> rows, string name = "vi")
+    public static ImmutableArray<string> Ids(
+        ImmutableArray<Typed> rows,
+        string name = "vi",
+        params IEnumerable<string> reserved
+    )
     {
         var ids = ImmutableArray.CreateBuilder<string>();
         foreach (var row in rows)
@@ -26,7 +30,10 @@ internal static class Continued
                 throw row.Wrong(Was, "Đã có một dòng khác nối tiếp mục này.", "Another row goes on from this already.");
             ids.Add(
                 row.Word(Was)
-                    ?? Slug.Of(row.Word(name)!, ids.Concat(rows.Select(other => other.Word(Was)).OfType<string>()))
+                    ?? Slug.Of(
+                        row.Word(name)!,
+                        ids.Concat(reserved).Concat(rows.Select(other => other.Word(Was)).OfType<string>())
+                    )
             );
         }
         return ids.ToImmutable();

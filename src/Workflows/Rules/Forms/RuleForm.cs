@@ -22,7 +22,7 @@ internal abstract class RuleForm
     public abstract RuleContent Read(Typed typed, RuleContent? now);
 
     /// <summary>Shown and asked for with one choice of another field.</summary>
-    private protected static Condition With(string field, params string[] chosen) =>
+    internal static Condition With(string field, params string[] chosen) =>
         new Compare(new PathTerm(field), Operator.In, new LiteralTerm(JsonSerializer.SerializeToElement(chosen)));
 
     private protected static Field Whole(string id, Text label, int min = 1) =>

@@ -17,7 +17,8 @@ internal static class RuleForms
         Grades = new GradesForm(),
         Bands = new BandsForm(),
         Gates = new GatesForm(),
-        Criteria = new CriteriaForm();
+        Criteria = new CriteriaForm(),
+        Record = new RecordForm();
 
     /// <summary>What a rule of the office's own may be: a procedure that it draws can name it.</summary>
     public static readonly ImmutableArray<(string Id, RuleForm Form)> ForNew =
@@ -30,5 +31,6 @@ internal static class RuleForms
         ("ladder", Ladder),
         ("grades", Grades),
         ("bands", Bands),
+        ("record", Record),
     ];
 }

@@ -38,6 +38,9 @@ internal sealed partial class Run
             open.Occasion is not { } found ? look.ByHand(open.Period)
             : look.IsInScope(found.Period) ? found
             : null;
+        // the register may not have the record yet
+        if (open.Occasion is null && definition.Start.Openings.All(opening => opening.Records is not null))
+            return occasion;
         RefuseUnless(
             occasion is not null,
             subject.Kind == Subject.OrganisationKind

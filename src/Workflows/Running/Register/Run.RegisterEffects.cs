@@ -273,7 +273,7 @@ internal sealed partial class Run
         var (person, organisation) = effect.Organisation is { } at
             ? ((PersonId?)null, (OrganisationId?)at)
             : (effect.Of, null);
-        if (RecordKinds.Find(row.Kind) is not { } kind)
+        if (KindOfRecord(row.Kind) is not { } kind)
             return new($"Không có loại ghi nhận “{row.Kind}”.", $"There is no kind of record “{row.Kind}”.");
         if (effect is RecordChanged or Recorded { Which: not null } && effect.Replaced is null)
             return new(
@@ -329,9 +329,10 @@ internal sealed partial class Run
 
     private RecordEffect Resolved(RecordEffect effect)
     {
+        effect = WithKeeper(effect);
         if (effect.Of is null && effect.Organisation is null)
             effect =
-                Concerned is { } person && RecordKinds.Find(effect.Row.Kind)?.OfOrganisations != true
+                Concerned is { } person && KindOfRecord(effect.Row.Kind)?.OfOrganisations != true
                     ? effect with
                     {
                         Of = person,
@@ -374,8 +375,8 @@ internal sealed partial class Run
     }
 
     /// <summary>Whether a row says something of the same year and object, or whatever else tells rows of the kind apart.</summary>
-    private static bool IsAbout(RegisterRecord said, RegisterRecord row) =>
-        RecordKinds.Find(row.Kind) is not { } kind
+    private bool IsAbout(RegisterRecord said, RegisterRecord row) =>
+        KindOfRecord(row.Kind) is not { } kind
         || kind.Keys.All(key =>
             Value.At(said.Data, key) is var asked && (asked.IsEmpty || asked.IsSameAs(Value.At(row.Data, key)))
         );

@@ -39,7 +39,9 @@ internal sealed partial class Run
     internal Value Noted(string rest, PersonId? member = null)
     {
         var (kind, value) = rest.Split('.', 2) is [var head, var tail] ? (head, tail) : (rest, null);
-        var rows = member is null ? OfSubject(kind) : Records(kind, member, null);
+        var person = member ?? State.Subject.Person;
+        OrganisationId? organisation = person is null ? State.Subject.Organisation ?? State.Organisation : null;
+        var rows = WithEnds(kind, Records(kind, person, organisation), person, organisation);
         return value is null ? Value.Of([.. rows.Select(Row)])
             : rows.IsEmpty ? Value.Empty
             : Value.At(Row(rows[^1]).Json, value);
@@ -110,6 +112,9 @@ internal sealed partial class Run
             "members" => Value.Of(MembersOf(id, on).Length),
             "officials" => Value.Of(MembersOf(id, on).Count(one => one.State == MemberStates.Official)),
             "hasCommittee" => Value.Of(!Committee(id, on).IsEmpty),
+            "committee" => Value.From(
+                JsonSerializer.SerializeToElement(Committee(id, on).Select(seat => new { member = seat.Person.Value }))
+            ),
             "overdue" => Value.Of(facts.Overdue(new(directory.PathAt(id, Today), Today))),
             "disciplined" => Value.Of(IsDisciplined(id, on)),
             "vacantSeats" => SeatsOf(id) is { } seats

@@ -38,6 +38,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                 ? roll
                 : Sitting(OnTheDay(day => run.Facts.Organisations.Committee(run.State.Organisation, day))),
             "committee-members" => CommitteeMembers(),
+            "assigned-members" => AssignedMembers(),
             "meeting-officials" => WhoMeets(one => one.State == MemberStates.Official),
             "meeting-members" => WhoMeets(_ => true),
             "dossier-codes" =>
@@ -74,7 +75,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
 
     /// <summary>What the register notes of whom the case is about, each by the number of its row: a sanction to appeal against.</summary>
     private ImmutableArray<FieldOption> Noted(string kind) =>
-        RecordKinds.Find(kind) is not { } known
+        run.KindOfRecord(kind) is not { } known
             ? []
             : [.. run.OfSubject(kind).Select(row => new FieldOption($"{row.Id}", WordsOf(known, row)))];
 
@@ -128,6 +129,15 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                 )
                 .DistinctBy(one => one.Person)
                 .Select(one => new FieldOption(one.Person.ToString(), new Text(one.Name))),
+        ];
+
+    /// <summary>Who is assigned to follow the cell on the day. A member of the cell is no guest there.</summary>
+    private ImmutableArray<FieldOption> AssignedMembers() =>
+        [
+            .. run
+                .Facts.Organisations.PostAt(run.State.Organisation, Roles.AssignedMember, Day)
+                .Where(post => Roll().All(member => member.Person != post.Person))
+                .Select(post => new FieldOption(post.Person.ToString(), new Text(post.Name))),
         ];
 
     /// <summary>The other cells below the committee above the case's organisation.</summary>

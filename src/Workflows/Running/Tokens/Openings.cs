@@ -249,6 +249,10 @@ internal sealed class OpeningLook(
     )
     {
         foreach (var opening in openings)
+        foreach (var occasion in OfRecords(opening).Where(occasion => IsOpen(opening, occasion)))
+            yield return (opening, occasion);
+
+        foreach (var opening in openings.Where(opening => opening.Records is null))
         foreach (var period in Near(opening.Every))
         {
             if (period?.End < since || period is not null && opening.Once.IsEmpty && had(period.Id))
@@ -262,6 +266,14 @@ internal sealed class OpeningLook(
         }
     }
 
+    private IEnumerable<Occasion> OfRecords(Opening opening) =>
+        opening.Records is not { } kind
+            ? []
+            : Begin(null)
+                .OccasionsOfRecords(kind)
+                .Where(occasion => opening.Scope.Holds(Values(Today, occasion)))
+                .Select(occasion => occasion with { Closes = opening.Closes?.Of(Values(Today, occasion)).Day });
+
     private bool IsOpen(Opening opening, Occasion occasion) =>
         opening.On.Of(Values(Today, occasion)).Day is { } day
         && day <= Today
@@ -270,7 +282,9 @@ internal sealed class OpeningLook(
     /// <summary>What somebody opens by hand: the running period, or the one he names; null when it is not for this subject.</summary>
     public Occasion? ByHand(string? period)
     {
-        foreach (var opening in Own)
+        if (Own.SelectMany(OfRecords).FirstOrDefault() is { } ofRecord)
+            return ofRecord;
+        foreach (var opening in Own.Where(opening => opening.Records is null))
         {
             var named =
                 opening.Every is not { } every ? null
@@ -296,6 +310,8 @@ internal sealed class OpeningLook(
 
     private bool IsInScope(Opening opening, Period? period)
     {
+        if (opening.Records is not null)
+            return OfRecords(opening).Any();
         if (period is null)
             return Holds(opening, Today, null);
         if (opening.OfOrganisations && facts.Organisations.Find(Place)?.Dissolved < period.End)

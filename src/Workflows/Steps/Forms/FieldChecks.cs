@@ -262,6 +262,9 @@ internal sealed class FieldChecks(
 
         public Running.CaseTally? Tally(string procedure, DateOnly since) => form.Tally(procedure, since);
 
+        public IEnumerable<ObjectValue> KeptRecords(string kind, PersonId? member, OrganisationId? keeper) =>
+            form.KeptRecords(kind, member, keeper);
+
         public bool IsWithin(int organisation, int other) => form.IsWithin(organisation, other);
 
         public Value Latest(ImmutableArray<string> paths) => form.Latest(paths);

@@ -157,6 +157,9 @@ internal sealed class FormValues(HumanStep step, string? outcome, IValues @case,
 
     public Running.CaseTally? Tally(string procedure, DateOnly since) => @case.Tally(procedure, since);
 
+    public IEnumerable<ObjectValue> KeptRecords(string kind, PersonId? member, OrganisationId? keeper) =>
+        @case.KeptRecords(kind, member, keeper);
+
     public bool IsWithin(int organisation, int other) => @case.IsWithin(organisation, other);
 
     public IValues InRow(ObjectValue inner) => new FormValues(step, outcome, @case.InRow(inner), inner) { Data = Data };

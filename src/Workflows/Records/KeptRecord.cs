@@ -1,0 +1,76 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Rules;
+
+namespace Procedures.Records;
+
+/// <summary>A record of an office's kind, with the member or the organisation that it is about.</summary>
+public sealed record KeptRecord(RegisterRecord Record, MemberRecord? Member, OrganisationId? Organisation)
+{
+    /// <summary>The value that names the keeping organisation.</summary>
+    public const string Keeper = "keptBy";
+
+    /// <summary>What a row has beside the fields of its kind.</summary>
+    internal static readonly ImmutableArray<string> Columns =
+    [
+        "id",
+        "from",
+        "to",
+        Keeper,
+        "member",
+        "name",
+        "sex",
+        "birthDate",
+    ];
+
+    public Value this[string field] => Value.At(Record.Data, field);
+
+    public OrganisationId? KeptBy => this[Keeper].Whole is { } id ? new(id) : null;
+
+    /// <summary>Equal for all records about one member or one organisation.</summary>
+    public (PersonId? Person, OrganisationId? Organisation) Subject => (Member?.Id, Organisation);
+
+    /// <summary>The member has died, left the Party or left the province.</summary>
+    public bool IsOfFormerMember => Member is { IsMember: false };
+
+    public bool HasEnded(DateOnly on) => Record.To < on || IsOfFormerMember;
+
+    public bool IsInForce(DateOnly on) => Record.From <= on && !HasEnded(on);
+
+    /// <summary>
+    /// The record ends on the day before the first ending record that comes after it.
+    /// Nothing of this is stored, so an annulled sanction gives the record back, and no row tells the reason.
+    /// </summary>
+    public static RegisterRecord EndedBy(RegisterRecord record, IEnumerable<RegisterRecord> ending)
+    {
+        var lastDay = ending
+            .Where(other => (other.From, other.Id).CompareTo((record.From, record.Id)) > 0)
+            .Min(other => (DateOnly?)other.From.AddDays(-1));
+        return lastDay is null || record.To <= lastDay ? record : record with { To = lastDay };
+    }
+
+    /// <summary>The records that no later one with the same subject and the same keys follows.</summary>
+    internal static IEnumerable<KeptRecord> WithoutFollower(IEnumerable<KeptRecord> records, RecordRule kind) =>
+        records
+            .GroupBy(kept => (kept.Subject, kept.KeptBy, kept.Key(kind)))
+            .Select(series => series.MaxBy(kept => (kept.Record.From, kept.Record.Id))!);
+
+    internal string Key(RecordRule kind) =>
+        string.Join('|', kind.Fields.Where(field => field.Key).Select(field => this[field.Id].Print()));
+
+    internal JsonElement ToRow()
+    {
+        var row = JsonObject.Create(Record.Data)!;
+        row["id"] = Record.Id;
+        row["from"] = Value.Of(Record.From).ToJson();
+        row["to"] = Value.Of(Record.To).ToJson();
+        row["member"] = Member?.Id.Value;
+        row["name"] = Member?.Name;
+        row["sex"] = Member?.Sex;
+        row["birthDate"] = Value.Of(Member?.BirthDate).ToJson();
+        return JsonSerializer.SerializeToElement(row);
+    }
+}

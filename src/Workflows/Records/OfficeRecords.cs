@@ -1,0 +1,39 @@
+using Procedures.Organisations;
+using Procedures.Rules;
+
+namespace Procedures.Records;
+
+/// <summary>Finds the kinds of records that stand among the rule values.</summary>
+public static class OfficeRecords
+{
+    private const string Prefix = "record.";
+
+    public static string RuleOf(string kind) => Prefix + kind;
+
+    /// <summary>Null for an unknown kind, and for a built-in one: no rule can redefine sanctions.</summary>
+    public static RecordRule? OfficeKind(this RuleBook rules, string kind, DateOnly on) =>
+        RecordKinds.Find(kind) is null && rules.TryAt(RuleOf(kind), on, out var rule)
+            ? rule.Content as RecordRule
+            : null;
+
+    /// <summary>The office's kinds on a day, by id.</summary>
+    public static IEnumerable<(string Id, RecordRule Rule)> OfficeKinds(this RuleBook rules, DateOnly on)
+    {
+        foreach (var kind in rules.All.Select(KindOf).OfType<string>().Distinct())
+            if (rules.OfficeKind(kind, on) is { } rule)
+                yield return (kind, rule);
+    }
+
+    /// <summary>A built-in kind or one of the office.</summary>
+    public static RecordKind? AnyKind(this RuleBook rules, string kind, DateOnly on) =>
+        RecordKinds.Find(kind) ?? rules.OfficeKind(kind, on)?.AsKind(kind);
+
+    /// <summary>The kinds that only some posts may read, on any day.</summary>
+    internal static IEnumerable<string> RestrictedKinds(this RuleBook rules) =>
+        rules.All.Where(value => value.Content is RecordRule { IsRestricted: true }).Select(KindOf).OfType<string>();
+
+    private static string? KindOf(RuleValue value) =>
+        value.Content is RecordRule && value.Id.StartsWith(Prefix, StringComparison.Ordinal)
+            ? value.Id[Prefix.Length..]
+            : null;
+}

@@ -1,0 +1,163 @@
+using System.Collections.Immutable;
+using Procedures.Figures;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Steps;
+
+namespace Procedures.Records;
+
+/// <summary>Counts the figures of one kind of record for an organisation. Stocks are counted on the period's last day.</summary>
+public sealed class RecordCounter(
+    RecordRule kind,
+    OrganisationId unit,
+    FigurePeriod period,
+    OrganisationDirectory directory,
+    RuleBook rules
+)
+{
+    private DateOnly Day => period.Last;
+
+    /// <param name="records">all records that the reader may know there, ended ones too</param>
+    public RecordCount Count(RecordFigure figure, IReadOnlyCollection<KeptRecord> records)
+    {
+        var all = Measure(figure, records);
+        if (figure.By is not { } field)
+            return all;
+        var byOption = records.ToLookup(kept => kept[field].Print());
+        var parts = OptionsOf(field).Select(option => (option.Label, Count: Measure(figure, [.. byOption[option.Id]])));
+        return all with { Parts = [.. parts.Where(part => !part.Count.Records.IsEmpty)] };
+    }
+
+    /// <summary>None for a field that is no choice.</summary>
+    public ImmutableArray<FieldOption> OptionsOf(string? field) => RuleChoices.Of(Rule(kind.Field(field)?.Options));
+
+    private RecordCount Measure(RecordFigure figure, IReadOnlyCollection<KeptRecord> records)
+    {
+        var isMeant = Filter(figure);
+        var begun = records.Where(kept => isMeant(kept) && period.Covers(kept.Record.From));
+        var inForce = records.Where(kept => isMeant(kept) && kept.IsInForce(Day));
+        var last = KeptRecord.WithoutFollower(records, kind).Where(kept => isMeant(kept) && !kept.IsOfFormerMember);
+        var amount = CountOf(figure.Rule);
+        return figure.Measure switch
+        {
+            RecordMeasure.Begun => Listed(begun),
+            RecordMeasure.Sum => Sum(figure, [.. begun]),
+            RecordMeasure.Holders => Holders(inForce),
+            RecordMeasure.Women => Share(inForce, member => member.Sex == "female"),
+            RecordMeasure.Young => Share(inForce, member => member.BirthDate > Day.AddYears(-amount)),
+            RecordMeasure.Vacant => Vacant(figure.Field ?? "", inForce),
+            RecordMeasure.Ending => Listed(
+                last.Where(kept => kept.Record.To >= Day && kept.Record.To <= Day.AddMonths(amount))
+            ),
+            RecordMeasure.Ended => Listed(last.Where(kept => kept.Record.To < Day)),
+            RecordMeasure.Coverage => Coverage(inForce),
+            RecordMeasure.Due => Due(figure, begun),
+        };
+    }
+
+    /// <summary>An office names an option by its words, and a file may name it by its id.</summary>
+    private Func<KeptRecord, bool> Filter(RecordFigure figure)
+    {
+        if (figure.Where is not { } field)
+            return _ => true;
+        var option = OptionsOf(field)
+            .FirstOrDefault(option => option.Label.Vi.Equals(figure.Is, StringComparison.OrdinalIgnoreCase));
+        var wanted = option?.Id ?? figure.Is ?? "";
+        return kept => kept[field].Print() == wanted;
+    }
+
+    private static RecordCount Listed(IEnumerable<KeptRecord> records)
+    {
+        var listed = records.ToImmutableArray();
+        return new(listed.Length) { Records = listed };
+    }
+
+    private static RecordCount Holders(IEnumerable<KeptRecord> records)
+    {
+        var listed = records.ToImmutableArray();
+        return new(listed.DistinctBy(kept => kept.Subject).Count()) { Records = listed };
+    }
+
+    private static RecordCount Share(IEnumerable<KeptRecord> records, Func<MemberRecord, bool> counts) =>
+        Holders(records.Where(kept => kept.Member is { } member && counts(member))) with
+        {
+            Whole = Holders(records).Number,
+        };
+
+    private static RecordCount Sum(RecordFigure figure, ImmutableArray<KeptRecord> records)
+    {
+        decimal? SumOf(string? field) => field is null ? null : records.Sum(kept => kept[field].Number);
+        return new(SumOf(figure.Field) ?? 0, SumOf(figure.Over)) { Records = records };
+    }
+
+    private RecordCount Vacant(string field, IEnumerable<KeptRecord> records)
+    {
+        var taken = records.Select(kept => kept[field].Print());
+        ImmutableArray<Text> vacant =
+        [
+            .. OptionsOf(field).ExceptBy(taken, option => option.Id).Select(option => option.Label),
+        ];
+        return new(vacant.Length) { Missing = vacant };
+    }
+
+    private RecordCount Coverage(IEnumerable<KeptRecord> records)
+    {
+        var committees = directory
+            .WithinAt(unit, Day)
+            .Where(id => directory.ParentAt(id, Day) == unit && !OrganisationTypes.IsCell(directory.TypeAt(id, Day)))
+            .ToArray();
+        var ofCommittee = records.ToLookup(kept => kept.Organisation);
+        var without = committees.Where(id => !ofCommittee.Contains(id));
+        return Holders(committees.SelectMany(id => ofCommittee[id])) with
+        {
+            Whole = committees.Length,
+            Missing = [.. without.Select(id => new Text(directory.NameOf(id), directory.NameOf(id, english: true)))],
+        };
+    }
+
+    /// <summary>A record counts once for an organisation and a day. What one holder does beyond his due helps no other.</summary>
+    private RecordCount Due(RecordFigure figure, IEnumerable<KeptRecord> records)
+    {
+        var ofHolder = records.ToLookup(kept => kept[figure.Field ?? ""].Whole);
+        var provincial = directory.Committee(directory.Root, Day).Select(seat => seat.Person).ToHashSet();
+        var holders = directory
+            .WithinAt(unit, Day)
+            .SelectMany(id => directory.AllPostsAt(id))
+            .Where(post => post.Role == figure.Post && post.From <= period.Last && post.IsOpenAt(period.First))
+            .GroupBy(post => post.Person);
+
+        var parts = new List<(Text Name, RecordCount Count)>();
+        foreach (var posts in holders)
+        {
+            var rule = provincial.Contains(posts.Key) ? figure.ProvinceRule ?? figure.Rule : figure.Rule;
+            var due = CountOf(rule) * WholeMonthsOf([.. posts]) / 12;
+            var done = Listed(ofHolder[posts.Key.Value].DistinctBy(kept => (kept.Subject, kept.Record.From)));
+            parts.Add((new Text(posts.First().Name), done with { Whole = due }));
+        }
+        var counted = parts.Sum(part => Math.Min(part.Count.Number, part.Count.Whole!.Value));
+        return new(counted, parts.Sum(part => part.Count.Whole))
+        {
+            Parts = [.. parts],
+            Records = [.. parts.SelectMany(part => part.Count.Records)],
+        };
+    }
+
+    /// <summary>The calendar months of the period in which somebody held one of the posts on every day.</summary>
+    private int WholeMonthsOf(Position[] posts)
+    {
+        var months = 0;
+        var daysInARow = 0;
+        for (var day = period.First; day <= period.Last; day = day.AddDays(1))
+        {
+            daysInARow = Array.Exists(posts, post => post.Covers(day)) ? daysInARow + 1 : 0;
+            var endsMonth = day.AddDays(1).Day == 1;
+            if (endsMonth && daysInARow >= day.Day)
+                months++;
+        }
+        return months;
+    }
+
+    private int CountOf(string? rule) => (Rule(rule)?.Content as CountRule)?.Count ?? 0;
+
+    private RuleValue? Rule(string? id) => id is not null && rules.TryAt(id, Day, out var value) ? value : null;
+}

@@ -1,0 +1,149 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Records;
+using Procedures.Steps;
+
+namespace Procedures.Rules.Forms;
+
+/// <summary>A figure in the form of a kind of record. It names fields by their words, because new ones have no id yet.</summary>
+internal static class RecordFigureForm
+{
+    public static ImmutableArray<Field> Fields(RuleFormLook look, ImmutableArray<FieldOption> posts) =>
+        [
+            new("vi", FieldType.Text, new("Tên số liệu", "Name")) { Required = true },
+            new("measure", FieldType.Choice, new("Cách tính", "Measure"))
+            {
+                Required = true,
+                Options =
+                [
+                    .. Enum.GetValues<RecordMeasure>()
+                        .Select(measure => new FieldOption($"{measure}", NameOf(measure))),
+                ],
+            },
+            new("field", FieldType.Text, new("Tính theo cột", "Of the field"))
+            {
+                Required = true,
+                ShownWhen = For(RecordMeasure.Sum, RecordMeasure.Vacant, RecordMeasure.Due),
+            },
+            new("over", FieldType.Text, new("Chia cho tổng của cột", "Divided by the sum of the field"))
+            {
+                ShownWhen = For(RecordMeasure.Sum),
+            },
+            new("by", FieldType.Text, new("Tách theo cột", "Split by the field"))
+            {
+                ShownWhen = For(RecordMeasure.Begun, RecordMeasure.Sum, RecordMeasure.Holders),
+            },
+            new("post", FieldType.Choice, new("Chức danh được giao định mức", "The post that owes records"))
+            {
+                Required = true,
+                ShownWhen = For(RecordMeasure.Due),
+                Options = posts,
+            },
+            new(
+                "rule",
+                FieldType.Choice,
+                new("Số tuổi, số tháng hoặc định mức năm", "The age, the months or the yearly number")
+            )
+            {
+                Required = true,
+                ShownWhen = For(RecordMeasure.Young, RecordMeasure.Ending, RecordMeasure.Due),
+                Options = look.RulesOf<CountRule>(),
+            },
+            new(
+                "provinceRule",
+                FieldType.Choice,
+                new("Định mức năm của tỉnh ủy viên", "The yearly number of a provincial member")
+            )
+            {
+                ShownWhen = For(RecordMeasure.Due),
+                Options = look.RulesOf<CountRule>(),
+            },
+            new("aim", FieldType.Choice, new("Mức phấn đấu", "Aim"))
+            {
+                ShownWhen = For(RecordMeasure.Women, RecordMeasure.Young, RecordMeasure.Coverage),
+                Options = [.. look.RulesOf<CountRule>(), .. look.RulesOf<ThresholdRule>()],
+            },
+            new("where", FieldType.Text, new("Chỉ tính dòng có cột", "Only records whose field")),
+            new("is", FieldType.Text, new("Cột đó ghi", "has the value"))
+            {
+                Help = new("Để trống: chỉ tính dòng chưa ghi cột đó.", "Empty: only records without a value there."),
+                ShownWhen = new Compare(new PathTerm("where"), Operator.IsNotEmpty, null),
+            },
+        ];
+
+    public static JsonObject Fill(RecordFigure figure, RecordRule kind) =>
+        new()
+        {
+            ["vi"] = figure.Vi,
+            ["measure"] = $"{figure.Measure}",
+            ["field"] = kind.Field(figure.Field)?.Vi,
+            ["over"] = kind.Field(figure.Over)?.Vi,
+            ["by"] = kind.Field(figure.By)?.Vi,
+            ["post"] = figure.Post,
+            ["rule"] = figure.Rule,
+            ["provinceRule"] = figure.ProvinceRule,
+            ["aim"] = figure.Aim,
+            ["where"] = kind.Field(figure.Where)?.Vi,
+            ["is"] = figure.Is,
+        };
+
+    public static RecordFigure Read(Typed row, RecordRule kind, RecordRule? before)
+    {
+        var name = row.Word("vi")!;
+        var english = before?.Figures.FirstOrDefault(figure => figure.Vi == name)?.En ?? name;
+        var measure = Enum.Parse<RecordMeasure>(row.Word("measure")!);
+        var ofType = kind.Fields.ToLookup(field => field.Type);
+        var measuredType = measure switch
+        {
+            RecordMeasure.Sum => RecordField.Number,
+            RecordMeasure.Due => RecordField.Member,
+            _ => RecordField.Choice,
+        };
+        return new(name, english, measure)
+        {
+            Field = Named(row, "field", ofType[measuredType]),
+            Over = Named(row, "over", ofType[RecordField.Number]),
+            By = Named(row, "by", ofType[RecordField.Choice]),
+            Post = row.Word("post"),
+            Rule = row.Word("rule"),
+            ProvinceRule = row.Word("provinceRule"),
+            Aim = row.Word("aim"),
+            Where = Named(row, "where", kind.Fields),
+            Is = row.Word("is"),
+        };
+    }
+
+    private static string? Named(Typed row, string input, IEnumerable<RecordField> fitting)
+    {
+        if (row.Word(input) is not { } words)
+            return null;
+        if (fitting.FirstOrDefault(field => field.Vi.Equals(words, StringComparison.OrdinalIgnoreCase)) is { } found)
+            return found.Id;
+        var names = string.Join(", ", fitting.Select(field => $"“{field.Vi}”"));
+        throw names.Length == 0
+            ? row.Wrong(input, "Sổ chưa có cột nào có kiểu phù hợp.", "No field has a fitting type.")
+            : row.Wrong(input, $"Đề nghị ghi tên một trong các cột: {names}.", $"Name one of these fields: {names}.");
+    }
+
+    private static Condition For(params RecordMeasure[] measures) =>
+        RuleForm.With("measure", [.. measures.Select(measure => $"{measure}")]);
+
+    private static Text NameOf(RecordMeasure measure) =>
+        measure switch
+        {
+            RecordMeasure.Begun => new("Số dòng ghi trong kỳ", "Records that begin in the period"),
+            RecordMeasure.Sum => new("Tổng một cột trong kỳ", "The sum of a field in the period"),
+            RecordMeasure.Holders => new("Số người, tổ chức đang có trong sổ", "Holders of a record in force"),
+            RecordMeasure.Women => new("Tỷ lệ nữ", "The share of women"),
+            RecordMeasure.Young => new("Tỷ lệ dưới một độ tuổi", "The share below an age"),
+            RecordMeasure.Vacant => new("Mục trong danh mục chưa có ai", "Options without a record"),
+            RecordMeasure.Ending => new("Sắp hết hạn, chưa có dòng nối tiếp", "Ending soon, without a follower"),
+            RecordMeasure.Ended => new("Đã hết hạn, chưa có dòng nối tiếp", "Ended, without a follower"),
+            RecordMeasure.Coverage => new(
+                "Tỷ lệ đảng bộ trực thuộc có trong sổ",
+                "The share of committees below with a record"
+            ),
+            RecordMeasure.Due => new("Thực hiện so với định mức", "Records out of those that are due"),
+        };
+}

@@ -1,0 +1,147 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Procedures.Organisations;
+using Procedures.Records;
+using Procedures.Steps;
+
+namespace Procedures.Rules.Forms;
+
+/// <summary>A kind of record: its fields, its readers and its figures.</summary>
+internal sealed class RecordForm : RuleForm<RecordRule>
+{
+    private const string KindName = "recordName";
+
+    public override Text Name => new("Sổ theo dõi", "A kind of record");
+
+    /// <summary>The id of the new rule. Null if the form is of another content.</summary>
+    public static string? KeyOf(Typed typed) =>
+        typed.Word(KindName) is { } name
+            ? OfficeRecords.RuleOf(Slug.Of(name, RecordKinds.All.Select(kind => kind.Id)))
+            : null;
+
+    protected override ImmutableArray<Field> Fields(RecordRule? now, RuleFormLook look) =>
+        [
+            new(KindName, FieldType.Text, new("Tên sổ", "Name")) { Required = true },
+            // a later change would leave the existing records without a subject
+            .. now is null ? [About] : Array.Empty<Field>(),
+            new("fields", FieldType.Repeat, new("Các cột", "Fields"))
+            {
+                Help = new(
+                    "Sổ nào cũng có sẵn tên, ngày bắt đầu và ngày cuối.",
+                    "Every record has a subject, a first and a last day."
+                ),
+                Fields = Columns(now, look),
+            },
+            new("readers", FieldType.MultiChoice, new("Chỉ các chức danh này được xem", "Only these posts read it"))
+            {
+                Help = new(
+                    "Tại nơi giữ sổ. Để trống thì cán bộ của đơn vị và cấp trên đều xem được.",
+                    "At the keeping organisation. Empty: all officials of the unit and above."
+                ),
+                Options = Posts(look),
+            },
+            new("endedBy", FieldType.Choice, new("Dòng trong sổ tự hết hiệu lực khi", "A record ends by itself with"))
+            {
+                Options = Options(
+                    (RecordKinds.Sanction, new("bị kỷ luật", "a sanction")),
+                    (RecordKinds.Congress, new("tổ chức đã đại hội", "a congress"))
+                ),
+            },
+            new("figures", FieldType.Repeat, new("Số liệu", "Figures"))
+            {
+                Fields = RecordFigureForm.Fields(look, Posts(look)),
+            },
+        ];
+
+    private static Field About =>
+        new("about", FieldType.Choice, new("Sổ ghi về", "Its records are about"))
+        {
+            Required = true,
+            Options = Options(
+                (RecordField.Member, new("đảng viên", "members")),
+                (RecordField.Organisation, new("tổ chức đảng", "organisations"))
+            ),
+        };
+
+    private static ImmutableArray<FieldOption> Posts(RuleFormLook look) =>
+        Options(look.Roles.Kinds.Where(post => !post.At.IsEmpty).Select(post => (post.Id, post.Name)));
+
+    private static ImmutableArray<Field> Columns(RecordRule? now, RuleFormLook look) =>
+        [
+            new("vi", FieldType.Text, new("Tên cột", "Name")) { Required = true },
+            new("type", FieldType.Choice, new("Kiểu", "Type"))
+            {
+                Required = true,
+                Options = Options(RecordField.Types),
+            },
+            new("options", FieldType.Choice, new("Danh mục", "List"))
+            {
+                ShownWhen = With("type", RecordField.Choice),
+                Required = true,
+                Options = [.. look.RulesOf<GradesRule>(), .. look.RulesOf<ListRule>()],
+            },
+            new(
+                "key",
+                FieldType.YesNo,
+                new("Dòng mới chỉ nối tiếp dòng cũ khi trùng cột này", "A record follows only one with the same value")
+            ),
+            .. now is null or { Fields.IsEmpty: true }
+                ? Array.Empty<Field>()
+                :
+                [
+                    Continued.Field(
+                        now.Fields.Select(field => (field.Id, field.Name)),
+                        "Là cột nào trước đây",
+                        "Which field it was"
+                    ),
+                ],
+        ];
+
+    protected override JsonObject Fill(RecordRule now) =>
+        new()
+        {
+            [KindName] = now.Vi,
+            ["fields"] = new JsonArray([.. now.Fields.Select(RowOf)]),
+            ["readers"] = new JsonArray([.. now.Readers.Select(post => JsonValue.Create(post))]),
+            ["endedBy"] = now.EndedBy,
+            ["figures"] = new JsonArray([.. now.Figures.Select(figure => RecordFigureForm.Fill(figure, now))]),
+        };
+
+    private static JsonObject RowOf(RecordField field) =>
+        new()
+        {
+            ["vi"] = field.Vi,
+            ["type"] = field.Type,
+            ["options"] = field.Options,
+            ["key"] = field.Key,
+            [Continued.Was] = field.Id,
+        };
+
+    protected override RecordRule Read(Typed typed, RecordRule? now)
+    {
+        var name = typed.Word(KindName)!;
+        var rows = typed.Rows("fields");
+        var ids = Continued.Ids(rows, "vi", RecordField.Reserved);
+        var kind = new RecordRule(name, Continued.English(name, now?.Vi, now?.En))
+        {
+            OfOrganisations = now?.OfOrganisations ?? typed.Word("about") == RecordField.Organisation,
+            EndedBy = typed.Word("endedBy"),
+            Fields = [.. rows.Zip(ids, (row, id) => FieldOf(row, id, now?.Field(id)))],
+            Readers = typed.Words("readers"),
+        };
+        if (kind is { EndedBy: RecordKinds.Sanction, IsRestricted: false })
+            throw typed.Wrong(
+                "readers",
+                "Sổ này phụ thuộc vào kỷ luật, nên cần chọn các chức danh được xem.",
+                "These records depend on sanctions, so choose who may read them."
+            );
+        return kind with { Figures = [.. typed.Rows("figures").Select(row => RecordFigureForm.Read(row, kind, now))] };
+    }
+
+    private static RecordField FieldOf(Typed row, string id, RecordField? before)
+    {
+        var name = row.Word("vi")!;
+        var english = Continued.English(name, before?.Vi, before?.En);
+        return new(id, row.Word("type")!, name, english, row.Word("options"), row.Yes("key"));
+    }
+}

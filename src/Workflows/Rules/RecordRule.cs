@@ -1,0 +1,54 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Procedures.Organisations;
+using Procedures.Records;
+using Procedures.Rules.Forms;
+
+namespace Procedures.Rules;
+
+/// <summary>A kind of record that an office defines. The id of the rule is "record." and the id of the kind.</summary>
+/// <param name="OfOrganisations">false: its records are about members</param>
+/// <param name="EndedBy">a built-in kind: a later record of it about the same subject ends this one</param>
+public sealed record RecordRule(string Vi, string En, bool OfOrganisations = false, string? EndedBy = null)
+    : RuleContent
+{
+    public ImmutableArray<RecordField> Fields { get; init; } = [];
+
+    /// <summary>Only these posts of the keeping organisation read it. Empty: all who read its ordinary cases.</summary>
+    public ImmutableArray<string> Readers { get; init; } = [];
+
+    public ImmutableArray<RecordFigure> Figures { get; init; } = [];
+
+    [JsonIgnore]
+    public Text Name => new(Vi, En);
+
+    [JsonIgnore]
+    public bool IsRestricted => !Readers.IsEmpty;
+
+    internal override RuleForm Form => RuleForms.Record;
+
+    internal override IEnumerable<string> Names =>
+        Fields
+            .Select(column => column.Options)
+            .Concat(Figures.SelectMany(figure => new[] { figure.Rule, figure.ProvinceRule, figure.Aim }))
+            .OfType<string>();
+
+    public RecordField? Field(string? id) => Fields.FirstOrDefault(field => field.Id == id);
+
+    /// <summary>The kind as drawings see it, with the organisation that keeps each record as one more value.</summary>
+    public RecordKind AsKind(string id) =>
+        new(
+            id,
+            Name,
+            [
+                .. Fields.Select(field =>
+                    (field.Id, field.Type == RecordField.Choice ? "text" : field.Type, field.Name)
+                ),
+                (KeptRecord.Keeper, "organisation", new Text("Nơi giữ sổ", "Kept by")),
+            ]
+        )
+        {
+            OfOrganisations = OfOrganisations,
+            Keys = [.. Fields.Where(field => field.Key).Select(field => field.Id)],
+        };
+}
