@@ -15,6 +15,7 @@ using Procedures.Api.Host.Endpoints.Mail;
 using Procedures.Api.Host.Endpoints.Meetings;
 using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Endpoints.Ratings;
+using Procedures.Api.Host.Endpoints.Records;
 using Procedures.Api.Host.Endpoints.Register;
 using Procedures.Api.Host.Endpoints.Rules;
 using Procedures.Api.Host.Endpoints.Setup;
@@ -114,6 +115,7 @@ try
     app.MapDesigner();
     app.MapStatistics();
     app.MapMeetings();
+    app.MapRecords();
     app.MapSittings();
     app.MapWrittenRounds();
     app.MapFigures();

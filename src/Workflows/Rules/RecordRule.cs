@@ -25,6 +25,12 @@ public sealed record RecordRule(string Vi, string En, bool OfOrganisations = fal
     [JsonIgnore]
     public bool IsRestricted => !Readers.IsEmpty;
 
+    /// <summary>All its figures count what happened in a period, so no page needs older records.</summary>
+    [JsonIgnore]
+    public bool ListsEvents =>
+        !Figures.IsEmpty
+        && Figures.All(figure => figure.Measure is RecordMeasure.Begun or RecordMeasure.Sum or RecordMeasure.Due);
+
     internal override RuleForm Form => RuleForms.Record;
 
     internal override IEnumerable<string> Names =>

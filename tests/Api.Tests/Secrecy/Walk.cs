@@ -298,6 +298,7 @@ internal sealed partial class Walk
                     ("repair" or "repair-together", "token") => Number(names == Names.Known ? 1 : scene.SecretToken),
                     ("list", "figure") => "members",
                     ("lists", "figure") => "paused",
+                    ("records", "record") => names == Names.Known ? "regulation" : "plan",
                     ("extend", "of") => Number(names == Names.Known ? scene.Deadline : scene.SecretDeadline),
                     ("interrupt", "of") => "heard",
                     (_, "step") => names == Names.Known ? "request" : "review",

@@ -118,6 +118,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
             page,
             width,
             ("/figures", null),
+            ("/units/1/records/regulation?figure=0", null),
             ("/figures?period=2025&by=kind", null),
             ("/figures/list/village-committees?missing=true", null),
             ("/figures/forms?period=2025-H2", null),

@@ -1,0 +1,122 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Figures.Forms;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Figures;
+using Procedures.Records;
+using Procedures.Rules;
+
+namespace Procedures.Api.Application.Records;
+
+/// <summary>The records of an office's kinds and their figures, for those who may know them.</summary>
+public sealed class RecordQueries(
+    ReferenceDataCache registers,
+    KeptRecordStore store,
+    PersonStore people,
+    CaseClock clock
+)
+{
+    private const int PageSize = 50;
+
+    /// <summary>The kinds that a unit uses. Null for a unit that the viewer does not see, and for an unknown period.</summary>
+    public async Task<IReadOnlyList<RecordBookView>?> BooksAsync(
+        Viewer viewer,
+        int unit,
+        string? period,
+        Language language,
+        CancellationToken cancel = default
+    )
+    {
+        if (ScopeOf(viewer, new(unit), period, language) is not { } scope)
+            return null;
+        var books = new List<RecordBookView>();
+        foreach (var (id, kind) in scope.Register.Rules.OfficeKinds(viewer.Today))
+            if (await OpenAsync(viewer, scope, id, kind, cancel) is { IsInUse: true } book)
+                books.Add(book.View());
+        return books;
+    }
+
+    /// <summary>Null for what does not exist, and for what the viewer may not know.</summary>
+    public async Task<RecordListView?> ListAsync(
+        Viewer viewer,
+        RecordListQuery query,
+        Language language,
+        CancellationToken cancel = default
+    )
+    {
+        if (
+            ScopeOf(viewer, new(query.Unit), query.Period, language) is not { } scope
+            || scope.Register.Rules.OfficeKind(query.Kind, viewer.Today) is not { } kind
+            || await OpenAsync(viewer, scope, query.Kind, kind, cancel) is not { } book
+        )
+            return null;
+
+        var figure = query.Figure ?? -1;
+        var count = book.Counts.ElementAtOrDefault(figure) ?? new(0) { Records = [.. book.Current] };
+        var longest = Math.Max(count.Records.Length, count.Parts.Length);
+        var skipped = Math.Clamp(query.Cursor ?? 0, 0, longest);
+        var page = count.Records.Reverse().Skip(skipped).Take(PageSize).ToArray();
+        var next = skipped + PageSize < longest ? $"{skipped + PageSize}" : null;
+        var names = await people.NamesAsync([.. page.SelectMany(book.PeopleIn).Distinct()], cancel);
+
+        var directory = scope.Register.Directory;
+        var view = book.View();
+        return new(
+            view,
+            new(
+                query.Unit,
+                directory.NameOf(scope.Unit, language == Language.English),
+                directory.TypeAt(scope.Unit, viewer.Today)
+            ),
+            FormPeriods.IdOf(scope.Period),
+            [.. book.Columns()],
+            [.. page.Select(kept => book.RowOf(kept, names))],
+            next
+        )
+        {
+            Figure = view.Figures.ElementAtOrDefault(figure),
+            Parts = [.. count.Parts.Skip(skipped).Take(PageSize).Select(part => book.ViewOf(part.Name, part.Count))],
+            Missing = [.. count.Missing.Select(name => name.In(language))],
+        };
+    }
+
+    /// <summary>Only years and half-years: a free range would find the day on which a sanction ended a record.</summary>
+    private RecordScope? ScopeOf(Viewer viewer, OrganisationId unit, string? period, Language language)
+    {
+        var register = registers.Current;
+        if (register.Directory.Find(unit) is null || !viewer.Sees(register.Directory.PathAt(unit, viewer.Today)))
+            return null;
+        if (period?.Contains("..", StringComparison.Ordinal) == true)
+            return null;
+        var asked = period is null ? FigurePeriod.Year(viewer.Today.Year) : FormPeriods.Parse(period);
+        return asked is { } days && days.First <= viewer.Today
+            ? new(register, unit, days, viewer.Today, language)
+            : null;
+    }
+
+    private async Task<RecordBook?> OpenAsync(
+        Viewer viewer,
+        RecordScope scope,
+        string id,
+        RecordRule kind,
+        CancellationToken cancel
+    )
+    {
+        var day = scope.Counted.Last;
+        if (!kind.IsRestricted)
+        {
+            var path = scope.Register.Directory.ReachAt(scope.Unit, viewer.Today);
+            var since = kind.ListsEvents ? scope.Period.First : default;
+            return new(
+                scope,
+                id,
+                kind,
+                await store.WithinAsync(new(id, path, since, kind.EndedBy), day, clock.Now, cancel)
+            );
+        }
+        if (viewer.IsOpenOnly || !kind.Readers.Any(post => viewer.Holds(post, scope.Unit)))
+            return null;
+        return new(scope, id, kind, await store.KeptAsync(new(id, scope.Unit, kind.EndedBy), day, clock.Now, cancel));
+    }
+}

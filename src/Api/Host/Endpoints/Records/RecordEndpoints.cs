@@ -1,0 +1,57 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Records;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Host.Endpoints.Records;
+
+/// <summary>The records of an office's kinds. Everybody may ask, and gets what he may know.</summary>
+internal static class RecordEndpoints
+{
+    public static void MapRecords(this IEndpointRouteBuilder routes)
+    {
+        var group = routes
+            .MapGroup("/api/units/{id:int}/records")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Records");
+        group
+            .MapGet("", Books)
+            .Describe("GetRecordFigures", "The kinds of records that a unit uses, with their figures");
+        group
+            .MapGet("{record}", List)
+            .Describe("ListRecords", "The records of a kind, or those behind one of its figures");
+    }
+
+    private static async Task<Results<Ok<IReadOnlyList<RecordBookView>>, ProblemHttpResult>> Books(
+        int id,
+        string? period,
+        Asking asking,
+        RecordQueries records,
+        HttpContext http
+    ) =>
+        await records.BooksAsync(asking.Viewer, id, period, asking.Language, http.RequestAborted) is { } books
+            ? TypedResults.Ok(books)
+            : Problems.Of(Refusals.NotFound, http);
+
+    private static async Task<Results<Ok<RecordListView>, ProblemHttpResult>> List(
+        int id,
+        string record,
+        string? period,
+        int? figure,
+        int? cursor,
+        Asking asking,
+        RecordQueries records,
+        HttpContext http
+    ) =>
+        await records.ListAsync(
+            asking.Viewer,
+            new(id, record, period, figure, cursor),
+            asking.Language,
+            http.RequestAborted
+        )
+            is { } list
+            ? TypedResults.Ok(list)
+            : Problems.Of(Refusals.NotFound, http);
+}
