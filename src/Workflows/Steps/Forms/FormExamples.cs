@@ -125,6 +125,9 @@ internal static class FormExamples
         return row;
     }
 
+    private static bool Belongs(Value member, FieldOption cell, IValues values) =>
+        values.MembersOf(Value.Of(cell.Id)).Any(other => other.At("subject.person").IsSameAs(member));
+
     /// <summary>In the n-th row the n-th member, cell or item of a list: two sponsors are two people.</summary>
     private static JsonValue? Nth(Field field, int n, IValues values, IFormDirectory directory)
     {
@@ -140,6 +143,9 @@ internal static class FormExamples
         var options = field.OptionsFrom is null
             ? directory.Options("members")
             : FormReader.Options(field, values, directory);
+        // a row that sends a member to a cell does not name his own
+        if (field.OptionsFrom == FormReader.Cells && values.At(MembersTerm.Member) is { IsEmpty: false } member)
+            options = [.. options.Where(cell => !Belongs(member, cell, values)).Take(n + 1)];
         return n >= options.Length ? null
             : field.Type == FieldType.Choice ? JsonValue.Create(options[n].Id)
             : First([options[n]]);
