@@ -1,7 +1,5 @@
 import { Suspense, lazy } from 'react';
-import { EditorPage } from './editor/EditorPage';
 import { Loading } from './editor/states';
-import { ProceduresPage } from './procedures/ProceduresPage';
 import { t } from './words/say';
 
 /** Which page an address means: /designer, /designer/{id}, /designer/{id}/{simulator|versions|publish}. Pages lead to one another by plain links. */
@@ -19,6 +17,10 @@ export function addressOf(path: string): Address {
 }
 
 // Pages that one comes to less often than to the drawing: each is asked for when it is opened.
+const ProceduresPage = lazy(() =>
+  import('./procedures/ProceduresPage').then((part) => ({ default: part.ProceduresPage })),
+);
+const EditorPage = lazy(() => import('./editor/EditorPage').then((part) => ({ default: part.EditorPage })));
 const SimulatorPage = lazy(() => import('./simulator/SimulatorPage').then((part) => ({ default: part.SimulatorPage })));
 const PublishPage = lazy(() => import('./publish/PublishPage').then((part) => ({ default: part.PublishPage })));
 const VersionsPage = lazy(() => import('./versions/VersionsPage').then((part) => ({ default: part.VersionsPage })));
