@@ -2,9 +2,11 @@ import { BpmnModdle } from 'bpmn-moddle';
 import { describe, expect, it } from 'vitest';
 import { problemsOf } from '../checks/all';
 import { withProperty } from '../model/edits';
-import { activitiesOf, activityOf, connectionsOf, labelOf, lineId, notesOf } from '../model/workflow';
 import type { Workflow } from '../model/workflow';
-import { repositoryFile, shipped, shippedIds, shippedKinds as kinds } from '../test/shipped';
+import { activitiesOf, activityOf, connectionsOf, labelOf, lineId, notesOf } from '../model/workflow';
+import type { House } from '../procedures/importing';
+import { readImport } from '../procedures/importing';
+import { shippedKinds as kinds, repositoryFile, shipped, shippedIds } from '../test/shipped';
 import { surroundings } from '../test/surroundings';
 import { fromBpmn } from './fromBpmn';
 import { toBpmn } from './toBpmn';
@@ -20,6 +22,13 @@ function imported(xml: string) {
 }
 const process = (content: string) =>
   `<definitions xmlns="${Namespaces.bpmn}"><process id="p">${content}</process></definitions>`;
+const emptyHouse: House = {
+  ids: [],
+  kinds,
+  open: () => Promise.reject(new Error('There is no draft.')),
+  vocabulary: () => Promise.resolve(surroundings.vocabulary),
+  now: '2026-01-05T08:00:00Z',
+};
 const room = repositoryFile('tests/Examples/bpmn/room.bpmn');
 
 describe('our own export', () => {
@@ -28,7 +37,9 @@ describe('our own export', () => {
     const { rootElement, warnings } = await moddle.fromXML(exported(shipped(id)));
     expect(warnings).toEqual([]);
     const { xml } = await moddle.toXML(rootElement, { format: true });
-    expect(imported(xml).workflow).toEqual(shipped(id));
+    // the whole import, as the page runs it: it may also convert steps and choose another id
+    const importing = await readImport(new File([xml], `${id}.bpmn`), emptyHouse);
+    expect(importing).toHaveProperty('workflow', shipped(id));
   });
 
   it('keeps any name as text', () => {

@@ -20,7 +20,8 @@ public sealed class ShippedDrawingJourney(Browser browser, DemoApp shared)
         var folders = new DirectoryInfo(Path.Combine(Repository.Root, "workflows")).GetDirectories();
         await ReadAndExportAsync(
             app.Url,
-            folders.Where(folder => folder.GetFiles("workflow.json").Length > 0).Select(folder => folder.Name)
+            folders.Where(folder => folder.GetFiles("workflow.json").Length > 0).Select(folder => folder.Name),
+            comesBack: true
         );
     }
 
@@ -41,7 +42,8 @@ public sealed class ShippedDrawingJourney(Browser browser, DemoApp shared)
         await Assertions.Expect(drawer.Card("1. Xem lịch")).ToContainTextAsync("3 ngày");
     }
 
-    private async Task ReadAndExportAsync(string url, IEnumerable<string> procedures)
+    /// <param name="comesBack">whether each file is imported again, which overwrites the draft</param>
+    private async Task ReadAndExportAsync(string url, IEnumerable<string> procedures, bool comesBack = false)
     {
         var drawer = await Drawer.AtAsync(browser, url);
         var page = drawer.Page;
@@ -85,7 +87,25 @@ public sealed class ShippedDrawingJourney(Browser browser, DemoApp shared)
             warnings.ShouldBeEmpty(id);
             var steps = (await drawer.DraftAsync(id)).GetProperty("root").GetProperty("activities").GetArrayLength();
             await Assertions.Expect(viewer.Locator($"[data-element-id=Step_{steps - 1}]")).ToHaveCountAsync(1);
+            if (comesBack)
+                await ImportAndRunScenariosAsync(page, id, await file.PathAsync());
         }
+    }
+
+    private static async Task ImportAndRunScenariosAsync(IPage page, string id, string file)
+    {
+        await page.GotoAsync("/designer");
+        await page.Locator(".procedures").WaitForAsync();
+        await page.Locator("[data-import]").SetInputFilesAsync(file);
+        var imported = await page.RunAndWaitForResponseAsync(
+            () => page.GetByText("Ghi đè bản nháp", new() { Exact = true }).ClickAsync(),
+            response => response.Url.Contains("/import", StringComparison.Ordinal)
+        );
+        imported.Ok.ShouldBeTrue(id);
+        await page.GotoAsync($"/designer/{id}/publish");
+        await Assertions
+            .Expect(page.GetByLabel("Kịch bản chạy thử"))
+            .ToContainTextAsync("kịch bản đều đúng với bản nháp");
     }
 
     private static async Task ReadAsync(IPage page, string id)
