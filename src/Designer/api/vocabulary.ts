@@ -58,7 +58,13 @@ export interface Rule extends Option {
 export interface EffectKind {
   readonly kind: string;
   readonly label: Text;
-  readonly values: readonly { readonly name: string; readonly type: string; readonly label: Text }[];
+  readonly values: readonly {
+    readonly name: string;
+    readonly type: string;
+    readonly label: Text;
+    /** Of a choice: the rule that lists its options. */
+    readonly options?: string | null;
+  }[];
 }
 export interface RecordKind extends Option {
   readonly values: EffectKind['values'];

@@ -45,6 +45,7 @@ export function ClassField({
           help={t('Để trống: giữ kín mãi', 'Empty: for good')}
           edits={{ path: `${edits.path}.until`, value: changes?.['until'], change: (until) => put(is, until) }}
           outcomes
+          itself
         />
       )}
     </>

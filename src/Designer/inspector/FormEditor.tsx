@@ -4,9 +4,11 @@ import { mayName } from '../model/follow';
 import type { Json, JsonObject } from '../model/json';
 import { listOf, objectOf, objectsOf, stringOf } from '../model/json';
 import { isSpokenOf } from '../model/spoken';
-import { camel, free, kebab, textOf } from '../model/text';
+import { camel, free, kebab, text, textOf } from '../model/text';
 import { procedureOf, withProcedure } from '../model/workflow';
+import { pathWords, stepGroup } from '../words/describe';
 import { t, words } from '../words/say';
+import { isFixedRows } from '../words/sentences';
 import { ConditionField } from './ConditionEditor';
 import { AreaField, CheckField, NumberField, SelectField, TextField, TextObject, TextPair } from './fields';
 import type { Edits } from './frame';
@@ -15,11 +17,9 @@ import { ListEditor } from './ListEditor';
 import { OfferedKinds } from './OfferedKinds';
 import { addAbove } from './reach';
 import { ScoresEditor } from './ScoresEditor';
+import { fieldOptions } from './suggestions';
 import { TermField } from './TermEditor';
 import { InRow } from './Within';
-import { fieldOptions } from './suggestions';
-import { pathWords } from '../words/describe';
-import { isFixedRows } from '../words/sentences';
 
 const optionSources = [
   { id: 'cell-officials', label: { vi: 'Đảng viên chính thức của chi bộ', en: 'Official members of the cell' } },
@@ -34,6 +34,11 @@ const optionSources = [
     id: 'members',
     label: { vi: 'Đảng viên của chi bộ, hoặc cấp ủy viên', en: 'Members of the cell or the committee' },
   },
+  {
+    id: 'assigned-members',
+    label: { vi: 'Cấp ủy viên được phân công dự', en: 'Committee members assigned to the cell' },
+  },
+  { id: 'meeting-members', label: { vi: 'Thành viên của hội nghị', en: 'Members of the meeting' } },
   {
     id: 'meeting-officials',
     label: { vi: 'Đảng viên chính thức của hội nghị', en: 'Official members of the meeting' },
@@ -130,8 +135,9 @@ function One({
   const repeats = [...paths.values()].filter(
     (path) => !path.isUnlisted && path.type === 'repeat' && path.path.includes('.'),
   );
+  const foundRows = [...paths.values()].filter((path) => path.type === 'rows');
   const rowSources = [
-    ...repeats.map((path) => ({
+    ...[...repeats, ...foundRows].map((path) => ({
       id: path.path,
       label: { vi: t(`Các dòng “${path.label}” (${path.group})`, `Rows of “${path.label}” (${path.group})`) },
     })),
@@ -147,6 +153,9 @@ function One({
       }),
     ),
   ];
+  const columnSources = [...paths.values()]
+    .filter(({ type, label, group }) => type === 'text' && label.includes(' › ') && group !== stepGroup)
+    .map(({ path }) => ({ id: path, label: text(t('Cột: ', 'Column: ') + pathWords(path, paths)) }));
   const ruleSources = vocabulary.rules
     .filter((rule) => ['grades', 'bands', 'list'].includes(rule.kind))
     .map((rule) => ({
@@ -194,7 +203,11 @@ function One({
         <SelectField
           label={t('Lấy danh sách từ', 'Choices come from')}
           edits={at(edits, 'optionsFrom')}
-          options={[...optionSources, ...rowSources, ...(choice ? [...caseSources, ...ruleSources] : [])]}
+          options={[
+            ...optionSources,
+            ...rowSources,
+            ...(choice ? [...columnSources, ...caseSources, ...ruleSources] : []),
+          ]}
           empty={t('Không', 'Nowhere')}
         />
       )}
@@ -273,6 +286,12 @@ function One({
           )}
           edits={at(edits, 'identity')}
         />
+        {columns.length > 0 && (
+          <CheckField
+            label={t('Không có hai dòng cùng giá trị', 'No two rows have the same value')}
+            edits={at(edits, 'unique')}
+          />
+        )}
         {type === 'repeat' ? (
           <NumberField label={t('Ví dụ (bản dùng thử): số dòng', 'Example (demo): rows')} edits={rows} min={1} />
         ) : (

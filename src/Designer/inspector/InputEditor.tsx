@@ -16,6 +16,7 @@ import type { Edits } from './frame';
 import { useFrame } from './frame';
 import { GivenEditor } from './GivenEditor';
 import { MailEditor } from './MergeText';
+import { NamedField } from './NamedField';
 import { ObjectEditor, ObjectsEditor } from './ObjectEditor';
 import {
   BasisField,
@@ -31,10 +32,9 @@ import {
 import { OutcomesEditor } from './OutcomesEditor';
 import { PathField, RuleField, StepField } from './picks';
 import { RealDates } from './RealDates';
+import { notedRecordOf, suggestionsFor } from './suggestions';
 import { TermField } from './TermEditor';
 import { WhoEditor, WhoOrNobody } from './WhoEditor';
-import { NamedField } from './NamedField';
-import { notedRecordOf, suggestionsFor } from './suggestions';
 
 export const isWords = (input: Input): boolean => input.property === 'neutral' || input.property === 'question';
 
@@ -212,7 +212,7 @@ function EditorOf({ input, kind, edits }: Edited) {
     // steps of another procedure: several, or outcomes of them, may do
     case 'step':
       return input.asks === undefined ? (
-        <StepField label={label} help={help} edits={edits} />
+        <StepField label={label} help={help} edits={edits} itself />
       ) : (
         <StepField
           label={label}

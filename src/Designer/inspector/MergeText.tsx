@@ -6,12 +6,13 @@ import type { JsonObject } from '../model/json';
 import { isObject, stringOf } from '../model/json';
 import type { Paths } from '../words/describe';
 import { mergeFieldWords, ruleWords } from '../words/describe';
+import { marksFor, shownText, storedText } from '../words/marks';
 import { t, words } from '../words/say';
 import type { Edits, Frame } from './frame';
 import { at, useFrame } from './frame';
 import { pathChoices } from './picks';
 
-/** A text with merge fields: `{decision.number}`, `{rule.age.min}`. A field or a rule value is put in where the caret stands. */
+/** A text with merge fields, which stand in it by name. A field or a rule value is inserted at the caret. */
 export function MergeText({
   label,
   help,
@@ -29,16 +30,19 @@ export function MergeText({
   const id = useId();
   const control = useRef<HTMLTextAreaElement>(null);
   const [picking, setPicking] = useState(false);
-  const value = stringOf(edits.value);
+  const stored = stringOf(edits.value);
+  const marks = marksFor(stored, frame);
+  const value = shownText(stored, marks);
   const own = frame.problems.filter((problem) => problem.path === edits.path);
   const put = (path: string) => {
     const from = control.current?.selectionStart ?? value.length;
     const to = control.current?.selectionEnd ?? from;
-    edits.change(`${value.slice(0, from)}{${path}}${value.slice(to)}`);
+    const before = value.slice(0, from) + shownText(`{${path}}`, marks);
+    edits.change(storedText(before + value.slice(to), marks));
     setPicking(false);
     requestAnimationFrame(() => {
       control.current?.focus();
-      control.current?.setSelectionRange(from + path.length + 2, from + path.length + 2);
+      control.current?.setSelectionRange(before.length, before.length);
     });
   };
   return (
@@ -60,7 +64,7 @@ export function MergeText({
         rows={rows}
         value={value}
         readOnly={frame.locked}
-        onChange={(event) => edits.change(event.target.value, 'text')}
+        onChange={(event) => edits.change(storedText(event.target.value, marks), 'text')}
       />
       {picking && (
         <Picker
@@ -93,15 +97,15 @@ export function Merged({ text, paths }: { readonly text: string; readonly paths:
   const { vocabulary } = useFrame();
   return (
     <>
-      {text.split(/(\{[^{}\s]+\})/).map((part, index) =>
-        /^\{[^{}\s]+\}$/.test(part) ? (
-          <mark key={index} title={part}>
-            {mergeFieldWords(part.slice(1, -1), paths, vocabulary)}
-          </mark>
-        ) : (
-          <span key={index}>{part}</span>
-        ),
-      )}
+      {text
+        .split(/(\{[^{}\s]+\})/)
+        .map((part, index) =>
+          /^\{[^{}\s]+\}$/.test(part) ? (
+            <mark key={index}>{mergeFieldWords(part.slice(1, -1), paths, vocabulary)}</mark>
+          ) : (
+            <span key={index}>{part}</span>
+          ),
+        )}
     </>
   );
 }

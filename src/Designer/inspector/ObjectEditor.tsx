@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Json, JsonObject } from '../model/json';
-import { objectOf, objectsOf, stringOf } from '../model/json';
+import { objectsOf, stringOf } from '../model/json';
 import type { Input } from '../model/kinds';
 import { isSpokenOf } from '../model/spoken';
 import { free, kebab, textOf } from '../model/text';
@@ -8,7 +8,7 @@ import { helpOf, labelFor } from '../words/describe';
 import { t, words } from '../words/say';
 import { TextField, TextPair } from './fields';
 import type { Edits } from './frame';
-import { at, useFrame } from './frame';
+import { asObject, at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
 
 /** How one property is edited; whoever draws the inputs of a step draws these the same. */
@@ -52,12 +52,7 @@ export function ObjectEditor({
   readonly input: Input;
   readonly draw: Draw;
 }) {
-  const own: Edits<JsonObject> = {
-    value: objectOf(edits.value),
-    path: edits.path,
-    change: (next, burst) =>
-      edits.change(next === undefined || Object.keys(next).length === 0 ? undefined : next, burst),
-  };
+  const own = asObject(edits);
   return (
     <>
       {input.fields.map((field) => (

@@ -1,35 +1,53 @@
-import { isObject, objectOf, objectsOf, stringOf } from '../model/json';
 import type { JsonObject } from '../model/json';
-import { conditionWords } from '../words/sentences';
+import { isObject, objectOf, objectsOf, stringOf } from '../model/json';
+import { procedureOf } from '../model/workflow';
+import { labelFor } from '../words/describe';
 import { t, words } from '../words/say';
-import { ConditionField } from './ConditionEditor';
-import { SelectField } from './fields';
+import { conditionWords } from '../words/sentences';
+import { ConditionField, freshRow } from './ConditionEditor';
+import { firstFormOf } from './drawn';
+import { CheckField, SelectField } from './fields';
 import type { Edits } from './frame';
-import { at, useFrame } from './frame';
+import { asObject, at, FrameContext, useFrame } from './frame';
+import { GivenEditor } from './GivenEditor';
 import { ListEditor } from './ListEditor';
+import { MergeText } from './MergeText';
 import { RuleField } from './picks';
 import { TermField } from './TermEditor';
+import { TermsField } from './TermsField';
 import { WhoEditor } from './WhoEditor';
 
 const rounds = { id: 'rounds', label: { vi: 'Các ngày trong năm theo quy định', en: 'Days of the year by a rule' } };
-const recurrences = [
+export const periods = [
   { id: 'month', label: { vi: 'Hằng tháng', en: 'Every month' } },
   { id: 'quarter', label: { vi: 'Hằng quý', en: 'Every quarter' } },
   { id: 'half-year', label: { vi: 'Sáu tháng một lần', en: 'Every half-year' } },
   { id: 'year', label: { vi: 'Hằng năm', en: 'Every year' } },
-  rounds,
 ];
+const recurrences = [...periods, rounds];
 const scopes = [
   { id: 'organisations', label: { vi: 'Tổ chức đảng', en: 'Organisations' } },
   { id: 'members', label: { vi: 'Đảng viên', en: 'Members' } },
+  { id: 'records', label: { vi: 'Từng dòng của sổ theo dõi', en: 'Each record' } },
 ];
 
-const scopeOf = (opening: JsonObject): string => ('members' in opening ? 'members' : 'organisations');
+const scopeOf = (opening: JsonObject): string => scopes.findLast(({ id }) => id in opening)?.id ?? 'organisations';
+
+function withScope(opening: JsonObject, scope: string): JsonObject {
+  // a record has its own days and no period
+  if (scope === 'records') return { records: '', on: 'record.to' };
+  const { organisations, members, records: _, ...rest } = opening;
+  return { [scope]: organisations ?? members ?? freshRow, ...rest };
+}
+
 const everyOf = (opening: JsonObject): string => (isObject(opening['every']) ? rounds.id : stringOf(opening['every']));
 
 /** Cases that are opened by themselves, period by period, for everybody in scope. */
 export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
-  const { paths, vocabulary } = useFrame();
+  const { workflow, paths, vocabulary } = useFrame();
+  // records are narrowed by a condition on their subjects
+  const subjects = procedureOf(workflow)['subject'] === 'organisation' ? 'organisations' : 'members';
+  const filterOf = (scope: string): string => (scope === 'records' ? subjects : scope);
   return (
     <ListEditor
       value={objectsOf(edits.value)}
@@ -37,9 +55,11 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
       name={name}
       change={(next, burst) => edits.change(next.length === 0 ? undefined : next, burst)}
       summary={(opening) =>
-        words(recurrences.find((each) => each.id === everyOf(opening))?.label ?? { vi: 'Một lần', en: 'Once' })
+        'records' in opening
+          ? labelFor(vocabulary.records ?? [], stringOf(opening['records']))
+          : words(recurrences.find((each) => each.id === everyOf(opening))?.label ?? { vi: 'Một lần', en: 'Once' })
       }
-      detail={(opening) => conditionWords(opening[scopeOf(opening)], { paths, vocabulary })}
+      detail={(opening) => conditionWords(opening[filterOf(scopeOf(opening))], { paths, vocabulary })}
       fresh={() => ({
         organisations: { field: 'organisation.type', op: 'is', value: 'cell' },
         every: 'month',
@@ -57,24 +77,30 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
               options={scopes}
               edits={{
                 value: scope,
-                path: `${item.path}.${scope}`,
-                change: (next) => {
-                  const { [scope]: condition, ...rest } = opening;
-                  item.change({ [stringOf(next) || scope]: condition ?? {}, ...rest });
-                },
+                path: `${item.path}.scope`,
+                change: (next) => item.change(withScope(opening, stringOf(next))),
               }}
             />
-            <ConditionField label={t('Những ai', 'Which of them')} edits={at(item, scope)} />
-            <SelectField
-              label={t('Bao lâu một lần', 'How often')}
-              options={recurrences}
-              empty={t('Một lần', 'Once')}
-              edits={{
-                value: everyOf(opening),
-                path: `${item.path}.every`,
-                change: (next) => at(item, 'every').change(next === rounds.id ? { rule: '' } : next),
-              }}
-            />
+            {scope === 'records' && (
+              <SelectField
+                label={t('Sổ theo dõi', 'Kind of record')}
+                edits={at(item, 'records')}
+                options={vocabulary.records ?? []}
+              />
+            )}
+            <ConditionField label={t('Những ai', 'Which of them')} edits={at(item, filterOf(scope))} />
+            {scope !== 'records' && (
+              <SelectField
+                label={t('Bao lâu một lần', 'How often')}
+                options={recurrences}
+                empty={t('Một lần', 'Once')}
+                edits={{
+                  value: everyOf(opening),
+                  path: `${item.path}.every`,
+                  change: (next) => at(item, 'every').change(next === rounds.id ? { rule: '' } : next),
+                }}
+              />
+            )}
             {everyOf(opening) === rounds.id && (
               <RuleField
                 label={t('Các ngày trong năm', 'The days of the year')}
@@ -93,6 +119,8 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
               help={t('Sau ngày này hồ sơ chưa có thông tin tự kết thúc.', 'What has no entry by then ends by itself.')}
               edits={at(item, 'closes')}
             />
+            <TermsField label={t('Một lần cho mỗi', 'Once for each')} edits={at(item, 'once')} />
+            <Suggestion edits={at(item, 'suggest')} />
             <RuleField
               label={t('Thuộc diện ít nhất', 'In scope for at least')}
               kinds={['duration', 'count']}
@@ -120,5 +148,40 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
         );
       }}
     />
+  );
+}
+
+/** In place of a case, somebody gets a line in the work list that opens it. */
+function Suggestion({ edits }: { readonly edits: Edits }) {
+  const frame = useFrame();
+  const suggestion = asObject(edits);
+  const isSuggested = isObject(edits.value);
+  const to = t('Gợi ý cho', 'Suggested to');
+  return (
+    <>
+      <CheckField
+        label={t('Chỉ gợi ý, không tự mở', 'Only suggest the case')}
+        edits={{
+          ...edits,
+          value: isSuggested,
+          change: (on) => edits.change(on === true ? { vi: '', to: [] } : undefined),
+        }}
+      />
+      {isSuggested && (
+        <>
+          <MergeText label={t('Lời gợi ý', 'The suggestion')} edits={at(suggestion, 'vi')} />
+          {frame.english && (
+            <MergeText label={t('Lời gợi ý – tiếng Anh', 'The suggestion – English')} edits={at(suggestion, 'en')} />
+          )}
+          <div className="f">
+            <span className="label">{to}</span>
+            <WhoEditor name={to} edits={at(suggestion, 'to')} />
+          </div>
+          <FrameContext value={{ ...frame, fields: firstFormOf(frame.workflow, frame.kinds) }}>
+            <GivenEditor label={t('Điền sẵn', 'Filled in')} help={undefined} edits={at(suggestion, 'data')} />
+          </FrameContext>
+        </>
+      )}
+    </>
   );
 }

@@ -6,8 +6,9 @@ import { isObject, objectOf, objectsOf, stringOf, stringsOf } from '../model/jso
 import { free, textOf } from '../model/text';
 import { matterOf, procedureOf, withProcedure } from '../model/workflow';
 import { deadlineWords, whoWords } from '../words/describe';
-import { conditionWords } from '../words/sentences';
 import { t, words } from '../words/say';
+import { conditionWords } from '../words/sentences';
+import { CircleEditor } from './CircleEditor';
 import { ConditionField } from './ConditionEditor';
 import { FeedEditor } from './FeedEditor';
 import { AreaField, CheckField, ManyField, SelectField, TextField, TextObject, TextPair } from './fields';
@@ -15,19 +16,20 @@ import { FormEditor } from './FormEditor';
 import type { Edits } from './frame';
 import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
+import { NamedField } from './NamedField';
 import { OfferedKinds } from './OfferedKinds';
-import { OpeningsEditor } from './OpeningsEditor';
+import { OpeningsEditor, periods } from './OpeningsEditor';
 import { BasisField, EffectsEditor, JsonEditor, Printed } from './others';
 import { PathField, RuleField, StepField } from './picks';
-import { Daily, Ids, Interrupt, Terms } from './procedureParts';
+import { Daily, Interrupt, Terms } from './procedureParts';
 import { RealDates } from './RealDates';
+import { RelatedEditor } from './RelatedEditor';
 import { Section } from './Section';
 import { SequelsEditor } from './SequelsEditor';
 import { SituationsEditor } from './SituationsEditor';
+import { columnOptions, paperDates, paperOutcomes } from './suggestions';
 import { TermField } from './TermEditor';
 import { WhoEditor } from './WhoEditor';
-import { NamedField } from './NamedField';
-import { columnOptions } from './suggestions';
 
 const subjects = [
   { id: 'applicant', label: { vi: 'Người xin vào Đảng', en: 'An applicant' } },
@@ -38,7 +40,8 @@ const subjects = [
 /** What belongs to the procedure as a whole. */
 export function ProcedureInspector() {
   const session = useSession();
-  const { workflow, vocabulary, paths, english, problems } = useFrame();
+  const frame = useFrame();
+  const { workflow, vocabulary, paths, english, problems } = frame;
   const procedure = procedureOf(workflow);
   const own: Edits<JsonObject> = {
     value: procedure,
@@ -128,6 +131,12 @@ export function ProcedureInspector() {
         options={vocabulary.matters}
         empty={t('Không theo bảng thẩm quyền', 'Not by the competence table')}
       />
+      <PathField
+        label={t('Xét thẩm quyền theo tổ chức ở trường', 'Competence is read for the organisation in')}
+        help={t('Để trống: tổ chức của hồ sơ.', 'Empty: that of the case.')}
+        edits={at(own, 'matterAt')}
+        wants={(type) => type === 'organisation'}
+      />
       <FeedEditor edits={at(own, 'feeds')} />
       <SelectField
         label={t('Nhóm quy trình', 'Topic')}
@@ -156,12 +165,23 @@ export function ProcedureInspector() {
         {procedure['subject'] !== 'applicant' && (
           <OfferedKinds edits={at(starting, 'for')} of={stringOf(procedure['subject'])} />
         )}
+        <CheckField
+          label={t('Chỉ dùng sau khi có quyết định cho phép', 'Switched off until there is an order')}
+          edits={at(starting, 'byOrder')}
+        />
+        <SelectField
+          label={t('Mỗi kỳ chỉ một hồ sơ', 'One case in each period')}
+          edits={at(starting, 'every')}
+          options={periods}
+          empty={t('Không đặt', 'Not set')}
+        />
         <Daily edits={at(starting, 'daily')} />
         <div className="f">
           <span className="label">{t('Tự mở theo kỳ', 'Opened period by period')}</span>
           <OpeningsEditor edits={at(starting, 'openings')} name={t('Tự mở theo kỳ', 'Opened period by period')} />
         </div>
       </Section>
+      <CircleEditor edits={at(own, 'circle')} />
       <Section
         title={t('Danh mục giấy tờ', 'Dossier')}
         summary={counted(dossier.value, t('giấy tờ', 'papers'))}
@@ -224,7 +244,7 @@ export function ProcedureInspector() {
           })}
           addLabel={t('Thêm văn bản', 'Add a paper')}
           empty={t('Chưa có văn bản nào in từ các bước.', 'None yet.')}
-          body={(item) => (
+          body={(item, paper) => (
             <>
               <TextPair label={t('Tên văn bản', 'Name')} edits={item} />
               <TextField label={t('Mẫu số', 'Code')} edits={at(item, 'code')} />
@@ -234,7 +254,11 @@ export function ProcedureInspector() {
                 many
                 interrupts={interrupts.value}
               />
-              <Ids label={t('Chỉ với kết quả', 'Only on the outcomes')} edits={at(item, 'outcomes')} />
+              <ManyField
+                label={t('Chỉ với kết quả', 'Only on the outcomes')}
+                edits={at(item, 'outcomes')}
+                options={paperOutcomes(paper, frame)}
+              />
               <TextField label={t('Ký hiệu', 'Series')} edits={at(item, 'series')} />
               <SelectField
                 label={t('Nơi ban hành', 'Issued by')}
@@ -248,11 +272,11 @@ export function ProcedureInspector() {
                   ...vocabulary.places.filter((place) => place.id !== 'handler'),
                 ]}
               />
-              <TextField
+              <NamedField
                 label={t('Ngày lấy từ trường', 'Date from the field')}
                 help={t('Để trống: ngày thực hiện của bước.', "Empty: the step's event date.")}
                 edits={at(item, 'dateField')}
-                mono
+                options={paperDates(paper, paths)}
               />
               <Printed edits={item} />
             </>
@@ -447,6 +471,7 @@ export function ProcedureInspector() {
       >
         <Terms procedure={own} />
       </Section>
+      <RelatedEditor edits={at(own, 'related')} />
       <Section title={t('Bản ghi JSON', 'As JSON')} whileOpen>
         <JsonEditor
           label={t('Thuộc tính của quy trình', 'Properties of the procedure')}

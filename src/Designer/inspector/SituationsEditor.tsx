@@ -1,13 +1,46 @@
 import { objectsOf, stringOf } from '../model/json';
-import { free, textOf } from '../model/text';
+import { free, text, textOf } from '../model/text';
 import { t, words } from '../words/say';
 import { firstFormOf } from './drawn';
-import { NumberField, TextField, TextObject, TextPair } from './fields';
+import { NumberField, SelectField, TextField, TextObject, TextPair } from './fields';
 import type { Edits } from './frame';
 import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
 import { Section } from './Section';
 import { SituationAnswers } from './SituationAnswers';
+
+/** Icons of the portal that suit a situation. */
+const icons = [
+  { id: 'arrow-right', label: text('Mũi tên', 'Arrow') },
+  { id: 'book-open', label: text('Sách mở', 'Open book') },
+  { id: 'briefcase', label: text('Cặp công tác', 'Briefcase') },
+  { id: 'calendar-clock', label: text('Lịch', 'Calendar') },
+  { id: 'circle-pause', label: text('Tạm dừng', 'Pause') },
+  { id: 'circle-stop', label: text('Dừng', 'Stop') },
+  { id: 'clipboard-pen', label: text('Ghi sổ', 'Clipboard') },
+  { id: 'clock', label: text('Đồng hồ', 'Clock') },
+  { id: 'file-text', label: text('Tờ giấy', 'Sheet of paper') },
+  { id: 'flag', label: text('Lá cờ', 'Flag') },
+  { id: 'heart-pulse', label: text('Sức khỏe', 'Health') },
+  { id: 'id-card', label: text('Thẻ', 'Card') },
+  { id: 'list-checks', label: text('Danh sách', 'List') },
+  { id: 'log-in', label: text('Đi vào', 'Coming in') },
+  { id: 'log-out', label: text('Đi ra', 'Going out') },
+  { id: 'mail', label: text('Phong thư', 'Envelope') },
+  { id: 'merge', label: text('Nhập lại', 'Merging') },
+  { id: 'message-square', label: text('Lời nhắn', 'Message') },
+  { id: 'pencil', label: text('Bút chì', 'Pencil') },
+  { id: 'scale', label: text('Cán cân', 'Scales') },
+  { id: 'search', label: text('Kính lúp', 'Magnifier') },
+  { id: 'split', label: text('Tách ra', 'Splitting') },
+  { id: 'stamp', label: text('Con dấu', 'Stamp') },
+  { id: 'star', label: text('Ngôi sao', 'Star') },
+  { id: 'user-check', label: text('Người được công nhận', 'Person with a tick') },
+  { id: 'user-plus', label: text('Thêm người', 'Person with a plus') },
+  { id: 'user-x', label: text('Bớt người', 'Person with a cross') },
+  { id: 'users', label: text('Nhóm người', 'People') },
+  { id: 'vote', label: text('Hòm phiếu', 'Ballot box') },
+];
 
 /** The everyday words under which the start page offers a procedure. */
 export function SituationsEditor({ edits }: { readonly edits: Edits }) {
@@ -46,7 +79,12 @@ export function SituationsEditor({ edits }: { readonly edits: Edits }) {
               help={t('Số nhỏ đứng trước.', 'Lower numbers stand first.')}
               edits={at(item, 'order')}
             />
-            <TextField label={t('Biểu tượng', 'Icon')} edits={at(item, 'icon')} mono />
+            <SelectField
+              label={t('Biểu tượng', 'Icon')}
+              edits={at(item, 'icon')}
+              options={icons}
+              empty={t('Không đặt', 'Not set')}
+            />
             <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono />
             <SituationAnswers fields={firstFormOf(workflow, kinds)} edits={at(item, 'data')} />
           </>

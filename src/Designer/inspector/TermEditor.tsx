@@ -1,115 +1,22 @@
-import type { Json, JsonObject } from '../model/json';
+import { useState } from 'react';
+import { Icon } from '../icons/Icon';
+import type { Json } from '../model/json';
 import { isList, isObject, listOf, stringOf } from '../model/json';
 import type { Option } from '../model/kinds';
-import { Icon } from '../icons/Icon';
-import { isRows } from '../words/describe';
+import { labelFor } from '../words/describe';
 import { t, words } from '../words/say';
-import { isFixedRows, termWords } from '../words/sentences';
+import { withNamesFor } from '../words/values';
 import { ConditionField, Several } from './ConditionEditor';
 import { Field } from './fields';
 import type { Edits, Frame } from './frame';
-import { useFrame } from './frame';
+import { asObject, at, useFrame } from './frame';
+import { NamedInput } from './NamedField';
 import { PathButton, RuleField } from './picks';
 import { addAbove } from './reach';
-import { NamedInput } from './NamedField';
+import type { TermForm } from './termForms';
+import { formGroups, formOf, freshTerm, termForms } from './termForms';
+import { Alternatives, CasesTerm, FixedRows, MembersTerm, operand, RecordsTerm, RowsTerm } from './termParts';
 import { Among } from './Within';
-
-/** How a value comes about. The order is that of the list. */
-const forms = [
-  'path',
-  'value',
-  'rule',
-  'addDays',
-  'addWorkingDays',
-  'addMonths',
-  'monthsBetween',
-  'latest',
-  'min',
-  'max',
-  'sum',
-  'count',
-  'figures',
-  'minus',
-  'lastWorkingDayOnOrBefore',
-  'firstWorkingDayOnOrAfter',
-  'dayOfPeriod',
-  'share',
-  'run',
-  'holds',
-  'cap',
-] as const;
-type Form = (typeof forms)[number];
-
-const formWords: Readonly<Record<Form, string>> = {
-  path: t('trường của hồ sơ', 'a field of the case'),
-  value: t('giá trị cố định', 'a fixed value'),
-  rule: t('quy định', 'a rule value'),
-  addDays: t('ngày + số ngày', 'date + days'),
-  addWorkingDays: t('ngày + số ngày làm việc', 'date + working days'),
-  addMonths: t('ngày + số tháng', 'date + months'),
-  monthsBetween: t('số tháng giữa hai ngày', 'months between two dates'),
-  latest: t('giá trị được ghi sau cùng', 'the value given last'),
-  min: t('nhỏ nhất trong', 'the least of'),
-  max: t('lớn nhất trong', 'the greatest of'),
-  sum: t('tổng của', 'the sum of'),
-  count: t('số dòng của', 'number of rows of'),
-  figures: t('số chữ số của', 'number of figures of'),
-  minus: t('số âm của', 'the negative of'),
-  lastWorkingDayOnOrBefore: t('ngày làm việc cuối cùng đến', 'last working day on or before'),
-  firstWorkingDayOnOrAfter: t('ngày làm việc đầu tiên từ', 'first working day on or after'),
-  dayOfPeriod: t('ngày trong tháng đầu của kỳ', 'day of the period’s first month'),
-  share: t('tỷ lệ', 'the share'),
-  run: t('số năm liền có', 'years in a row with'),
-  holds: t('có hay không', 'yes or no'),
-  cap: t('nhiều nhất theo quy định', 'the most that a rule allows'),
-};
-
-const formOf = (term: Json | undefined): Form =>
-  isObject(term) ? (forms.find((form) => form !== 'path' && form in term) ?? 'value') : 'path';
-
-function fresh(form: Form, before: Json | undefined): Json {
-  const first = typeof before === 'string' ? before : '';
-  switch (form) {
-    case 'path':
-      return first;
-    case 'value':
-      return { value: '' };
-    case 'rule':
-      return { rule: '' };
-    case 'addDays':
-    case 'addWorkingDays':
-    case 'addMonths':
-      return { [form]: [first || 'today', { value: 1 }] };
-    case 'monthsBetween':
-      return { monthsBetween: [first || 'today', 'today'] };
-    case 'latest':
-    case 'min':
-    case 'max':
-    case 'sum':
-      return { [form]: [first] };
-    case 'count':
-      return { count: first };
-    case 'figures':
-      return { figures: first };
-    case 'minus':
-      return { minus: first };
-    case 'lastWorkingDayOnOrBefore':
-    case 'firstWorkingDayOnOrAfter':
-      return { [form]: first || 'today' };
-    case 'dayOfPeriod':
-      return { dayOfPeriod: { value: 1 } };
-    case 'share':
-      return { share: [first, ''] };
-    case 'run':
-      return { run: first, by: 'year', that: { field: '', op: 'is', value: '' } };
-    case 'holds':
-      return { holds: { field: first, op: 'is-not-empty' } };
-    case 'cap':
-      return { cap: '', of: first };
-    default:
-      return form satisfies never;
-  }
-}
 
 /** A value that is read, fixed or computed: a field of the case, a rule, a date moved on. */
 export function TermField({
@@ -187,6 +94,16 @@ function Empty({
   );
 }
 
+const formOptions = formGroups.map((group) => (
+  <optgroup key={group.name} label={group.name}>
+    {group.forms.map((form) => (
+      <option key={form.id} value={form.id}>
+        {form.name}
+      </option>
+    ))}
+  </optgroup>
+));
+
 export function Term({
   id,
   label,
@@ -200,34 +117,28 @@ export function Term({
   readonly rows?: Frame['fields'];
   readonly type?: string;
 }) {
-  const { locked, paths, vocabulary, options } = useFrame();
-  const term = edits.value;
+  const { locked } = useFrame();
+  // a file may give a number or a yes without `value` around it
+  const isBare = typeof edits.value === 'number' || typeof edits.value === 'boolean';
+  const term = isBare ? { value: edits.value } : edits.value;
   const form = formOf(term);
-  // some computations can only be written in a file; here they are read, or replaced by another
-  const hasNoEditor = isObject(term) && Object.keys(term).length > 0 && (!(form in term) || isFixedRows(term));
   const rowsProps = rows === undefined ? {} : { rows };
   return (
     <div className="term">
       <select
         aria-label={t(`${label}: cách tính`, `${label}: how it comes about`)}
-        value={hasNoEditor ? '' : form}
+        value={form?.id ?? ''}
         disabled={locked}
         onChange={(event) => {
-          const next = forms.find((each) => each === event.target.value);
-          if (next !== undefined) edits.change(fresh(next, term));
+          const next = termForms.find((each) => each.id === event.target.value);
+          if (next !== undefined) edits.change(freshTerm(next, term));
         }}
       >
-        {hasNoEditor && <option value="">{t('công thức có sẵn', 'a given formula')}</option>}
-        {forms.map((each) => (
-          <option key={each} value={each}>
-            {formWords[each]}
-          </option>
-        ))}
+        {form === undefined && <option value="">{t('công thức chưa biết', 'an unknown formula')}</option>}
+        {formOptions}
       </select>
-      {hasNoEditor ? (
-        <p className="hint">{termWords(term, { paths, vocabulary, options })}</p>
-      ) : (
-        <Body id={id} label={label} edits={edits} form={form} rowsProps={rowsProps} type={type} />
+      {form !== undefined && (
+        <Body id={id} label={label} edits={{ ...edits, value: term }} form={form} rowsProps={rowsProps} type={type} />
       )}
     </div>
   );
@@ -244,18 +155,14 @@ function Body({
   readonly id: string | undefined;
   readonly label: string;
   readonly edits: Edits;
-  readonly form: Form;
+  readonly form: TermForm;
   readonly rowsProps: { readonly rows?: Frame['fields'] };
   readonly type: string | undefined;
 }) {
   const term = edits.value;
-  const own: JsonObject = isObject(term) ? term : {};
-  const inner = (name: string): Edits => ({
-    value: own[name],
-    path: `${edits.path}.${name}`,
-    change: (value, burst) => edits.change({ [name]: value ?? '' }, burst),
-  });
-  switch (form) {
+  const own = asObject(edits);
+  const main = operand(own, form.id);
+  switch (form.shape) {
     case 'path':
       return (
         <PathButton
@@ -266,78 +173,52 @@ function Body({
           {...(id === undefined ? {} : { id })}
         />
       );
-    case 'value':
-      return <Literal label={label} edits={inner('value')} {...(type === undefined ? {} : { type })} />;
+    case 'literal':
+      return <Literal label={label} edits={operand(own, 'value')} {...(type === undefined ? {} : { type })} />;
+    case 'fixedRows':
+      return <FixedRows label={label} edits={operand(own, 'value')} />;
     case 'rule':
-      return <RuleField label={t('Quy định', 'Rule')} edits={inner('rule')} />;
-    case 'count':
-      return (
-        <PathButton
-          label={label}
-          value={stringOf(own['count'])}
-          choose={(path) => edits.change({ ...own, count: path })}
-          wants={isRows}
-          {...rowsProps}
-        />
-      );
+      return <RuleField label={t('Quy định', 'Rule')} edits={main} />;
     case 'figures':
       return (
         <PathButton
           label={label}
-          value={stringOf(own['figures'])}
-          choose={(path) => edits.change({ figures: path })}
+          value={stringOf(main.value)}
+          choose={main.change}
           wants={(each) => each === 'text'}
           {...rowsProps}
         />
       );
-    case 'minus':
-    case 'lastWorkingDayOnOrBefore':
-    case 'firstWorkingDayOnOrAfter':
-    case 'dayOfPeriod':
-      return <Term label={label} edits={inner(form)} {...rowsProps} />;
-    case 'run':
-      return (
-        <PathButton
-          label={label}
-          value={stringOf(own['run'])}
-          choose={(path) => edits.change({ ...own, run: path })}
-          wants={isRows}
-          {...rowsProps}
-        />
-      );
-    case 'holds':
-      return <ConditionField label={label} edits={inner('holds')} {...rowsProps} />;
-    case 'cap':
+    case 'one':
+    case 'date':
+    case 'day':
+      return <Term label={label} edits={main} {...rowsProps} />;
+    case 'later':
+    case 'between':
+    case 'two':
+    case 'many':
+      return <Parts label={label} edits={main} fixed={form.shape !== 'many'} rowsProps={rowsProps} />;
+    case 'byRule':
       return (
         <>
-          <RuleField
-            label={t('Quy định', 'Rule')}
-            edits={{ ...inner('cap'), change: (value, burst) => edits.change({ ...own, cap: value ?? '' }, burst) }}
-          />
-          <Term
-            label={t('Tính trên', 'Of')}
-            edits={{ ...inner('of'), change: (value, burst) => edits.change({ ...own, of: value ?? '' }, burst) }}
-            {...rowsProps}
-          />
+          <RuleField label={t('Quy định', 'Rule')} edits={main} />
+          <TermField label={t('Tính trên', 'Of')} edits={at(own, 'of')} allowEmpty={false} {...rowsProps} />
         </>
       );
-    case 'addDays':
-    case 'addWorkingDays':
-    case 'addMonths':
-    case 'monthsBetween':
-    case 'share':
-    case 'latest':
-    case 'min':
-    case 'max':
-    case 'sum':
-      return (
-        <Parts
-          label={label}
-          edits={inner(form)}
-          fixed={form.startsWith('add') || form === 'monthsBetween' || form === 'share'}
-          rowsProps={rowsProps}
-        />
-      );
+    case 'holds':
+      return <ConditionField label={t('Là “có” khi', 'Yes if')} edits={main} {...rowsProps} />;
+    case 'first':
+      return <Alternatives label={label} edits={main} />;
+    case 'count':
+    case 'values':
+    case 'run':
+      return <RowsTerm label={label} term={own} operator={form.id} />;
+    case 'members':
+      return <MembersTerm term={own} />;
+    case 'records':
+      return <RecordsTerm term={own} />;
+    case 'cases':
+      return <CasesTerm term={own} />;
     default:
       return form satisfies never;
   }
@@ -407,8 +288,11 @@ export function Literal({
   readonly type?: string;
   readonly options?: readonly Option[];
 }) {
-  const { locked, options: suggested = [] } = useFrame();
+  const frame = useFrame();
+  const { locked, options: suggested = [] } = frame;
   const { value } = edits;
+  const named = withNamesFor(value, suggested, frame);
+  const [isTyping, setTyping] = useState(false);
   if (options.length > 0) {
     return (
       <select
@@ -429,8 +313,7 @@ export function Literal({
       </select>
     );
   }
-  if (isList(value) && value.every((item) => typeof item === 'string'))
-    return <Several label={label} edits={edits} options={suggested} />;
+  if (isList(value) && !value.some(isObject)) return <Several label={label} edits={edits} options={suggested} />;
   const shape =
     type === 'yesNo' || typeof value === 'boolean'
       ? 'yesNo'
@@ -484,7 +367,7 @@ export function Literal({
         return (
           <NamedInput
             aria-label={label}
-            options={suggested}
+            options={named}
             value={value}
             change={(next) => edits.change(next, 'literal')}
           />
@@ -493,9 +376,13 @@ export function Literal({
         <input
           aria-label={label}
           type="text"
-          value={typeof value === 'string' ? value : value === undefined || value === null ? '' : JSON.stringify(value)}
+          value={labelFor(isTyping ? [] : named, stringOf(value))}
           readOnly={locked}
-          onChange={(event) => edits.change(literalOf(event.target.value), 'literal')}
+          onBlur={() => setTyping(false)}
+          onChange={(event) => {
+            setTyping(true);
+            edits.change(literalOf(event.target.value), 'literal');
+          }}
         />
       );
     default:

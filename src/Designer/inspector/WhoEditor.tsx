@@ -15,6 +15,7 @@ import type { Edits } from './frame';
 import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
 import { PathField } from './picks';
+import { organisationOptions } from './suggestions';
 
 /** Posts and places; under them who holds them today in a unit that is chosen once for the whole page. */
 export function WhoEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
@@ -155,16 +156,26 @@ function One({
             edits={at(edits, 'role')}
             options={who['role'] === administrator.id ? [...vocabulary.roles, administrator] : vocabulary.roles}
           />
-          <SelectField label={t('Ở', 'At')} edits={at(edits, 'of')} options={vocabulary.places} />
+          <SelectField
+            label={t('Ở', 'At')}
+            edits={at(edits, 'of')}
+            options={[...vocabulary.places, ...organisationOptions(frame.paths)]}
+          />
           {(mayTellEverybody || who['every'] === true) && (
             <CheckField
               label={t('Ở mọi nơi như vậy trong tỉnh', 'In every such place of the province')}
               edits={at(edits, 'every')}
             />
           )}
-          <Holders role={stringOf(who['role'])} place={stringOf(who['of'])} unit={unit} setUnit={setUnit} />
+          {vocabulary.places.some(({ id }) => id === who['of']) && (
+            <Holders role={stringOf(who['role'])} place={stringOf(who['of'])} unit={unit} setUnit={setUnit} />
+          )}
         </>
       )}
+      <CheckField
+        label={t('Kể cả khi hồ sơ về chính người đó', 'Even if the case is about that person')}
+        edits={at(edits, 'own')}
+      />
       <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(edits, 'when')} />
     </>
   );

@@ -7,7 +7,10 @@ import { FrameContext, useFrame } from './frame';
 /** Lets the editors inside name the columns of a list's row. */
 export function InRow({ of, children }: { readonly of: string; readonly children: ReactNode }) {
   const frame = useFrame();
-  const inner = useMemo(() => (of === '' ? frame : { ...frame, paths: withRow(frame.paths, of) }), [frame, of]);
+  const inner = useMemo(
+    () => (of === '' ? frame : { ...frame, list: of, paths: withRow(frame.paths, of) }),
+    [frame, of],
+  );
   return <FrameContext value={inner}>{children}</FrameContext>;
 }
 

@@ -3,10 +3,12 @@ import { useId } from 'react';
 import type { Json, JsonObject } from '../model/json';
 import { stringOf } from '../model/json';
 import type { Option } from '../model/kinds';
+import { pathWords } from '../words/describe';
+import type { Marks } from '../words/marks';
+import { marksFor, shownText, storedText } from '../words/marks';
 import { t, words } from '../words/say';
 import type { Edits } from './frame';
 import { at, useFrame } from './frame';
-import { pathWords } from '../words/describe';
 
 /** A label, its help, what the checks say of it, and the control. */
 export function Field({
@@ -67,6 +69,17 @@ const rest = (compact: boolean | undefined, help: string | undefined) => ({
   ...(help === undefined ? {} : { help }),
 });
 
+/** A text that has merge fields shows them by name. */
+function useText(edits: Edits): { readonly shown: string; readonly take: (typed: string) => void } {
+  const frame = useFrame();
+  const stored = stringOf(edits.value);
+  const marks: Marks = stored.includes('{') ? marksFor(stored, frame) : new Map();
+  return {
+    shown: shownText(stored, marks),
+    take: (typed) => edits.change(storedText(typed, marks) || undefined, 'text'),
+  };
+}
+
 export function TextField({
   label,
   help,
@@ -77,13 +90,14 @@ export function TextField({
   mono = false,
 }: Control & { readonly placeholder?: string; readonly list?: string; readonly mono?: boolean }) {
   const { locked } = useFrame();
+  const { shown, take } = useText(edits);
   return (
     <Field label={label} path={edits.path} {...rest(compact, help)}>
       {({ id, describedBy, invalid }) => (
         <input
           id={id}
           type="text"
-          value={stringOf(edits.value)}
+          value={shown}
           readOnly={locked}
           aria-describedby={describedBy}
           aria-invalid={invalid || undefined}
@@ -92,7 +106,7 @@ export function TextField({
           autoComplete="off"
           className={mono ? 'mono' : undefined}
           spellCheck={!mono}
-          onChange={(event) => edits.change(event.target.value || undefined, 'text')}
+          onChange={(event) => take(event.target.value)}
         />
       )}
     </Field>
@@ -101,17 +115,18 @@ export function TextField({
 
 export function AreaField({ label, help, edits, compact, rows = 3 }: Control & { readonly rows?: number }) {
   const { locked } = useFrame();
+  const { shown, take } = useText(edits);
   return (
     <Field label={label} path={edits.path} {...rest(compact, help)}>
       {({ id, describedBy, invalid }) => (
         <textarea
           id={id}
           rows={rows}
-          value={stringOf(edits.value)}
+          value={shown}
           readOnly={locked}
           aria-describedby={describedBy}
           aria-invalid={invalid || undefined}
-          onChange={(event) => edits.change(event.target.value || undefined, 'text')}
+          onChange={(event) => take(event.target.value)}
         />
       )}
     </Field>
@@ -300,6 +315,7 @@ export function ManyField({
           <label key={option.id}>
             <input
               type="checkbox"
+              value={option.id}
               checked={chosen.includes(option.id)}
               disabled={locked}
               onChange={(event) => toggle(option.id, event.target.checked)}

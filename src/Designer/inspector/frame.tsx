@@ -2,6 +2,7 @@ import { createContext, useContext } from 'react';
 import type { Problem } from '../api/designer';
 import type { Vocabulary } from '../api/vocabulary';
 import type { Json, JsonObject } from '../model/json';
+import { objectOf } from '../model/json';
 import type { Kinds, Option } from '../model/kinds';
 import type { Activity, Workflow } from '../model/workflow';
 import type { Paths } from '../words/describe';
@@ -17,6 +18,8 @@ export interface Frame {
   readonly fields: readonly JsonObject[];
   /** The names of the fixed values that the term in hand may give. */
   readonly options?: readonly Option[];
+  /** The path of the list about whose rows the editors in hand speak. */
+  readonly list?: string;
   readonly english: boolean;
   readonly locked: boolean;
   readonly problems: readonly Problem[];
@@ -57,3 +60,10 @@ export function withProperty(owner: JsonObject, property: string, value: Json | 
   const { [property]: _, ...rest } = owner;
   return rest;
 }
+
+/** A value that is edited as an object. It goes with its last property. */
+export const asObject = (edits: Edits): Edits<JsonObject> => ({
+  value: objectOf(edits.value),
+  path: edits.path,
+  change: (next, burst) => edits.change(Object.keys(next ?? {}).length === 0 ? undefined : next, burst),
+});

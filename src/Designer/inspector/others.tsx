@@ -7,23 +7,23 @@ import type { Option } from '../model/kinds';
 import { outcomesOf } from '../model/kinds';
 import { free, textOf } from '../model/text';
 import { activityOf, procedureOf } from '../model/workflow';
-import { effectWords, isRows, rowFieldsOf } from '../words/describe';
-import { conditionWords } from '../words/sentences';
 import { WordingEditor } from '../papers/WordingEditor';
+import { effectWords, isRows, rowFieldsOf } from '../words/describe';
 import { t, words } from '../words/say';
+import { conditionWords } from '../words/sentences';
+import { gradesOf, valuesOf } from '../words/values';
 import { ConditionField } from './ConditionEditor';
 import { CheckField, Field, ManyField, SelectField, TextField, TextPair } from './fields';
 import type { Edits, Frame } from './frame';
 import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
 import { MailEditor, MergeText } from './MergeText';
+import { NamedField } from './NamedField';
 import { PathField, RuleField, RulesField } from './picks';
+import { checkPlaces, columnOptions } from './suggestions';
 import { TermField } from './TermEditor';
 import { WhoEditor } from './WhoEditor';
-import { NamedField } from './NamedField';
-import { checkPlaces, columnOptions } from './suggestions';
 import { InRow } from './Within';
-import { valuesOf } from '../words/values';
 
 /** The outcomes of the step that is edited, to choose from. */
 function useOutcomes(): readonly { readonly id: string; readonly label: string }[] {
@@ -266,7 +266,7 @@ export function RecordValues({ record, edits }: { readonly record: string; reado
           label={words(each.label)}
           edits={at(own, each.name)}
           type={each.type}
-          options={valuesOf(each.name, vocabulary)}
+          options={each.options ? gradesOf(each.options, vocabulary) : valuesOf(each.name, vocabulary)}
         />
       ))}
     </>
@@ -474,6 +474,10 @@ export function Printed({ edits }: { readonly edits: Edits<JsonObject> }) {
         edits={at(edits, 'signs')}
         options={vocabulary.roles}
         empty={t('Không, bí thư ký thay mặt (T/M)', 'Nobody, the secretary signs for the body (T/M)')}
+      />
+      <CheckField
+        label={t('Một văn bản chung cho nhiều hồ sơ', 'One paper covers many cases')}
+        edits={at(edits, 'list')}
       />
       <RulesField
         label={t('Căn cứ nêu trong văn bản', 'Grounds that it cites')}

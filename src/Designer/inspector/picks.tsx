@@ -4,13 +4,13 @@ import { inForce } from '../api/vocabulary';
 import type { Choice } from '../editor/Picker';
 import { Picker } from '../editor/Picker';
 import { Icon } from '../icons/Icon';
+import { iconOf } from '../icons/kinds';
 import type { JsonObject } from '../model/json';
 import { stringOf, stringsOf } from '../model/json';
 import { outcomesOf } from '../model/kinds';
 import { textOf } from '../model/text';
 import { activitiesOf, labelOf } from '../model/workflow';
-import { iconOf } from '../icons/kinds';
-import { pathWords, ruleOf } from '../words/describe';
+import { pathWords, rowFieldsOf, ruleOf } from '../words/describe';
 import { day, t, words } from '../words/say';
 import { Field } from './fields';
 import type { Edits, Frame } from './frame';
@@ -70,7 +70,7 @@ export function PathButton({
         aria-describedby={describedBy}
         aria-haspopup="dialog"
         onClick={() => setPicking(true)}
-        title={value}
+
         aria-label={`${label}: ${row === undefined ? pathWords(value, frame.paths) || t('Chọn trường…', 'Choose a field…') : stringOf(row['vi'])}`}
       >
         <span>
@@ -86,7 +86,7 @@ export function PathButton({
         <Picker
           title={t('Chọn trường', 'Choose a field')}
           placeholder={t('Tên trường hoặc tên bước', 'Name of a field or step')}
-          choices={pathChoices(frame, wants, rows)}
+          choices={pathChoices(frame, wants, rows ?? rowFieldsOf(frame.paths, frame.list ?? ''))}
           close={() => setPicking(false)}
           choose={(path) => {
             choose(path);
@@ -360,6 +360,7 @@ export function StepField({
   edits,
   many = false,
   back = false,
+  itself = back,
   outcomes = false,
   typed = false,
   interrupts = [],
@@ -369,6 +370,8 @@ export function StepField({
   readonly edits: Edits;
   readonly many?: boolean;
   /** Where a case may go back to: what people do, this step too. */ readonly back?: boolean;
+  /** The step that is edited may be chosen too. */
+  readonly itself?: boolean;
   /** One outcome of a step may stand in its place. */ readonly outcomes?: boolean;
   /** An id may be typed: the drawing it stands in may not be at hand. */ readonly typed?: boolean;
   /** What may be chosen beside the steps. */ readonly interrupts?: readonly JsonObject[];
@@ -437,7 +440,7 @@ export function StepField({
               choices={[
                 ...stepChoices(frame, back ? (type) => frame.kinds.get(type)?.isHuman === true : undefined),
                 ...others,
-              ].filter((choice) => !ids.includes(choice.id) && (back || choice.id !== frame.step))}
+              ].filter((choice) => !ids.includes(choice.id) && (itself || choice.id !== frame.step))}
               {...(typed ? { free: asTyped } : {})}
               stays={many}
               close={() => setPicking(false)}

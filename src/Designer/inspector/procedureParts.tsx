@@ -3,19 +3,22 @@ import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import { Icon } from '../icons/Icon';
 import type { Json, JsonObject } from '../model/json';
-import { isObject, objectOf, objectsOf, stringsOf, withValueAt } from '../model/json';
+import { isObject, objectOf, objectsOf, withValueAt } from '../model/json';
 import { termNameOf } from '../model/terms';
 import { camel } from '../model/text';
-import { formPaths } from '../words/describe';
-import { termWords } from '../words/sentences';
+import { activitiesOf } from '../model/workflow';
+import { formPaths, withPaths } from '../words/describe';
 import { t, words } from '../words/say';
+import { termWords } from '../words/sentences';
+import { unlisted } from '../words/unlistedPaths';
+import { optionsAt } from '../words/values';
 import { ConditionField } from './ConditionEditor';
-import { Field, TextObject } from './fields';
+import { TextObject } from './fields';
 import type { Edits } from './frame';
 import { FrameContext, at, useFrame } from './frame';
 import { enter } from './reach';
 import { Term, TermField } from './TermEditor';
-import { unlisted } from '../words/unlistedPaths';
+import { TermsField } from './TermsField';
 
 /** What stands in an interrupt speaks of its own form as a step does of its: reason and day come with every one. */
 export function Interrupt({ interrupt, children }: { readonly interrupt: JsonObject; readonly children: ReactNode }) {
@@ -68,7 +71,7 @@ export function Daily({ edits }: { readonly edits: Edits }) {
         <>
           <ConditionField label={t('Đảng viên nào', 'Which members')} edits={at(own, 'members')} />
           <TermField label={t('Từ ngày', 'From the day')} edits={at(own, 'on')} allowEmpty={false} />
-          <Ids
+          <TermsField
             label={t('Một lần cho mỗi', 'Once for each')}
             edits={{ ...at(own, 'once'), change: (next, burst) => at(own, 'once').change(next ?? [], burst) }}
           />
@@ -78,39 +81,16 @@ export function Daily({ edits }: { readonly edits: Edits }) {
   );
 }
 
-/** Ids as they are written, separated by commas. */
-export function Ids({ label, edits }: { readonly label: string; readonly edits: Edits }) {
-  const { locked } = useFrame();
-  const [typed, setTyped] = useState<string>();
-  const read = (written: string): readonly string[] =>
-    written
-      .split(',')
-      .map((each) => each.trim())
-      .filter(Boolean);
-  return (
-    <Field label={label} path={edits.path}>
-      {({ id }) => (
-        <input
-          id={id}
-          type="text"
-          className="mono"
-          readOnly={locked}
-          value={typed ?? stringsOf(edits.value).join(', ')}
-          onBlur={() => setTyped(undefined)}
-          onChange={(event) => {
-            setTyped(event.target.value);
-            const ids = read(event.target.value);
-            edits.change(ids.length === 0 ? undefined : ids, 'ids');
-          }}
-        />
-      )}
-    </Field>
-  );
-}
-
 /** Values that are computed in one place and named in many. */
 export function Terms({ procedure }: { readonly procedure: Edits<JsonObject> }) {
-  const { locked, paths, vocabulary } = useFrame();
+  const frame = useFrame();
+  const { locked, vocabulary } = frame;
+  // a named value may read the form of whichever step uses it
+  const ofAnyStep = activitiesOf(frame.workflow)
+    .flatMap((step) => formPaths('', step['fields'], ''))
+    .filter(({ path }) => !frame.paths.has(path))
+    .map((field) => ({ ...field, isUnlisted: true }));
+  const paths = withPaths(frame.paths, ofAnyStep.toReversed());
   const edits = at(procedure, 'terms');
   const whole = procedure.value ?? {};
   const nameOf = (key: string): string => words(termNameOf(whole, key));
@@ -139,14 +119,16 @@ export function Terms({ procedure }: { readonly procedure: Edits<JsonObject> }) 
               <small>{termWords(term, { paths, vocabulary })}</small>
             </span>
           </summary>
-          <Term
-            label={nameOf(key)}
-            edits={{
-              value: term,
-              path: `terms.${key}`,
-              change: (next, burst) => edits.change({ ...value, [key]: next ?? '' }, burst),
-            }}
-          />
+          <FrameContext value={{ ...frame, paths, options: optionsAt(`terms.${key}`, frame) }}>
+            <Term
+              label={nameOf(key)}
+              edits={{
+                value: term,
+                path: `terms.${key}`,
+                change: (next, burst) => edits.change({ ...value, [key]: next ?? '' }, burst),
+              }}
+            />
+          </FrameContext>
           <TextObject
             label={t('Tên gọi', 'Name')}
             edits={{

@@ -1,10 +1,11 @@
 import type { JsonObject } from '../model/json';
-import { objectOf, objectsOf, stringOf } from '../model/json';
+import { objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { text, textOf } from '../model/text';
 import { activityOf } from '../model/workflow';
-import type { Paths } from '../words/describe';
+import type { KnownPath, Paths } from '../words/describe';
 import { columnsOf, pathWords, stepGroup } from '../words/describe';
+import { words } from '../words/say';
 import { valuesOf } from '../words/values';
 import type { Frame } from './frame';
 
@@ -12,15 +13,17 @@ import type { Frame } from './frame';
 
 const stepOf = ({ workflow, step }: Frame): JsonObject => activityOf(workflow, step ?? '') ?? {};
 
-const optionOf = (item: JsonObject): Option => ({ id: stringOf(item['id']), label: textOf(item) });
+export const optionOf = (item: JsonObject): Option => ({ id: stringOf(item['id']), label: textOf(item) });
 
 const pathOptions = (paths: Paths, type?: string): readonly Option[] =>
   [...paths.values()]
     .filter((each) => type === undefined || each.type === type)
     .map(({ path }) => ({ id: path, label: text(pathWords(path, paths)) }));
 
+export const columnOption = ({ path, label }: KnownPath): Option => ({ id: path, label: text(label) });
+
 export const columnOptions = (paths: Paths, list: string): readonly Option[] =>
-  columnsOf(paths, list).map(({ path, label }) => ({ id: path, label: text(label) }));
+  columnsOf(paths, list).map(columnOption);
 
 /** Where the sentence of a check may stand: at a field, or at a column of the row that fails. */
 export const checkPlaces = ({ paths }: Frame): readonly Option[] =>
@@ -59,3 +62,31 @@ export function suggestionsFor(path: string, frame: Frame): readonly Option[] | 
       return undefined;
   }
 }
+
+/** The outcomes of the steps from which a paper is printed. Several steps may share an id under different names. */
+export function paperOutcomes(
+  paper: JsonObject,
+  { paths, vocabulary }: Frame,
+): readonly { readonly id: string; readonly label: string }[] {
+  const ofSteps = stringsOf(paper['of']).flatMap((step) => paths.get(`${step}.outcome`)?.options ?? []);
+  // a paper may also be printed after one part of a step
+  const parts = valuesOf('part', vocabulary).filter(
+    ({ id }) => stringsOf(paper['outcomes']).includes(id) && ofSteps.every((outcome) => outcome.id !== id),
+  );
+  const outcomes = [...ofSteps, ...parts];
+  return [...new Set(outcomes.map(({ id }) => id))].map((id) => {
+    const names = outcomes.filter((outcome) => outcome.id === id).map(({ label }) => words(label));
+    return { id, label: [...new Set(names)].join(' / ') };
+  });
+}
+
+/** The fields that may give a printed paper its date. */
+export const paperDates = (paper: JsonObject, paths: Paths): readonly Option[] =>
+  stringsOf(paper['of'])
+    .flatMap((step) => columnsOf(paths, step))
+    .filter(({ path, type }) => ['date', 'any'].includes(type) && path !== 'eventDate' && !path.includes('.'))
+    .map(columnOption);
+
+/** The organisations that a case names, as places of a post. */
+export const organisationOptions = (paths: Paths): readonly Option[] =>
+  pathOptions(paths, 'organisation').filter(({ id }) => id.includes('.'));

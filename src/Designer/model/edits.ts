@@ -1,4 +1,5 @@
 import { placedByHand } from './arranged';
+import { withCircleStep } from './circle';
 import type { Json, JsonObject, Path } from './json';
 import { isList, isObject, objectOf, objectsOf, same, stringOf, stringsOf, withValueAt } from './json';
 import type { Kinds, StepKind } from './kinds';
@@ -421,7 +422,10 @@ export const renameStep =
     const whole = withConnections(withActivities(workflow, activities), connections);
     return {
       ...whole,
-      customProperties: { ...objectOf(whole.customProperties), procedure: speakingOf(procedureOf(whole), from, to) },
+      customProperties: {
+        ...objectOf(whole.customProperties),
+        procedure: speakingOf(withCircleStep(procedureOf(whole), from, to), from, to),
+      },
     };
   };
 

@@ -7,8 +7,9 @@ import { Field } from '../inspector/fields';
 import type { Edits } from '../inspector/frame';
 import { useFrame } from '../inspector/frame';
 import { stringOf } from '../model/json';
+import { shownText, storedText } from '../words/marks';
 import { t, words } from '../words/say';
-import { marksOf, shownText, storedText } from './wording';
+import { marksOf } from './wording';
 
 interface WordingTextProps {
   readonly label: string;

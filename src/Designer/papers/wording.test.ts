@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { marksOf, shownText, storedText } from './wording';
+import { shownText, storedText } from '../words/marks';
+import { marksOf } from './wording';
 
 const field = (path: string, label: string, group: string) => ({ path, label: { vi: label }, group: { vi: group } });
 const marks = marksOf([
@@ -11,7 +12,7 @@ const marks = marksOf([
 
 it.each([
   ['{a.day} và {b.day}', '[Ngày] và [Ngày – Duyệt]'],
-  ['{b.on} {gone.field}', '{b.on} {gone.field}'],
+  ['{b.on} {gone.field}', '[Ngày (2)] {gone.field}'],
   ['[ghi tay] [{c.x}] [Ngà', '[ghi tay] [[Số cũ]] [Ngà'],
 ])('shows %s by name and stores it as it was', (stored, shown) => {
   expect(shownText(stored, marks)).toBe(shown);

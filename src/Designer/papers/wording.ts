@@ -1,5 +1,7 @@
 import type { PaperField } from '../api/designer';
 import { text } from '../model/text';
+import type { Marks } from '../words/marks';
+import { namedMarks } from '../words/marks';
 import { words } from '../words/say';
 
 /** What a paper begins with. Its head and its signature come from the host. */
@@ -45,26 +47,5 @@ export const patterns = [
 
 export type Pattern = (typeof patterns)[number];
 
-/** By path: how each field stands in the text that is edited, "[Số hồ sơ]". No two are alike. */
-export function marksOf(fields: readonly PaperField[]): ReadonlyMap<string, string> {
-  const marks = new Map<string, string>();
-  const taken = new Set<string>();
-  for (const { path, label, group } of fields) {
-    const names = [words(label), `${words(label)} – ${words(group)}`].map(
-      (name) => `[${name.replace(/[[\]{}]/g, '')}]`,
-    );
-    const mark = names.find((name) => !taken.has(name)) ?? `{${path}}`;
-    taken.add(mark);
-    marks.set(path, mark);
-  }
-  return marks;
-}
-
-/** The file has paths, so a field may be renamed. People read and type names. */
-export const shownText = (stored: string, marks: ReadonlyMap<string, string>): string =>
-  stored.replace(/\{([\w.-]+)\}/g, (whole, path: string) => marks.get(path) ?? whole);
-
-export function storedText(shown: string, marks: ReadonlyMap<string, string>): string {
-  const stored = new Map([...marks].map(([path, mark]) => [mark, `{${path}}`]));
-  return shown.replace(/\[[^[\]]+\]/g, (mark) => stored.get(mark) ?? mark);
-}
+export const marksOf = (fields: readonly PaperField[]): Marks =>
+  namedMarks(fields.map(({ path, label, group }) => ({ path, label: words(label), group: words(group) })));

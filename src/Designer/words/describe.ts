@@ -10,6 +10,7 @@ import { textOf } from '../model/text';
 import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, labelOf, procedureOf } from '../model/workflow';
 import { besidePaths, dossierPaths, handlerPath, interruptPaths, issuedPaths } from './casePaths';
+import { openedRecordPaths, termColumnPaths } from './recordPaths';
 import { t, words } from './say';
 import { builtInPaths, unlisted, unlistedPaths } from './unlistedPaths';
 
@@ -111,6 +112,8 @@ export interface KnownPath {
   readonly group: string;
   readonly type: string;
   readonly options: readonly Option[];
+  /** Of a field whose options are not drawn. */
+  readonly optionsFrom?: string;
   /** It has a name, but no list offers it. */
   readonly isUnlisted?: boolean;
 }
@@ -134,6 +137,7 @@ export function pathsFor(workflow: Workflow, vocabulary: Vocabulary, kinds: Kind
     else if (drawn.label === each.path.split('.').at(-1)) paths.set(each.path, { ...drawn, label: each.label });
   }
   for (const each of activitiesOf(workflow).flatMap((other) => leftPaths(other, paths))) paths.set(each.path, each);
+  for (const column of termColumnPaths(procedureOf(workflow), { paths, vocabulary })) paths.set(column.path, column);
   // a step that goes through rows one by one may speak of the row that it is at
   const each = stringOf(own?.['each']);
   for (const field of rowFieldsOf(paths, each))
@@ -172,19 +176,15 @@ export function formPaths(prefix: string, fields: Json | undefined, group: strin
     }));
     const inside =
       field['type'] === 'repeat'
-        ? objectsOf(field['fields']).map((inner) =>
-            path(
-              `${prefix}${id}.${stringOf(inner['id'])}`,
-              `${label} › ${words(textOf(inner))}`,
-              group,
-              stringOf(inner['type']),
-              objectsOf(inner['options']).map((option) => ({ id: stringOf(option['id']), label: textOf(option) })),
-            ),
-          )
+        ? formPaths(`${prefix}${id}.`, field['fields'], group).map((column) => ({
+            ...column,
+            label: `${label} › ${column.label}`,
+          }))
         : field['type'] === 'scores'
           ? scored.map((each) => path(`${prefix}${id}.${each.id}`, `${label} › ${words(each.label)}`, group, each.type))
           : [];
-    return [path(`${prefix}${id}`, label, group, stringOf(field['type']), options), ...inside];
+    const own = path(`${prefix}${id}`, label, group, stringOf(field['type']), options);
+    return [{ ...own, optionsFrom: stringOf(field['optionsFrom']) }, ...inside];
   });
 }
 
@@ -291,12 +291,13 @@ function gather(
       ...interruptPaths(each),
     ]),
     ...issuedPaths(workflow),
-    ...Object.keys(objectOf(procedureOf(workflow)['terms'])).map((name) =>
+    ...openedRecordPaths(procedureOf(workflow), vocabulary),
+    ...Object.entries(objectOf(procedureOf(workflow)['terms'])).map(([name, term]) =>
       path(
         `terms.${name}`,
         words(termNameOf(procedureOf(workflow), name)),
         t('Giá trị tính sẵn', 'Named values'),
-        'any',
+        'holds' in objectOf(term) ? 'yesNo' : 'any',
       ),
     ),
     ...vocabulary.paths.map((each) =>
@@ -367,20 +368,24 @@ const asColumn = (known: KnownPath, id: string): KnownPath => ({
   isUnlisted: true,
 });
 
-/** The columns of a list, by their bare ids. The rows of a named value are made for the forms, so their columns stand in. */
+/** The columns of all lists, by their bare ids. */
+export const formColumns = (paths: Paths): readonly KnownPath[] => [
+  unlisted('member', t('Đảng viên', 'Member')),
+  ...[...paths.values()]
+    .filter(({ label }) => label.includes(' › '))
+    .map((each) => asColumn(each, each.path.slice(each.path.lastIndexOf('.') + 1))),
+  unlisted('name', t('Họ và tên', 'Name')),
+];
+
+/** The columns of a list, by their bare ids. Where those of a named value are not known, the forms' columns stand in. */
 export function columnsOf(paths: Paths, list: string): readonly KnownPath[] {
-  const all = [...paths.values()];
-  if (list.startsWith('terms.')) {
-    const ofForms = all.filter(({ label }) => label.includes(' › '));
-    return [
-      unlisted('member', t('Đảng viên', 'Member')),
-      ...ofForms.map((each) => asColumn(each, each.path.slice(each.path.lastIndexOf('.') + 1))),
-    ];
-  }
+  const known = paths.get(list);
+  if (known?.type === 'multiChoice') return [unlisted('row', t('Mục được chọn', 'The chosen item'), '', known.options)];
   const prefix = `${list.replace(/^previous\./, '')}.`;
-  return all
+  const columns = [...paths.values()]
     .filter((each) => each.path.startsWith(prefix))
     .map((each) => asColumn(each, each.path.slice(prefix.length)));
+  return columns.length === 0 && list.startsWith('terms.') ? formColumns(paths) : columns;
 }
 
 export const columnAt = (list: string | undefined, id: string, paths: Paths): KnownPath | undefined =>

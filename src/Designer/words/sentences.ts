@@ -2,6 +2,10 @@ import type { Vocabulary } from '../api/vocabulary';
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, listOf, objectOf, objectsOf, stringOf } from '../model/json';
 import type { Kinds, Option } from '../model/kinds';
+import type { KnownPath } from './describe';
+import { columnsOf } from './describe';
+import { recordColumns } from './recordPaths';
+import { withNamesFor } from './values';
 
 import type { Activity, Workflow } from '../model/workflow';
 import { unwrapped } from '../model/workflow';
@@ -57,9 +61,10 @@ export function termWords(term: Json | undefined, names: Names): string {
     return objectsOf(term['value'])
       .map((row) => fixedRowWords(row, names))
       .join('; ');
-  if ('value' in term) return literalWords(term['value'], names.options);
+  if ('value' in term) return literalWords(term['value'], withNamesFor(term['value'], names.options ?? [], names));
   if ('holds' in term) return t('có khi ', 'yes if ') + conditionWords(term['holds'], names);
   if ('members' in term) return t('các đảng viên có ', 'the members with ') + conditionWords(term['members'], names);
+  if ('records' in term) return recordsWords(term, names);
   if ('first' in term)
     return objectsOf(term['first'])
       .map((choice) => choiceWords(choice, names))
@@ -78,20 +83,42 @@ const fixedRowWords = (row: JsonObject, names: Names): string =>
     .map(([column, value]) => `${termWords(column, names)}: ${literalWords(value, optionsAt(column, names))}`)
     .join(', ');
 
-function choiceWords(choice: JsonObject, names: Names): string {
+export function choiceWords(choice: JsonObject, names: Names): string {
   const value = termWords(choice['is'], names);
   if (choice['when'] === undefined) return t(`còn lại là ${value}`, `otherwise ${value}`);
   const condition = conditionWords(choice['when'], names);
   return t(`nếu ${condition} thì ${value}`, `if ${condition} then ${value}`);
 }
 
+function recordsWords(term: JsonObject, names: Names): string {
+  const id = stringOf(term['records']);
+  const kind = labelFor(names.vocabulary.records ?? [], id);
+  const wanted: JsonObject = { member: term['member'], keptBy: term['keptBy'], ...objectOf(term['where']) };
+  const columns = recordColumns(id, names.vocabulary);
+  const records =
+    t(`dòng sổ “${kind}” còn hiệu lực`, `the records “${kind}” in force`) +
+    filterWords(equalityWords(wanted, columns, names));
+  if (term['give'] === 'count') return t('số ', 'number of ') + records;
+  const given = columns.find(({ path }) => path === term['give']);
+  return given === undefined ? records : given.label + t(' của ', ' of ') + records;
+}
+
+const equalityWords = (wanted: JsonObject, columns: readonly KnownPath[], names: Names): readonly string[] =>
+  columns
+    .filter(({ path }) => wanted[path] !== undefined)
+    .map(({ path, label, options }) => label + t(' là ', ' is ') + termWords(wanted[path], { ...names, options }));
+
+const filterWords = (filters: readonly string[]): string =>
+  filters.length === 0 ? '' : t(' có ', ' with ') + filters.join(t(' và ', ' and '));
+
 function ruleTermWords(term: JsonObject, names: Names): string | undefined {
-  const id = stringOf(term['rule'] ?? term['cap'] ?? term['needed'] ?? term['reached']);
+  const id = stringOf(term['rule'] ?? term['cap'] ?? term['needed'] ?? term['reached'] ?? term['rank']);
   const rule = `“${labelFor(names.vocabulary.rules, id)}”`;
   const of = termWords(term['of'], names);
   if ('rule' in term) return t(`mức quy định ${rule}`, `the rule ${rule}`);
   if ('cap' in term) return t(`nhiều nhất theo ${rule} của ${of}`, `the most that ${rule} allows of ${of}`);
   if ('needed' in term) return t(`số phiếu cần theo ${rule} của ${of}`, `votes that ${rule} needs of ${of}`);
+  if ('rank' in term) return t(`thứ bậc của ${of} trong ${rule}`, `the position of ${of} in ${rule}`);
   if ('reached' in term) return t(`mốc của ${rule} mà ${of} đã đạt`, `the mark of ${rule} that ${of} has reached`);
   return undefined;
 }
@@ -100,8 +127,10 @@ function rowsWords(term: JsonObject, names: Names): string | undefined {
   const list = term['count'] ?? term['run'] ?? term['values'];
   if (list === undefined) return undefined;
   const inRow = { ...names, rows: stringOf(list) };
-  const filter = term['that'] === undefined ? '' : t(' có ', ' with ') + conditionWords(term['that'], inRow);
-  const rows = termWords(list, names) + filter;
+  const conditions = term['that'] === undefined ? [] : [conditionWords(term['that'], inRow)];
+  const rows =
+    termWords(list, names) +
+    filterWords([...conditions, ...equalityWords(objectOf(term['where']), columnsOf(names.paths, inRow.rows), names)]);
   if ('count' in term) return t(`số dòng ${rows}`, `rows of ${rows}`);
   if ('run' in term) return t(`số năm liền trong ${rows}`, `years in a row of ${rows}`);
   return term['of'] === undefined ? rows : termWords(term['of'], inRow) + t(' của ', ' of ') + rows;
@@ -116,6 +145,7 @@ const computations: Readonly<Record<string, (...parts: string[]) => string>> = {
   share: (part, whole) => `${part} / ${whole}`,
   min: (...parts) => t('nhỏ nhất của ', 'least of ') + parts.join(', '),
   max: (...parts) => t('lớn nhất của ', 'greatest of ') + parts.join(', '),
+  distinct: (...parts) => t('các giá trị khác nhau của ', 'the different values of ') + parts.join(', '),
   mean: (...parts) => t('bình quân của ', 'mean of ') + parts.join(', '),
   latest: (...parts) => t('giá trị mới nhất của ', 'latest of ') + parts.join(', '),
   figures: (path) => t('số chữ số của ', 'figures of ') + path,
@@ -190,7 +220,7 @@ function comparisonWords({ field, op, value }: JsonObject, names: Names): string
   const says = operatorWords[stringOf(op)];
   const operator = says === undefined ? stringOf(op) : t(...says);
   if (op === 'is-empty' || op === 'is-not-empty') return `${left} ${operator}`;
-  const options = optionsAt(field, names);
+  const options = withNamesFor(value, optionsAt(field, names), names);
   const valueWords = (item: Json | undefined): string => {
     const option = options.find(({ id }) => id === item);
     if (option !== undefined) return words(option.label);

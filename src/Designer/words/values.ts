@@ -1,9 +1,9 @@
 import type { Vocabulary } from '../api/vocabulary';
 import type { Json } from '../model/json';
-import { objectOf, stringOf } from '../model/json';
+import { isList, objectOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { text } from '../model/text';
-import { columnAt, knownAt } from './describe';
+import { columnAt, knownAt, ruleOf } from './describe';
 import type { Names } from './sentences';
 
 /** Names for the fixed values in conditions and terms. */
@@ -31,12 +31,21 @@ export function valuesOf(property: string, vocabulary: Vocabulary): readonly Opt
   return Object.hasOwn(vocabulary.builtIn?.values ?? {}, property) ? builtIn(property) : [];
 }
 
+const distinct = (options: readonly Option[]): readonly Option[] =>
+  options.filter((option, index) => options.findIndex(({ id }) => id === option.id) === index);
+
+export const gradesOf = (rule: string, vocabulary: Vocabulary): readonly Option[] =>
+  ruleOf(vocabulary, rule)?.grades ?? [];
+
 /** What a field may be compared with. */
 export function optionsAt(field: Json | undefined, { paths, vocabulary, rows }: Names): readonly Option[] {
   if (objectOf(field)['rule'] === 'rating.order') return ratingOrders;
+  const latest = stringsOf(objectOf(field)['latest']);
+  if (latest.length > 0) return distinct(latest.flatMap((path) => optionsAt(path, { paths, vocabulary })));
   const path = stringOf(field);
   const known = columnAt(rows, path, paths) ?? knownAt(path, paths);
   if (known !== undefined && known.options.length > 0) return known.options;
+  if (known?.optionsFrom?.startsWith('rule:')) return gradesOf(known.optionsFrom.slice('rule:'.length), vocabulary);
   const property = path.slice(path.lastIndexOf('.') + 1);
   // a named value has no options of its own, and usually passes on the field of the same name
   const namesakes = path.startsWith('terms.')
@@ -47,5 +56,35 @@ export function optionsAt(field: Json | undefined, { paths, vocabulary, rows }: 
     ...namesakes.flatMap((each) => each.options),
     ...valuesOf(property, vocabulary),
   ];
-  return options.filter((option, index) => options.findIndex(({ id }) => id === option.id) === index);
+  return distinct(options);
+}
+
+/** Words of the competence table and of rules that have no name there. */
+const otherValues: readonly Option[] = [
+  { id: 'above', label: text('Cấp trên', 'Above') },
+  { id: 'inside', label: text('Trong đảng bộ', 'Inside the committee') },
+  { id: 'outside', label: text('Ngoài tỉnh', 'Outside the province') },
+  { id: 'signedOn', label: text('Ngày ký', 'The day of signing') },
+];
+
+/** The options, with a name for each fixed value that they lack: that of another option with the same id. */
+export function withNamesFor(
+  value: Json | undefined,
+  options: readonly Option[],
+  { paths, vocabulary }: Names,
+): readonly Option[] {
+  const unnamed = stringsOf(isList(value) ? value : [value ?? null]).filter(
+    (item) => /^[a-z][\w-]*$/.test(item) && options.every(({ id }) => id !== item),
+  );
+  if (unnamed.length === 0) return options;
+  const known = [
+    ...[...paths.values()].flatMap((path) => path.options),
+    ...valuesOf('grade', vocabulary),
+    ...vocabulary.roles,
+    ...vocabulary.bodies,
+    ...vocabulary.places,
+    ...otherValues,
+    ...(vocabulary.published ?? []),
+  ];
+  return [...options, ...unnamed.flatMap((item) => known.find(({ id }) => id === item) ?? [])];
 }

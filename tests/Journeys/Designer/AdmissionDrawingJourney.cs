@@ -1,18 +1,13 @@
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using Procedures.Journeys.Portal;
-using Procedures.Steps;
 
 namespace Procedures.Journeys.Designer;
 
 [Trait("needs", "browser")]
 public sealed class MouseJourney(Browser browser, DemoApp shared)
 {
-    /// <summary>Cards of a row of the canvas, and how far they lie apart on the screen.</summary>
-    private const int Columns = 5;
     private const string OrganisationOfficer = "tochuc.trungtam";
-    private const float Across = 282,
-        Down = 150;
 
     [Fact, Trait("run", "all")]
     public async Task Every_kind_of_step_is_drawn_with_the_mouse_published_and_a_case_begins()
@@ -96,55 +91,7 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
                 faults.Add($"{message.Text} {message.Location}");
         };
         page.PageError += (_, fault) => faults.Add(fault);
-        await page.SetViewportSizeAsync(2240, 2000);
-        await page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.Reduce });
-
-        var id = await drawer.BeginAsync(blueprint.Name);
-        var inspector = new MouseInspector(page, blueprint, await RuleNamesAsync(page));
-        await page.Locator(".react-flow__pane")
-            .ClickAsync(
-                new()
-                {
-                    Position = new() { X = 20, Y = 20 },
-                }
-            );
-        await drawer.KeysAsync("Control+a", "Delete");
-        await Assertions.Expect(drawer.Cards).ToHaveCountAsync(0);
-        await page.GetByLabel("Hiện chữ tiếng Anh").CheckAsync();
-
-        await inspector.ProcedureAsync();
-        foreach (var (step, place) in blueprint.Steps.Select((step, index) => (step, index)))
-        {
-            await drawer.DragKindAsync(step.Kind.Name.Vi, 170 + place % Columns * Across, 60 + place / Columns * Down);
-            await inspector.NameAsync(step);
-            if (place == 0)
-                await drawer.MakeRoomAsync();
-        }
-        await Assertions.Expect(drawer.Cards).ToHaveCountAsync(blueprint.Steps.Count);
-
-        foreach (var step in blueprint.Steps.Where(step => step.Inputs.Count > 0))
-        {
-            await drawer.Card(step.Name).Locator(".card-name").ClickAsync();
-            await inspector.FillAsync(step);
-        }
-        foreach (var line in blueprint.Lines)
-            await drawer.ConnectAsync(
-                blueprint.Step(line.From).Name,
-                line.Port is "Done" or WaitStep.Due ? null : line.PortWords,
-                blueprint.Step(line.To).Name
-            );
-        await page.Locator(".react-flow__pane")
-            .ClickAsync(
-                new()
-                {
-                    Position = new() { X = 20, Y = 20 },
-                }
-            );
-        await Assertions.Expect(drawer.Lines).ToHaveCountAsync(blueprint.Lines.Count);
-        await inspector.ProcedureOfStepsAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Sắp xếp lại sơ đồ" }).ClickAsync();
-        await page.GetByText("Đã sắp xếp lại sơ đồ").WaitForAsync();
-        await drawer.SavedAsync();
+        var id = await MouseDrawer.DrawAsync(drawer, blueprint);
         blueprint.Differences(await drawer.DraftAsync(id)).ShouldBeEmpty();
 
         if (trying is not null)
@@ -169,20 +116,5 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã công bố phiên bản 1");
         faults.ShouldBeEmpty();
         return id;
-    }
-
-    /// <summary>Rule values by the words that the designer shows.</summary>
-    private static async Task<IReadOnlyDictionary<string, string>> RuleNamesAsync(IPage page)
-    {
-        var vocabulary = (
-            await (await page.Context.APIRequest.GetAsync("/api/designer/vocabulary")).JsonAsync()
-        )!.Value;
-        return vocabulary
-            .GetProperty("rules")
-            .EnumerateArray()
-            .ToDictionary(
-                rule => rule.GetProperty("id").GetString()!,
-                rule => rule.GetProperty("label").GetProperty("vi").GetString()!
-            );
     }
 }

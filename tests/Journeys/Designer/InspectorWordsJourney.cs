@@ -4,7 +4,7 @@ using Procedures.Tests;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>The inspector of a shipped step shows names, and neither ids nor JSON.</summary>
+/// <summary>The inspector of a shipped procedure and of its steps shows names, and neither ids nor JSON.</summary>
 [Trait("needs", "browser")]
 public sealed class InspectorWordsJourney(Browser browser, DemoApp shared)
 {
@@ -36,6 +36,7 @@ public sealed class InspectorWordsJourney(Browser browser, DemoApp shared)
             await drawer.Inspector.WaitForAsync();
             var texts = await steps.EvaluateAllAsync<string[]>(ReadInspectors);
             texts.ShouldContain("Thêm trường", id);
+            texts.ShouldContain("Thêm tình huống", id);
             foreign.AddRange(texts.Where(IsForeign).Select(text => $"{id}: {text}"));
         }
         foreign.ShouldBeEmpty();
@@ -45,28 +46,30 @@ public sealed class InspectorWordsJourney(Browser browser, DemoApp shared)
         text.Contains('{', StringComparison.Ordinal) || Spelling.ForeignWordsIn(text).Any();
 
     /// <summary>
-    /// Chooses each step, unfolds every row, and gives the texts and the values of the controls. It leaves out the
-    /// fields for ids and for English, and the merge fields inside a text that is being edited.
+    /// Chooses each step and then the procedure, unfolds every row, and gives all texts and values. It leaves out the
+    /// fields for ids and for English, and the search words, which serve both languages.
     /// </summary>
     private const string ReadInspectors = """
         async steps => {
           const all = selector => [...document.querySelectorAll(`.inspector ${selector}`)];
           const folded = () => all('.item-open[aria-expanded=false]');
           const textOf = element => {
-            if (/^Mã|tiếng Anh$/.test(element.labels?.[0]?.textContent)) return '';
+            if (/^Mã|^Từ để tìm|tiếng Anh$/.test(element.labels?.[0]?.textContent)) return '';
             if (element.matches('select')) return element.selectedOptions[0]?.text ?? '';
-            if (element.matches('input[type=text], textarea')) return element.value.replace(/\{[\w.-]+\}/g, '');
+            if (element.matches('input[type=text], textarea')) return element.value;
             return [...element.childNodes].map(node => node.nodeValue).join('');
           };
           const texts = new Set();
-          for (const step of steps) {
+          const read = async opener => {
             // React draws the result of a click in a microtask
-            await step.click();
+            await opener.click();
             while (folded().length > 0) await Promise.all(folded().map(row => row.click()));
             while (document.querySelector('.inspector[aria-busy=true], .inspector [aria-busy=true]'))
               await new Promise(requestAnimationFrame);
             for (const element of all(':not(option)')) texts.add(textOf(element));
-          }
+          };
+            for (const step of steps) await read(step);
+            await read(all('.inspector-acts button')[0]);
           return [...texts].filter(text => !text.startsWith('Đặt mã theo tên'));
         }
         """;

@@ -107,13 +107,23 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
                 await PairAsync("Tên văn bản", paper);
                 await FillAsync("Mẫu số", paper["code"]);
                 await SeveralAsync("In từ bước, sự việc", paper["of"]);
-                await FillAsync("Chỉ với kết quả", Listed(paper["outcomes"]));
+                await ManyAsync(Strings(paper["outcomes"]).Select(outcome => OutcomeName(paper, outcome)));
                 await FillAsync("Ký hiệu", paper["series"]);
                 await SelectAsync("Nơi ban hành", paper["issuer"]);
                 await FillAsync("Ngày lấy từ trường", paper["dateField"]);
                 await PrintedAsync(paper);
             }));
         await hand.PressAsync("Escape");
+    }
+
+    /// <summary>What the steps from which a paper is printed call an outcome.</summary>
+    private string OutcomeName(JsonObject paper, string outcome)
+    {
+        var names = Strings(paper["of"])
+            .SelectMany(id => blueprint.Steps.Where(step => step.Id == id))
+            .Select(step => step.WordsOf(outcome))
+            .Where(name => name != outcome);
+        return string.Join(" / ", names.Distinct());
     }
 
     private async Task SituationAsync(JsonObject situation)
@@ -123,7 +133,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await TextAsync("Cần có sẵn", situation["needs"]);
         await FillAsync("Từ để tìm", situation["words"]);
         await FillAsync("Thứ tự", situation["order"]?.ToString());
-        await FillAsync("Biểu tượng", situation["icon"]);
+        await SelectAsync("Biểu tượng", situation["icon"]);
         await FillAsync("Mã", situation["id"]);
     }
 

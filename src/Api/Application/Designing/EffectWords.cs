@@ -126,4 +126,8 @@ internal static class EffectWords
 
 public sealed record EffectView(string Kind, Text Label, ImmutableArray<EffectValueView> Values);
 
-public sealed record EffectValueView(string Name, string Type, Text Label, bool Required);
+public sealed record EffectValueView(string Name, string Type, Text Label, bool Required)
+{
+    /// <summary>Of a choice: the rule that lists its options.</summary>
+    public string? Options { get; init; }
+}

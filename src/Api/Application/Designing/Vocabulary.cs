@@ -125,13 +125,8 @@ public sealed record Vocabulary(
             ],
             EffectWords.All,
             [
-                .. RecordKinds
-                    .All.Concat(rules.OfficeKinds(today).Select(kind => kind.Rule.AsKind(kind.Id)))
-                    .Select(kind => new RecordKindView(
-                        kind.Id,
-                        kind.Name,
-                        [.. kind.Values.Select(value => new EffectValueView(value.Id, value.Type, value.Name, false))]
-                    )),
+                .. RecordKinds.All.Select(kind => RecordView(kind)),
+                .. rules.OfficeKinds(today).Select(kind => RecordView(kind.Rule.AsKind(kind.Id), kind.Rule)),
             ],
             SystemPaths.With(known.Roles),
             [.. Enum.GetValues<FieldType>().Select(type => new WordView(FieldViews.TypeName(type), NameOf(type)))],
@@ -142,6 +137,15 @@ public sealed record Vocabulary(
         {
             BuiltIn = BuiltInNames.Of(published),
         };
+
+    private static RecordKindView RecordView(RecordKind kind, RecordRule? rule = null)
+    {
+        var values = kind.Values.Select(value => new EffectValueView(value.Id, value.Type, value.Name, false)
+        {
+            Options = rule?.Field(value.Id)?.Options,
+        });
+        return new(kind.Id, kind.Name, [.. values]);
+    }
 
     /// <summary>What is no longer given stays readable where it is drawn.</summary>
     private static WordView Known(string id, Text name, bool retired) =>

@@ -1,0 +1,92 @@
+import type { ReactNode } from 'react';
+import { useId, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { Picker } from '../editor/Picker';
+import { Icon } from '../icons/Icon';
+import type { Json } from '../model/json';
+import { objectOf } from '../model/json';
+import type { Option } from '../model/kinds';
+import { labelFor } from '../words/describe';
+import { t } from '../words/say';
+import { Field } from './fields';
+import type { Edits } from './frame';
+import { asObject, at, useFrame } from './frame';
+import { asTyped } from './picks';
+import { enter } from './reach';
+
+interface KeyedFieldProps {
+  readonly label: string;
+  readonly help?: string | undefined;
+  readonly edits: Edits;
+  /** What may get a value. Any other id may be typed. */
+  readonly keys: readonly Option[];
+  readonly addLabel?: string;
+  /** The value of a key that was just chosen. */
+  readonly fresh?: Json;
+  readonly children: (entry: Edits, name: string, key: string) => ReactNode;
+}
+
+/** A value for each of some fields, columns or steps, which are chosen by name. */
+export function KeyedField({
+  label,
+  help,
+  edits,
+  keys,
+  addLabel = t('Chọn trường', 'Choose a field'),
+  fresh = '',
+  children,
+}: KeyedFieldProps) {
+  const { locked } = useFrame();
+  const [isPicking, setPicking] = useState(false);
+  const list = useId();
+  const entries = asObject(edits);
+  const chosen = Object.keys(objectOf(edits.value));
+  const nameOf = (key: string): string => labelFor(keys, key) || key;
+  const offered = [...new Set(keys.map(({ id }) => id))].filter((key) => !chosen.includes(key));
+  const add = (key: string) => {
+    flushSync(() => {
+      if (!chosen.includes(key)) at(entries, key).change(fresh);
+      setPicking(false);
+    });
+    const control = document
+      .getElementById(list)
+      ?.lastElementChild?.querySelector<HTMLElement>('select, input, button');
+    if (control != null) enter(control);
+  };
+  return (
+    <Field label={label} help={help} path={edits.path}>
+      {({ id, describedBy }) => (
+        <>
+          <div id={list}>
+            {chosen.map((key) => (
+              <div key={key}>{children(at(entries, key), nameOf(key), key)}</div>
+            ))}
+          </div>
+          <button
+            type="button"
+            id={id}
+            className="pick small"
+            disabled={locked}
+            aria-describedby={describedBy}
+            aria-haspopup="dialog"
+            onClick={() => setPicking(true)}
+            aria-label={`${label}: ${addLabel.toLowerCase()}`}
+          >
+            <Icon name="plus" size={14} />
+            {addLabel}
+          </button>
+          {isPicking && (
+            <Picker
+              title={label}
+              placeholder={t('Tìm theo tên', 'Find by name')}
+              choices={offered.map((key) => ({ id: key, label: nameOf(key) }))}
+              free={asTyped}
+              close={() => setPicking(false)}
+              choose={add}
+            />
+          )}
+        </>
+      )}
+    </Field>
+  );
+}

@@ -1,0 +1,50 @@
+import { Icon } from '../icons/Icon';
+import { listOf, withValueAt } from '../model/json';
+import { t } from '../words/say';
+import { TermField } from './TermEditor';
+import type { Edits } from './frame';
+import { useFrame } from './frame';
+import { PathField } from './picks';
+import { addAbove } from './reach';
+
+interface TermsFieldProps {
+  readonly label: string;
+  readonly help?: string;
+  readonly edits: Edits;
+  /** Only paths are allowed, and no computations. */
+  readonly pathsOnly?: boolean;
+}
+
+/** A list of terms. It goes with its last item. */
+export function TermsField({ label, help, edits, pathsOnly = false }: TermsFieldProps) {
+  const { locked } = useFrame();
+  const terms = listOf(edits.value);
+  const Item = pathsOnly ? PathField : TermField;
+  const itemAt = (index: number): Edits => ({
+    value: terms[index],
+    path: `${edits.path}[${index}]`,
+    change: (term, burst) => {
+      const next = withValueAt(terms, [index], term);
+      edits.change(next.length === 0 ? undefined : next, burst);
+    },
+  });
+  return (
+    <div className="f" role="group" aria-label={label} data-path={edits.path}>
+      <span className="label">{label}</span>
+      {help !== undefined && <small className="help">{help}</small>}
+      {terms.map((_, index) => (
+        <Item key={index} label={t(`Mục ${index + 1}`, `Item ${index + 1}`)} edits={itemAt(index)} />
+      ))}
+      <button
+        type="button"
+        className="pick small"
+        disabled={locked}
+        aria-label={t(`${label}: thêm mục`, `${label}: add an item`)}
+        onClick={(event) => addAbove(event.currentTarget, () => edits.change([...terms, '']))}
+      >
+        <Icon name="plus" size={14} />
+        {t('Thêm mục', 'Add an item')}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,105 @@
+import { fireEvent, render, screen } from '@testing-library/react';
+import { useState } from 'react';
+import { expect, it, vi } from 'vitest';
+import type { Json } from '../model/json';
+import { text } from '../model/text';
+import { repositoryFile, shipped, shippedKinds } from '../test/shipped';
+import { surroundings } from '../test/surroundings';
+import { pathsFor } from '../words/describe';
+import { termWords } from '../words/sentences';
+import { FrameContext } from './frame';
+import { MergeText } from './MergeText';
+import { Term } from './TermEditor';
+import { formOf, freshTerm, termForms } from './termForms';
+
+const vocabulary = {
+  ...surroundings.vocabulary,
+  rules: [
+    {
+      id: 'titles',
+      label: text('Các chức danh'),
+      kind: 'grades',
+      values: [],
+      grades: [{ id: 'head', label: text('Trưởng ban') }],
+    },
+  ],
+  records: [
+    {
+      id: 'plan',
+      label: text('Quy hoạch'),
+      values: [{ name: 'title', type: 'text', label: text('Chức danh'), options: 'titles' }],
+    },
+  ],
+};
+const workflow = shipped('admission');
+const frame = {
+  workflow,
+  vocabulary,
+  kinds: shippedKinds,
+  step: undefined,
+  paths: pathsFor(workflow, vocabulary, shippedKinds, undefined),
+  fields: [],
+  english: false,
+  locked: false,
+  problems: [],
+  changeStep: vi.fn(),
+};
+
+/** Shows an editor, and gives a function that is called with each new value. */
+function edit(first: Json, Editor: typeof Term | typeof MergeText) {
+  const changed = vi.fn();
+  function Held() {
+    const [value, setValue] = useState<Json | undefined>(first);
+    const change = (next: Json | undefined) => {
+      changed(next);
+      setValue(next);
+    };
+    return <Editor label="Thử" edits={{ value, change, path: 'it' }} />;
+  }
+  render(
+    <FrameContext value={frame}>
+      <Held />
+    </FrameContext>,
+  );
+  return changed;
+}
+
+const type = (control: HTMLElement, value: string) => fireEvent.change(control, { target: { value } });
+
+it('offers every operator that the engine reads', () => {
+  const names = /Names =\s*(\[[^\]]+\])/.exec(repositoryFile('src/Workflows/Definitions/TermJson.cs'))?.[1];
+  const operators = names?.match(/\w+/g) ?? [];
+  expect(operators).toContain('first');
+  expect(termForms.map(({ id }) => id)).toEqual(expect.arrayContaining(operators));
+});
+
+it.each(termForms)('knows a new term of the form $id again', (form) =>
+  expect(formOf(freshTerm(form, 'today'))).toBe(form),
+);
+
+it('filters records by the name of an option, and says so', () => {
+  const changed = edit({ records: 'plan', where: { title: { value: '' } } }, Term);
+  type(screen.getByLabelText('Chức danh', { selector: 'input' }), 'Trưởng ban');
+  type(screen.getByLabelText('Chỉ lấy'), 'count');
+  const term = { records: 'plan', where: { title: { value: 'head' } }, give: 'count' };
+  expect(changed).toHaveBeenLastCalledWith(term);
+  expect(termWords(term, frame)).toBe('số dòng sổ “Quy hoạch” còn hiệu lực có Chức danh là Trưởng ban');
+});
+
+it('shows a number that a file gives bare', () => {
+  const changed = edit({ addDays: ['today', 7] }, Term);
+  type(screen.getByDisplayValue('7'), '8');
+  expect(changed).toHaveBeenLastCalledWith({ addDays: ['today', { value: 8 }] });
+});
+
+it('keeps the comma while several values are typed', () => {
+  edit({ value: ['a'] }, Term);
+  type(screen.getByDisplayValue('a'), 'a,');
+  expect(screen.getByRole('textbox')).toHaveProperty('value', 'a,');
+});
+
+it('shows the fields of a message by name, and stores their paths', () => {
+  const changed = edit('{rule.titles} [ghi tay] {gone.field}', MergeText);
+  type(screen.getByDisplayValue('[Các chức danh] [ghi tay] {gone.field}'), '[ghi tay] [Các chức danh]');
+  expect(changed).toHaveBeenLastCalledWith('[ghi tay] {rule.titles}');
+});
