@@ -119,6 +119,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
             width,
             ("/figures", null),
             ("/units/1/records/regulation?figure=0", null),
+            ("/rules/rule/new?as=record", null),
             ("/figures?period=2025&by=kind", null),
             ("/figures/list/village-committees?missing=true", null),
             ("/figures/forms?period=2025-H2", null),

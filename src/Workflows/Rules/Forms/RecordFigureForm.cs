@@ -21,49 +21,45 @@ internal static class RecordFigureForm
                         .Select(measure => new FieldOption($"{measure}", NameOf(measure))),
                 ],
             },
-            new("field", FieldType.Text, new("Tính theo cột", "Of the field"))
+            new Field("field", FieldType.Text, new("Tính theo cột", "Of the field")) { Required = true }.OnlyFor(
+                RecordMeasure.Sum,
+                RecordMeasure.Vacant,
+                RecordMeasure.Due
+            ),
+            new Field("over", FieldType.Text, new("Chia cho tổng của cột", "Divided by the sum of the field")).OnlyFor(
+                RecordMeasure.Sum
+            ),
+            new Field("by", FieldType.Text, new("Tách theo cột", "Split by the field")).OnlyFor(
+                RecordMeasure.Begun,
+                RecordMeasure.Sum,
+                RecordMeasure.Holders
+            ),
+            new Field("post", FieldType.Choice, new("Chức danh được giao định mức", "The post that owes records"))
             {
                 Required = true,
-                ShownWhen = For(RecordMeasure.Sum, RecordMeasure.Vacant, RecordMeasure.Due),
-            },
-            new("over", FieldType.Text, new("Chia cho tổng của cột", "Divided by the sum of the field"))
-            {
-                ShownWhen = For(RecordMeasure.Sum),
-            },
-            new("by", FieldType.Text, new("Tách theo cột", "Split by the field"))
-            {
-                ShownWhen = For(RecordMeasure.Begun, RecordMeasure.Sum, RecordMeasure.Holders),
-            },
-            new("post", FieldType.Choice, new("Chức danh được giao định mức", "The post that owes records"))
-            {
-                Required = true,
-                ShownWhen = For(RecordMeasure.Due),
                 Options = posts,
-            },
-            new(
+            }.OnlyFor(RecordMeasure.Due),
+            new Field(
                 "rule",
                 FieldType.Choice,
                 new("Số tuổi, số tháng hoặc định mức năm", "The age, the months or the yearly number")
             )
             {
                 Required = true,
-                ShownWhen = For(RecordMeasure.Young, RecordMeasure.Ending, RecordMeasure.Due),
                 Options = look.RulesOf<CountRule>(),
-            },
-            new(
+            }.OnlyFor(RecordMeasure.Young, RecordMeasure.Ending, RecordMeasure.Due),
+            new Field(
                 "provinceRule",
                 FieldType.Choice,
                 new("Định mức năm của tỉnh ủy viên", "The yearly number of a provincial member")
             )
             {
-                ShownWhen = For(RecordMeasure.Due),
                 Options = look.RulesOf<CountRule>(),
-            },
-            new("aim", FieldType.Choice, new("Mức phấn đấu", "Aim"))
+            }.OnlyFor(RecordMeasure.Due),
+            new Field("aim", FieldType.Choice, new("Mức phấn đấu", "Aim"))
             {
-                ShownWhen = For(RecordMeasure.Women, RecordMeasure.Young, RecordMeasure.Coverage),
                 Options = [.. look.RulesOf<CountRule>(), .. look.RulesOf<ThresholdRule>()],
-            },
+            }.OnlyFor(RecordMeasure.Women, RecordMeasure.Young, RecordMeasure.Coverage),
             new("where", FieldType.Text, new("Chỉ tính dòng có cột", "Only records whose field")),
             new("is", FieldType.Text, new("Cột đó ghi", "has the value"))
             {
@@ -126,8 +122,16 @@ internal static class RecordFigureForm
             : row.Wrong(input, $"Đề nghị ghi tên một trong các cột: {names}.", $"Name one of these fields: {names}.");
     }
 
-    private static Condition For(params RecordMeasure[] measures) =>
-        RuleForm.With("measure", [.. measures.Select(measure => $"{measure}")]);
+    /// <summary>The page shows every column of a row, so the help says when this one counts.</summary>
+    private static Field OnlyFor(this Field field, params RecordMeasure[] measures) =>
+        field with
+        {
+            ShownWhen = RuleForm.With("measure", [.. measures.Select(measure => $"{measure}")]),
+            Help = new(
+                $"Chỉ ghi khi tính: {string.Join("; ", measures.Select(NameOf))}.",
+                $"Only for: {string.Join("; ", measures.Select(measure => NameOf(measure).En))}."
+            ),
+        };
 
     private static Text NameOf(RecordMeasure measure) =>
         measure switch

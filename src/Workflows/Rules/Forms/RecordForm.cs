@@ -10,6 +10,7 @@ namespace Procedures.Rules.Forms;
 internal sealed class RecordForm : RuleForm<RecordRule>
 {
     private const string KindName = "recordName";
+    private const string LastDayOnly = "last-day";
 
     public override Text Name => new("Sổ theo dõi", "A kind of record");
 
@@ -43,6 +44,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             new("endedBy", FieldType.Choice, new("Dòng trong sổ tự hết hiệu lực khi", "A record ends by itself with"))
             {
                 Options = Options(
+                    (LastDayOnly, new("chỉ khi hết ngày cuối", "its last day only")),
                     (RecordKinds.Sanction, new("bị kỷ luật", "a sanction")),
                     (RecordKinds.Congress, new("tổ chức đã đại hội", "a congress"))
                 ),
@@ -77,6 +79,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             new("options", FieldType.Choice, new("Danh mục", "List"))
             {
                 ShownWhen = With("type", RecordField.Choice),
+                Help = new("Chỉ ghi với kiểu “Chọn trong danh mục”.", "Only for the type “One of a list”."),
                 Required = true,
                 Options = [.. look.RulesOf<GradesRule>(), .. look.RulesOf<ListRule>()],
             },
@@ -103,7 +106,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             [KindName] = now.Vi,
             ["fields"] = new JsonArray([.. now.Fields.Select(RowOf)]),
             ["readers"] = new JsonArray([.. now.Readers.Select(post => JsonValue.Create(post))]),
-            ["endedBy"] = now.EndedBy,
+            ["endedBy"] = now.EndedBy ?? LastDayOnly,
             ["figures"] = new JsonArray([.. now.Figures.Select(figure => RecordFigureForm.Fill(figure, now))]),
         };
 
@@ -125,7 +128,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
         var kind = new RecordRule(name, Continued.English(name, now?.Vi, now?.En))
         {
             OfOrganisations = now?.OfOrganisations ?? typed.Word("about") == RecordField.Organisation,
-            EndedBy = typed.Word("endedBy"),
+            EndedBy = typed.Word("endedBy") is not LastDayOnly and var ending ? ending : null,
             Fields = [.. rows.Zip(ids, (row, id) => FieldOf(row, id, now?.Field(id)))],
             Readers = typed.Words("readers"),
         };
