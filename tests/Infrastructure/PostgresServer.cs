@@ -18,6 +18,9 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>False: fast, and lost at a power cut. True: what benchmarks and crash tests need.</summary>
     public bool IsDurable { get; init; }
 
+    /// <summary>Of a standby: the address of the server that it follows.</summary>
+    private string? Primary { get; init; }
+
     /// <summary>A new, empty database; returns its connection string.</summary>
     public async Task<string> NewDatabaseAsync(string? template = null)
     {
@@ -62,6 +65,30 @@ public sealed class PostgresServer : IAsyncDisposable
         await running.WaitAsync();
     }
 
+    /// <summary>A copy that follows this server. From now on, every commit here waits until the copy has it.</summary>
+    public async Task<PostgresServer> AddStandbyAsync()
+    {
+        var primary = await _running.Value;
+        var standby = new PostgresServer
+        {
+            IsDurable = IsDurable,
+            Primary = Address(primary.ConnectionString("postgres")),
+        };
+        await standby._running.Value;
+        await primary.ExecuteAsync("alter system set synchronous_standby_names = '*'");
+        await primary.ExecuteAsync("select pg_reload_conf()");
+        await primary.WaitAsync("select 1 / count(*) from pg_stat_replication where sync_state = 'sync'");
+        return standby;
+    }
+
+    /// <summary>Ends all its processes at once, without a last word to clients or to a standby.</summary>
+    public async Task CrashAsync() => await (await _running.Value).Process.KillAsync();
+
+    /// <summary>Makes a standby the primary.</summary>
+    public async Task PromoteAsync() => await (await _running.Value).ExecuteAsync("select pg_promote()");
+
+    public async Task<string> HostAndPortAsync() => $"127.0.0.1:{(await _running.Value).Port}";
+
     private async Task<Running> StartAsync()
     {
         var folder = new TemporaryFolder();
@@ -69,18 +96,29 @@ public sealed class PostgresServer : IAsyncDisposable
             Run("chown", "postgres:postgres", folder.Path);
         var data = folder.File("data");
         Run(
-            AsPostgres(
-                "initdb",
-                "-D",
-                data,
-                "-U",
-                "postgres",
-                "-E",
-                "UTF8",
-                "--locale=C.UTF-8",
-                "--auth=trust",
-                "--no-sync"
-            )
+            Primary is null
+                ? AsPostgres(
+                    "initdb",
+                    "-D",
+                    data,
+                    "-U",
+                    "postgres",
+                    "-E",
+                    "UTF8",
+                    "--locale=C.UTF-8",
+                    "--auth=trust",
+                    "--no-sync"
+                )
+                : AsPostgres(
+                    "pg_basebackup",
+                    "-D",
+                    data,
+                    "-d",
+                    Primary,
+                    "--write-recovery-conf",
+                    "--checkpoint=fast",
+                    "--no-sync"
+                )
         );
         var port = Repository.FreePort();
         var running = new Running(Serve(folder, port), folder, port);
@@ -168,13 +206,14 @@ public sealed class PostgresServer : IAsyncDisposable
         public string ConnectionString(string database) =>
             $"Host=127.0.0.1;Port={Port};Username=postgres;Database={database}";
 
-        public async Task WaitAsync()
+        /// <summary>Waits until the statement gives no error.</summary>
+        public async Task WaitAsync(string sql = "select 1")
         {
             for (var started = Stopwatch.StartNew(); ; await Task.Delay(20))
             {
                 try
                 {
-                    await ExecuteAsync("select 1");
+                    await ExecuteAsync(sql);
                     return;
                 }
                 catch (NpgsqlException) when (!Process.HasEnded && started.Elapsed < TimeSpan.FromSeconds(30))

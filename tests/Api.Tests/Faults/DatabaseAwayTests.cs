@@ -37,6 +37,52 @@ public sealed class DatabaseAwayTests
         await RunAsync(FaultHost.Postgres(await server.NewDatabaseAsync()), server.BeAwayAsync);
     }
 
+    [Fact, Trait("needs", "postgres"), Trait("run", "all")]
+    public async Task A_failover_to_a_synchronous_standby_loses_no_acknowledged_step()
+    {
+        await using var primary = new PostgresServer { IsDurable = true };
+        var connection = await primary.NewDatabaseAsync();
+        var settings = await FaultHost.PreparedAsync(FaultHost.Postgres(connection));
+        await using var standby = await primary.AddStandbyAsync();
+        var both = $"{await primary.HostAndPortAsync()},{await standby.HostAndPortAsync()}";
+        settings["Database:Postgres"] =
+            $"{connection};Host={both};Target Session Attributes=primary;Host Recheck Seconds=1";
+        await using var app = await AppProcess.StartAsync(settings);
+        using var http = new HttpClient { BaseAddress = new Uri(app.Url), Timeout = TimeSpan.FromSeconds(120) };
+        var officials = new Officials(http);
+        var account = (await officials.AccountsAsync())[0];
+        var secretary = account.Text("userName");
+        var cell = account.GetProperty("organisation").GetProperty("id").GetInt32();
+
+        await officials.TokenAsync(secretary);
+
+        // the others are in the middle of their steps when one worker ends the primary
+        const int Cases = 120;
+        await Parallel.ForAsync(0, Cases, new ParallelOptions { MaxDegreeOfParallelism = People }, async (number, _) =>
+        {
+            await OpenAndAcceptAsync(
+                officials,
+                secretary,
+                Officials.Opening(secretary, "admission", cell, $"Người xin vào Đảng {number:000}")
+            );
+            if (number != Cases / 2)
+                return;
+            await primary.CrashAsync();
+            await standby.PromoteAsync();
+        });
+
+        await app.KillAsync();
+        await using var after = await FaultHost.StartAsync(
+            FaultHost.Postgres($"{connection};Host={await standby.HostAndPortAsync()}")
+        );
+        await after.VerifyAsync("on the former standby");
+        (await after.CountAsync("select count(*) from cases where procedure = 'admission'")).ShouldBe(Cases);
+        (await after.CountAsync("select count(*) from cases where procedure = 'admission' and version = 2")).ShouldBe(
+            Cases,
+            "each step once"
+        );
+    }
+
     /// <param name="beAwayAsync">takes the database away, awaits what it is given, and brings the database back</param>
     private static async Task RunAsync(Dictionary<string, string?> database, Func<Func<Task>, Task> beAwayAsync)
     {
