@@ -46,6 +46,7 @@ internal static class Mentions
             .. definition.Title is { } title
                 ? [new Mention(null, "title", [Reference.Path(title)], [])]
                 : Array.Empty<Mention>(),
+            .. definition.MatterAt is { } matterAt ? Of(null, "matterAt", new PathTerm(matterAt), []) : [],
             .. definition.Circle is { } circle ? OfCircle(circle) : [],
             .. Posts(null, "start.who", definition.Start.Who),
             .. definition.Start.Daily is { } daily

@@ -103,6 +103,8 @@ internal sealed class UnknownPath : DefinitionCheck
             )
         )
             return true;
+        if (reference.Rows.Any(row => IsOfFilteredRows(definition, row, ofRow)))
+            return true;
         if (Has(mention.Fields, path))
             return true;
 
@@ -166,6 +168,17 @@ internal sealed class UnknownPath : DefinitionCheck
 
     private static RecordKind? KindOf(Drawing drawing, string kind) =>
         RecordKinds.Find(kind) ?? (drawing.Facts.Rule(OfficeRecords.RuleOf(kind))?.Content as RecordRule)?.AsKind(kind);
+
+    /// <summary>A column of a named term that picks rows of a step.</summary>
+    private static bool IsOfFilteredRows(Definition definition, string rows, string column) =>
+        rows.Split('.') is ["terms", var name]
+        && definition.Terms.GetValueOrDefault(name) is ValuesTerm { Column: null } picked
+        && picked.Path.Split('.') is [var step, var list]
+        && (
+            picked.With.ContainsKey(column)
+            || IsFound(definition, step, $"{list}.{column}")
+            || Has(FieldsOf(definition, step), $"{list}.{column}")
+        );
 
     /// <summary>What the step's kind finds, and the columns of its rows.</summary>
     private static bool IsFound(Definition definition, string step, string path) =>

@@ -16,12 +16,19 @@ public sealed record Circle(ImmutableArray<string> Never, string? AfterClose)
     public FrozenDictionary<string, ImmutableArray<string>> Sees { get; init; } =
         FrozenDictionary<string, ImmutableArray<string>>.Empty;
 
+    /// <summary>
+    /// The case is personnel work, and nobody is under review in it. The organisation boards keep it in place of
+    /// the inspection commission, and it bars nothing.
+    /// </summary>
+    public bool IsPersonnel { get; init; }
+
     internal static Circle? Read(Source source) =>
         source.IsObject
             ? new(source["never"].Texts, source["afterClose"].Text is { Length: > 0 } rule ? rule : null)
             {
                 Knows = BySteps(source["knows"]),
                 Sees = BySteps(source["sees"]),
+                IsPersonnel = source["personnel"].Flag,
             }
             : null;
 

@@ -42,6 +42,9 @@ public sealed record Definition
     /// <summary>What the competence table is asked for: the <see cref="Organisations.Matter"/> that this procedure settles. A drawing that names none is asked by its own id.</summary>
     public required string Matter { get; init; }
 
+    /// <summary>The path to the organisation for which the competence table is read; null: the case's own.</summary>
+    public string? MatterAt { get; init; }
+
     /// <summary>The figure that its cases feed; null: it names none.</summary>
     public Figures.FigureFeed? Feeds { get; init; }
     public required StartRule Start { get; init; }

@@ -62,6 +62,7 @@ internal sealed class DefinitionReader(Source source)
             Passing = PassingClass.Read(Procedure["class"]),
             Circle = Circle.Read(Procedure["circle"]),
             Matter = Procedure["matter"].Text ?? source["definitionId"].Text ?? "",
+            MatterAt = Procedure["matterAt"].Text is { Length: > 0 } matterAt ? matterAt : null,
             Feeds = Figures.FigureFeed.Read(Procedure["feeds"]),
             Start = ReadStart(Procedure["start"]),
             AllowsDiscarding = Procedure["discard"].IsNothing ? !@class.IsNeedToKnow() : Procedure["discard"].Flag,

@@ -80,8 +80,10 @@ public sealed record YearsBetween(Term From, Term To) : ComputedTerm
     internal override string Name => "yearsBetween";
     internal override ImmutableArray<Term> Parts => [From, To];
 
-    public override Value Of(IValues values) =>
-        From.Of(values).Day is { } from && To.Of(values).Day is { } to && to >= from
+    public override Value Of(IValues values) => Completed(From.Of(values).Day, To.Of(values).Day);
+
+    internal static Value Completed(DateOnly? first, DateOnly? last) =>
+        first is { } from && last is { } to && to >= from
             ? Value.Of(to.Year - from.Year - (from.AddYears(to.Year - from.Year) > to ? 1 : 0))
             : Value.Empty;
 }

@@ -80,6 +80,14 @@ public static class SystemPaths
                 "What stands beside the state (suspended, excused …)"
             )
         ),
+        new(MemberPaths.Name, "text", new("Người được xét: họ và tên", "The person considered: name")),
+        new(MemberPaths.Age, "number", new("Người được xét: tuổi", "The person considered: age")),
+        new(MemberPaths.IsWoman, "yesNo", new("Người được xét: là nữ", "The person considered: is a woman")),
+        new(
+            MemberPaths.Barred,
+            "yesNo",
+            new("Người được xét: chưa được giữ chức vụ cao hơn", "The person considered: barred from a higher post")
+        ),
         new("period.year", "number", new("Năm của kỳ", "Year of the period")),
         new("period.name", "text", new("Kỳ của hồ sơ", "The case's period")),
         new("period.start", "date", new("Ngày đầu kỳ", "First day of the period")),

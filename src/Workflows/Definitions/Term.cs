@@ -98,17 +98,37 @@ public sealed record RuleTerm(string Id) : Term
 /// <summary>How many rows or items stand at a path, or how many of them the condition holds for; 0 when there are none.</summary>
 public sealed record CountTerm(string Path, Condition? That = null) : Term
 {
-    public override Value Of(IValues values) =>
-        Value.Of(values.At(Path).Items.Count(item => That?.Holds(values.InRow(Condition.Row(item))) != false));
+    /// <summary>The values that columns must have. They are computed outside the rows, so one row can count its equals.</summary>
+    public ImmutableSortedDictionary<string, Term> Where { get; init; } = ImmutableSortedDictionary<string, Term>.Empty;
+
+    public override Value Of(IValues values)
+    {
+        IEnumerable<Value> items = values.At(Path).Items;
+        foreach (var (column, term) in Where)
+        {
+            var wanted = term.Of(values);
+            items = items.Where(item => Value.At(Condition.Row(item).Json, column).IsSameAs(wanted));
+        }
+        return Value.Of(items.Count(item => That?.Holds(values.InRow(Condition.Row(item))) != false));
+    }
 
     public override IEnumerable<Reference> References =>
-        [Reference.Path(Path), .. That?.References.Select(reference => reference.Inside(Path)) ?? []];
+        [
+            Reference.Path(Path),
+            .. That?.References.Select(reference => reference.Inside(Path)) ?? [],
+            .. Where.Keys.Select(column => Reference.Path(column).Inside(Path)),
+            .. Where.Values.SelectMany(term => term.References),
+        ];
 
     public override JsonNode ToJson()
     {
         var json = new JsonObject { ["count"] = Path };
         if (That is not null)
             json["that"] = That.ToJson();
+        if (!Where.IsEmpty)
+            json["where"] = new JsonObject(
+                Where.Select(column => KeyValuePair.Create(column.Key, (JsonNode?)column.Value.ToJson()))
+            );
         return json;
     }
 }

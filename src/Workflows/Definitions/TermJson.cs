@@ -37,6 +37,8 @@ internal static class TermJson
         "plain",
         "members",
         "within",
+        "rank",
+        "distinct",
         "yearsBetween",
         "reached",
         "startOfYear",
@@ -78,7 +80,10 @@ internal static class TermJson
             "count" => new CountTerm(
                 Text(part, at),
                 json.TryGetProperty("that", out var that) ? ConditionJson.Parse(that, $"{path}.that") : null
-            ),
+            )
+            {
+                Where = Columns(json, path, "where"),
+            },
             "run" => new RunTerm(
                 Text(part, at),
                 Beside(json, path, "by"),
@@ -92,6 +97,11 @@ internal static class TermJson
             {
                 With = Columns(json, path),
             },
+            "distinct" => new DistinctTerm(Many(part, at)),
+            "rank" => new RankTerm(
+                Text(part, at),
+                Parse(json.TryGetProperty("of", out var ranked) ? ranked : default, $"{path}.of")
+            ),
             "mean" => new Mean(Many(part, at)),
             "nextDay" => new NextDay(Parse(part, at)),
             "endOfYear" => new EndOfYear(Parse(part, at)),

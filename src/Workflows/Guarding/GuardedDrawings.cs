@@ -54,7 +54,7 @@ public static class GuardedDrawings
         private void AddHead()
         {
             foreach (var (name, value) in document.Json["customProperties"]?["procedure"] as JsonObject ?? [])
-                if (givesPosts || NamesSecret(value) || (name == "matter" && secretSteps.Count > 0))
+                if (givesPosts || NamesSecret(value) || (name is "matter" or "matterAt" && secretSteps.Count > 0))
                     Add(name, value);
             var secretLines = published.SelectMany(version => version.Dossier).Where(line => line.Class.IsNeedToKnow());
             foreach (var line in secretLines)

@@ -44,7 +44,10 @@ public static class SanctionWords
     {
         foreach (var path in references.Where(reference => !reference.IsRule).Select(reference => reference.Name))
         {
-            if (path == Disciplined || path.StartsWith($"records.{RecordKinds.Sanction}", StringComparison.Ordinal))
+            if (
+                path is Disciplined or MemberPaths.Barred
+                || path.StartsWith($"records.{RecordKinds.Sanction}", StringComparison.Ordinal)
+            )
                 return true;
             if (!path.StartsWith(Terms, StringComparison.Ordinal))
                 continue;

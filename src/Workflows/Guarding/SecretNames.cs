@@ -33,7 +33,9 @@ internal sealed partial class SecretNames
     public static bool HoldsSecret(HumanStep step) =>
         step.Class.IsNeedToKnow() || step.Outcomes.Any(outcome => outcome.Class.IsNeedToKnow());
 
-    public bool AreIn(string text) => Word().Matches(text).Any(word => names.Contains(word.Value));
+    public bool AreIn(string text) =>
+        text.Contains(MemberPaths.Barred, StringComparison.Ordinal)
+        || Word().Matches(text).Any(word => names.Contains(word.Value));
 
     public bool AreIn(IEnumerable<Reference> references) =>
         references.Any(reference => !reference.IsRule && AreIn(reference.Name));

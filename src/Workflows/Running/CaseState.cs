@@ -76,6 +76,9 @@ public sealed record CaseState
 
     /// <summary>Who may know the case now, or later; null: nobody has drawn a circle around it.</summary>
     public ImmutableSortedDictionary<int, Knower>? Circle { get; init; }
+
+    /// <summary>It is need-to-know, and no personnel case.</summary>
+    internal bool IsReview => Class.IsNeedToKnow() && Circle?.Values.Any(row => row.As == Knower.Keeps) != true;
     public ImmutableSortedDictionary<string, DossierState> Dossier { get; init; } =
         ImmutableSortedDictionary<string, DossierState>.Empty;
 

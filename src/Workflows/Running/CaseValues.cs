@@ -66,6 +66,7 @@ internal sealed class CaseValues(
             Rules.DurationRule duration => Value.Of(duration.Duration.Amount),
             Rules.FlagRule flag => Value.Of(flag.On),
             Rules.ListRule list => Value.Of([.. list.Items.Select(Value.Of)]),
+            Rules.GradesRule grades => Value.Of([.. grades.Grades.Select(grade => Value.Of(grade.Id))]),
             Rules.ExtensionRule extension => Value.Of(extension.AtMost.Amount),
             Rules.CapRule cap => new ObjectValue(JsonSerializer.SerializeToElement(cap, JsonSerializerOptions.Web)),
             Rules.ThresholdRule share => new ObjectValue(
@@ -123,6 +124,7 @@ internal sealed class CaseValues(
         return head switch
         {
             "subject" => Subject(rest),
+            MembersTerm.Member when !run.Definition.Nodes.ContainsKey(head) => OfMember(path),
             "terms" => run.Definition.Terms.TryGetValue(rest, out var term) ? term.Of(this) : Given(path),
             "visits" => Visits(rest),
             "opened" => Value.Of(Opened(rest)),
@@ -263,6 +265,27 @@ internal sealed class CaseValues(
             "marks" => person is { } marked && (member ?? run.Facts.Member(marked, on)) is { } record
                 ? Value.Of([.. record.Marks.Select(Value.Of)])
                 : Value.Empty,
+            _ => Value.Empty,
+        };
+    }
+
+    private Value OfMember(string path)
+    {
+        var inRow = rows.Select(row => Value.At(row.Json, MembersTerm.Member).Whole ?? Value.At(row.Json, "row").Whole)
+            .FirstOrDefault();
+        var person = inRow is { } id ? new PersonId(id) : member?.Id ?? State.Subject.Person;
+        if (person is null || run.Facts.Member(person.Value, run.Today) is not { } record)
+            return Value.Empty;
+        // otherwise an officer could type any number, and read of a member whom he may not look up
+        var committee = run.PlaceOf(Places.Grassroots) ?? State.Organisation;
+        if (person != State.Subject.Person && !IsWithin(record.Cell.Value, committee.Value))
+            return Value.Empty;
+        return path switch
+        {
+            MemberPaths.Name => Value.Of(record.Name),
+            MemberPaths.Age => YearsBetween.Completed(SubjectFacts.Of(record).Born?.First, on),
+            MemberPaths.IsWoman => Value.Of(record.Sex == "female"),
+            MemberPaths.Barred => Value.Of(run.MayNotRise(record.Id)),
             _ => Value.Empty,
         };
     }

@@ -100,7 +100,14 @@ public sealed record ScenarioScene(
     int Elsewhere = 0,
     int CellCommittee = 0,
     string? FormedAt = null
-);
+)
+{
+    /// <summary>The official members who are women, by their numbers.</summary>
+    public ImmutableArray<int>? Women { get; init; }
+
+    /// <summary>The birthdays of official members, by their numbers.</summary>
+    public ImmutableSortedDictionary<int, DateOnly>? Born { get; init; }
+}
 
 /// <summary>The applicant, or the probationary member with his dates; in a real cell a member by his id.</summary>
 /// <param name="Official">The number of an official member of the cell.</param>
@@ -192,6 +199,9 @@ public sealed record ScenarioExpectation
     public string? ErrorAt { get; init; }
     public string? Outcome { get; init; }
     public JsonElement? Explains { get; init; }
+
+    /// <summary>By step: a part of each warning that its untouched form shows.</summary>
+    public ImmutableSortedDictionary<string, ImmutableArray<string>>? Warns { get; init; }
     public ImmutableArray<string>? WaitsAt { get; init; }
     public ImmutableSortedDictionary<string, ImmutableArray<string>>? Offers { get; init; }
     public DateOnly? OffersOn { get; init; }
@@ -262,7 +272,11 @@ public sealed record ExpectedRecord(
     DateOnly? To = null,
     JsonElement? Values = null,
     bool None = false
-);
+)
+{
+    /// <summary>The member whom it is about, "@official-5"; null: the subject.</summary>
+    public string? Of { get; init; }
+}
 
 /// <summary>A deadline that a change of the calendar moved.</summary>
 public sealed record ExpectedMove(string Of, DateOnly From, DateOnly To);

@@ -162,6 +162,13 @@ public sealed partial class ScenarioRun
                 Value.From(JsonSerializer.SerializeToElement(Named(field.Value))).Print(),
                 OfferOf(step, null) is { } offer ? Value.At(offer.Prefill, field.Name).Print() : NoForm
             );
+        foreach (var (step, parts) in expected.Warns ?? ImmutableSortedDictionary<string, ImmutableArray<string>>.Empty)
+            SameSet(
+                new(["warns", step], $"the warnings of {step}", $"Lưu ý ở {Names.Step(step)}"),
+                parts,
+                OfferOf(step, null)?.Warnings.Select(warning => parts.FirstOrDefault(warning.Vi.Contains, warning.Vi))
+                    ?? []
+            );
         foreach (var (step, times) in expected.Visits ?? ImmutableSortedDictionary<string, int>.Empty)
             Same(
                 new(["visits", step], $"visits of {step}", $"Số lần qua {Names.Step(step)}"),
@@ -393,13 +400,8 @@ public sealed partial class ScenarioRun
         {
             var kind = Province.Rules.AnyKind(record.Record, Province.Today);
             var name = ScenarioNames.Record(kind, record.Record);
-            var noted = Province
-                .Register.Records(
-                    record.Record,
-                    Current.State.Subject.Person,
-                    Current.State.Subject.Person is null ? about : null
-                )
-                .LastOrDefault();
+            var person = record.Of is { } of ? new PersonId(IdOf(of.TrimStart('@'))) : Current.State.Subject.Person;
+            var noted = Province.Register.Records(record.Record, person, person is null ? about : null).LastOrDefault();
             if (record.None != noted is null)
                 Fail(
                     $"the register has {(noted is null ? "no" : "a")} {record.Record}",

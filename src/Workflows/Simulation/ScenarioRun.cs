@@ -434,11 +434,13 @@ public sealed partial class ScenarioRun
                         out var id
                     )
                     && Province.Organisations.Find(new(id)) is { } real => real.Id,
-            "decider" => Province
-                .CompetentIn(scenario.Procedure, Home, current?.State.EventDate ?? Province.Today)
-                .Decider,
+            Places.Decider => Competent.Decider,
+            Places.Proposer => Competent.Proposer,
             _ => Province.Organisations.Place(of, Home, Province.Today),
         };
+
+    private Competence Competent =>
+        Province.CompetentIn(scenario.Procedure, Home, current?.State.EventDate ?? Province.Today);
 
     private OrganisationId Home => current?.State.Organisation ?? (about == default ? ground.Cell : about);
 

@@ -391,7 +391,12 @@ public sealed class SceneTree
     private void AddOfficial(PersonId person, OrganisationId cell, bool elsewhere = false)
     {
         var row = OfficialRow(person, cell, Founded, Instant.StartOf(Founded));
-        members.Add(row with { Record = row.Record with { TemporaryElsewhere = elsewhere } });
+        var record = row.Record with { TemporaryElsewhere = elsewhere };
+        if (scene.Women?.Contains(person.Value) == true)
+            record = record with { Sex = "female" };
+        if (scene.Born?.TryGetValue(person.Value, out var born) == true)
+            record = record with { BirthDate = born };
+        members.Add(row with { Record = record });
     }
 
     /// <summary>An official member with the right to vote, counted in a cell from a day.</summary>

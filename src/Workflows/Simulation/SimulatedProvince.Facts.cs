@@ -93,7 +93,7 @@ public sealed partial class SimulatedProvince
             UnderReviewFact review => cases.Any(one =>
                 one.Id != review.Except
                 && !one.State.IsClosed
-                && one.State.Class.IsNeedToKnow()
+                && one.State.IsReview
                 && one.State.Subject.Person == review.Person
             ),
             CaseTallyFact tally => CaseTally.Of([

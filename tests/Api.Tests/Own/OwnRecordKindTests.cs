@@ -52,7 +52,7 @@ public abstract class OwnRecordKindTests(AHost host)
             .ShouldHaveSingleItem()
             .Items("values")[0]
             .GetString()
-            .ShouldBe("Trưởng ban");
+            .ShouldBe("Trưởng ban tổ chức");
         foreach (
             var outsider in new[]
             {

@@ -37,7 +37,7 @@ public abstract class AtACommittee(WalkedOffice office) : IClassFixture<WalkedOf
 
     protected static DateOnly April(int day) => new(2027, 4, day);
 
-    protected async Task BeginAsync(int day = 20, ScenarioSubject? subject = null)
+    protected async Task BeginAsync(int day = 20, ScenarioSubject? subject = null, ScenarioRecord[]? records = null)
     {
         var known = office.Reference;
         var tables = new SimulationTables(
@@ -47,7 +47,7 @@ public abstract class AtACommittee(WalkedOffice office) : IClassFixture<WalkedOf
             known.Directory.Known
         );
         await office.BeginAsync(
-            Ground.OfScene("", new(April(day), Subject: subject), tables),
+            Ground.OfScene("", new(April(day), Subject: subject, Records: [.. records ?? []]), tables),
             known.Definitions.LatestDrawn("member-discipline")!
         );
         officials = new(office.Anonymous);

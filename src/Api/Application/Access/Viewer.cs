@@ -117,6 +117,10 @@ public static class ViewerForReads
         {
             IsOpenOnly = viewer.IsOpenOnly,
             Lost = viewer.Lost,
+            Keeps =
+            [
+                .. viewer.Posts.Where(post => Roles.IsOfBoard(post.Role)).Select(post => post.Organisation).Distinct(),
+            ],
             Now = viewer.Now == default ? ReadScope.EndOf(viewer.Today) : viewer.Now,
             Inspects =
             [

@@ -131,7 +131,12 @@ public sealed class CircleQueries(
 
     private KnowerView Of(Knower row, CaseState @case, ViewContext context) =>
         new(
-            row.Person is null ? context.Say("Ủy ban kiểm tra", "Inspection commission") : row.Name,
+            row.As switch
+            {
+                Knower.Inspects => context.Say("Ủy ban kiểm tra", "Inspection commission"),
+                Knower.Keeps => context.Say("Ban tổ chức", "Organisation board"),
+                _ => row.Name,
+            },
             row.Person is not null && context.Organisations.Roles.IsKnown(row.Role)
                     ? $"{context.Role(row.Role)}, {context.Organisations.NameOf(row.Organisation, context.English)}"
                 : row.Person is null ? context.Organisations.NameOf(row.Organisation, context.English)
@@ -153,6 +158,7 @@ public sealed class CircleQueries(
         {
             Knower.Asked => context.Say("Người đứng đầu nơi xử lý", "Heads the body that handles it"),
             Knower.Inspects => context.Say("Xem hồ sơ đã kết thúc", "Reads the closed case"),
+            Knower.Keeps => context.Say("Quản lý hồ sơ cán bộ", "Keeps the personnel cases"),
             Knower.Named => context.Say($"Tham gia bước “{step}”", $"Takes part in “{step}”"),
             _ => step is null
                 ? context.Say("Mở hồ sơ", "Opened the case")

@@ -65,7 +65,9 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
             .SelectMany(state =>
                 state.WorkItems.Values.Select(item => new OpenVote(state, item, views.Definition(state)))
             )
-            .Where(vote => vote.Item is { Pending: null, InWriting: null } && WaitingVote.IsAt(vote.Step));
+            .Where(vote =>
+                vote.Item is { Pending: null, InWriting: null } && WaitingVote.MayJoin(vote.Case, vote.Step)
+            );
 
     private async Task<IEnumerable<(OpenVote Vote, Seat Seat)>> WithSeatsAsync(IEnumerable<OpenVote> found)
     {

@@ -147,7 +147,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
         // what he has done in this very request counts: whoever opens a case is in its circle from that moment on
         if (scope.Now < clock.Now)
             scope = scope with { Now = clock.Now };
-        object[] eyes = [id, scope.Person, CircleStatements.Inspected(scope), scope.Now];
+        object[] eyes = [id, scope.Person, CircleStatements.PostsOf(scope), scope.Now];
         await database.ReadAsync(
             cancel,
             new Query(scope.IsHost ? ReadAny.With(id) : ReadCase.With(eyes), row =>

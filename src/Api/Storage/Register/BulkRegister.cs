@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
@@ -232,8 +233,8 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache register
                 ),
                 new(
                     "records",
-                    ["kind", "person", "unit_path", "valid_from", "recorded_at", "cause", "data"],
-                    [Str, Int, Str, Day, Long, Str, Str],
+                    ["kind", "person", "unit_path", "valid_from", "valid_to", "recorded_at", "cause", "data"],
+                    [Str, Int, Str, Day, Day, Long, Str, Str],
                     seed.MemberRecords.Select(one =>
                         new object?[]
                         {
@@ -241,9 +242,11 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache register
                             one.Member.Id,
                             paths[one.Member.Cell],
                             one.Record.From,
+                            one.Record.To,
                             Instant.StartOf(one.Record.From),
                             "seed",
-                            one.Record.Data.GetRawText(),
+                            // without white space, as cases write it: the keeper is searched for as text
+                            JsonSerializer.Serialize(one.Record.Data),
                         }
                     )
                 ),

@@ -1,5 +1,6 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Secrecy;
+using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Running;
@@ -515,7 +516,10 @@ internal static class StepStatements
 
     /// <summary>The open cases about somebody of which only their circle knows.</summary>
     public static readonly Statement ReadRestricted = new(
-        $"select id from {CaseRows.ForSystem} where subject_person = $1 and {ByClass.NeedToKnow} and closed_at is null",
+        $"""
+        select id from {CaseRows.ForSystem} c where subject_person = $1 and {ByClass.NeedToKnow} and closed_at is null
+        and not exists (select 1 from circle k where k.case_id = c.id and k.part = '{Knower.Keeps}')
+        """,
         Int
     );
 

@@ -1,6 +1,7 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Secrecy;
@@ -9,12 +10,12 @@ namespace Procedures.Api.Storage.Secrecy;
 internal static class CircleStatements
 {
     /// <summary>
-    /// The case $1 exists for the person $2, who holds inspection posts at $3, at the moment $4. A statement with it reads nothing of any other: it takes no longer than for a number that
+    /// The case $1 exists for the person $2, who holds the posts $3, at the moment $4. A statement with it reads nothing of any other: it takes no longer than for a number that
     /// nobody has given. What exists may still show itself in part.
     /// </summary>
     public static readonly string Exists = $"""
         exists (select 1 from {CaseRows.ForViewer} c where c.id = $1 and (c.{ByClass.Open} or exists (select 1 from work_item_assignees a where a.case_id = c.id and a.person = $2)
-        or exists (select 1 from circle k where k.case_id = c.id and k.part <> 'involved' and k.since <= $4 and (k.until is null or k.until > $4) and (k.person = $2 or (k.person is null and $3 like '%|' || k.organisation || '|%')))))
+        or exists (select 1 from circle k where k.case_id = c.id and k.part <> 'involved' and k.since <= $4 and (k.until is null or k.until > $4) and (k.person = $2 or (k.person is null and $3 like '%|' || k.part || k.organisation || '|%')))))
         """;
 
     public static readonly Statement PutKnower = new(
@@ -80,7 +81,10 @@ internal static class CircleStatements
         yield return ForgetDoers.With(@case);
     }
 
-    /// <summary>"|12|15|": parameter $3 of <see cref="Exists"/>.</summary>
-    public static string Inspected(ReadScope scope) =>
-        scope.Inspects.IsEmpty ? "" : $"|{string.Join('|', scope.Inspects)}|";
+    /// <summary>"|inspects12||keeps15|": parameter $3 of <see cref="Exists"/>.</summary>
+    public static string PostsOf(ReadScope scope) =>
+        string.Concat([
+            .. scope.Inspects.Select(at => $"|{Knower.Inspects}{at}|"),
+            .. scope.Keeps.Select(at => $"|{Knower.Keeps}{at}|"),
+        ]);
 }

@@ -37,15 +37,22 @@ internal static class Gate
     private static IQueryable<CaseId> Known(ProceduresDb db, ReadScope scope)
     {
         var (person, now, inspected) = (scope.Person, scope.Now, scope.Inspects.ToArray());
+        var kept = scope.Keeps.ToArray();
+        var byPost = inspected.Union(kept).ToArray();
         // a commission's post opens no case in which he is himself involved
         var rows =
-            inspected.Length == 0
+            byPost.Length == 0
                 ? db.Circle.Where(row => row.Person == person)
                 : db.Circle.Where(row =>
                     row.Person == person
                     || (
                         row.Person == null
-                        && inspected.Contains(row.Organisation)
+                        && byPost.Contains(row.Organisation)
+                        && (
+                            row.Part == Knower.Keeps
+                                ? kept.Contains(row.Organisation)
+                                : inspected.Contains(row.Organisation)
+                        )
                         && !db.Circle.Any(one =>
                             one.CaseId == row.CaseId && one.Person == person && one.Part == Knower.Involved
                         )

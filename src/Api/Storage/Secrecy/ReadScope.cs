@@ -32,6 +32,9 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     /// <summary>Where he holds an inspection post: the closed need-to-know cases of these organisations are his to read.</summary>
     public ImmutableArray<OrganisationId> Inspects { get; init; } = [];
 
+    /// <summary>Where he belongs to the organisation board: the personnel cases of these organisations are his to read.</summary>
+    public ImmutableArray<OrganisationId> Keeps { get; init; } = [];
+
     public static ReadScope Of(PersonId person, OrganisationDirectory directory, DateOnly today)
     {
         var posts = directory.PostsOf(person, today).ToArray();
@@ -43,6 +46,7 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
         {
             Lost = LostBy(person, directory, today),
             Now = EndOf(today),
+            Keeps = [.. posts.Where(post => Roles.IsOfBoard(post.Role)).Select(post => post.Organisation).Distinct()],
             Inspects =
             [
                 .. posts
@@ -62,7 +66,7 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
         && (
             row.Person is { } person
                 ? person == Person && !Lost.Contains((row.Role, row.Organisation))
-                : Inspects.Contains(row.Organisation)
+                : (row.As == Knower.Keeps ? Keeps : Inspects).Contains(row.Organisation)
         );
 
     public static ImmutableArray<(string Role, OrganisationId Organisation)> LostBy(

@@ -77,6 +77,10 @@ public sealed class Roles
     /// <summary>A post of an inspection commission.</summary>
     public bool IsInspection(string role) => May(role, PostRight.Inspect);
 
+    /// <summary>A post of an organisation board, which keeps the personnel cases.</summary>
+    public static bool IsOfBoard(string role) =>
+        role is OrganisationOfficer or OrganisationHead or ProvincialOrganisationOfficer or ProvincialOrganisationHead;
+
     /// <summary>The name shown; an unknown role shows as its id.</summary>
     public string NameOf(string role, bool english = false) =>
         Find(role) is { } kind

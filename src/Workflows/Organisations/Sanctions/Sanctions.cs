@@ -16,6 +16,8 @@ public static class Sanctions
     public const string RemovalBar = "removal.bar",
         BadgeAfter = "badge.after.";
 
+    private const string PromotionBar = "promotion.bar.";
+
     private static readonly ImmutableArray<(string Id, Text Name)> Grades =
     [
         (Expulsion, new("Khai trừ", "Expulsion")),
@@ -54,6 +56,19 @@ public static class Sanctions
             sanctions
                 .Where(one => one.Counts && GradeOf(one) is Removal or Warning or Reprimand)
                 .Select(one => DecidedOn(one).AddMonths(months(BadgeAfter + GradeOf(one), DecidedOn(one))))
+        );
+
+    /// <summary>The last day on which the person gets no higher post. The bar runs from the sanction's entry into force.</summary>
+    internal static DateOnly? NoPromotionUntil(
+        IEnumerable<RegisterRecord> sanctions,
+        Func<string, DateOnly, int> months
+    ) =>
+        Last(
+            sanctions
+                .Where(sanction => sanction.Counts && GradeOf(sanction) is Removal or Warning or Reprimand)
+                .Select(sanction =>
+                    sanction.From.AddMonths(months(PromotionBar + GradeOf(sanction), sanction.From)).AddDays(-1)
+                )
         );
 
     private static DateOnly? Last(IEnumerable<DateOnly> days) => days.Select(day => (DateOnly?)day).Max();

@@ -1,4 +1,3 @@
-using Procedures.Definitions;
 using Procedures.Organisations;
 
 namespace Procedures.Running;
@@ -11,7 +10,7 @@ internal sealed partial class Run
     /// <summary>Whom a change may not touch now; null: nothing is in its way. A case of the circle's own kind knows what it does.</summary>
     private PersonId? BarredBy(RegisterEffect effect)
     {
-        if (State.Class.IsNeedToKnow())
+        if (IsReview)
             return null;
         var person = effect.Of ?? (effect is TreeEffect or RecordEffect { Organisation: not null } ? null : Concerned);
         return effect switch
@@ -43,6 +42,14 @@ internal sealed partial class Run
     /// <summary>After a removal from a post nobody gets another one, or a seat, for a time.</summary>
     internal bool MayHoldNoPost(PersonId person, DateOnly on) =>
         on <= Sanctions.NoPostUntil(Records(RecordKinds.Sanction, person, null), Months);
+
+    /// <summary>
+    /// Whether a sanction, also a lapsed one, or an open review keeps somebody from a higher post. It answers only for
+    /// today: by trying other days an officer could work out the sanction.
+    /// </summary>
+    internal bool MayNotRise(PersonId person) =>
+        IsUnderReview(person)
+        || Today <= Sanctions.NoPromotionUntil(Records(RecordKinds.Sanction, person, null), Months);
 
     private bool MayHaveNoBadge(PersonId person, DateOnly on) =>
         on <= Sanctions.NoBadgeUntil(Records(RecordKinds.Sanction, person, null), Months);

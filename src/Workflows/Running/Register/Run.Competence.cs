@@ -12,7 +12,7 @@ internal sealed partial class Run
     {
         var table = facts.Competence.For(
             definition.Matter,
-            State.Organisation,
+            PlaceOfMatter(),
             on,
             facts.Organisations,
             target => IsTarget(target, on),
@@ -25,7 +25,7 @@ internal sealed partial class Run
     internal Competence? CompetenceOfPaper(DateOnly on) =>
         facts.Competence.Find(
             definition.Matter,
-            State.Organisation,
+            PlaceOfMatter(),
             on,
             facts.Organisations,
             target => IsTarget(target, on.AddDays(-1)),
@@ -47,13 +47,33 @@ internal sealed partial class Run
         && Records(RecordKinds.PostManagement, person, null)
             .Any(row => row.From <= on && (row.To is not { } last || on <= last));
 
+    /// <summary>A member's case lies at his cell, but it may be the matter of another committee.</summary>
+    private OrganisationId PlaceOfMatter()
+    {
+        if (definition.MatterAt is not { } path || reading)
+            return State.Organisation;
+        var named = OutsideTable(new PathTerm(path)).Whole ?? GivenAtOpening(path).Whole;
+        return named is { } id && facts.Organisations.Find(new OrganisationId(id)) is { } place
+            ? place.Id
+            : State.Organisation;
+    }
+
+    /// <summary>What a field of the first form starts with, until that form is sent.</summary>
+    private Value GivenAtOpening(string path) =>
+        path.Split('.') is [var step, var field]
+        && definition.Nodes.ContainsKey(step)
+        && (prefill ?? State.WorkItems.Values.FirstOrDefault(item => item.Step == step)?.Prefill) is { } form
+            ? Value.At(form, field)
+            : Value.Empty;
+
     private bool reading;
 
     /// <summary>A term that a row asks for. One that asks the table itself is empty there.</summary>
-    private Value TermOf(string name)
+    private Value TermOf(string name) =>
+        !reading && definition.Terms.TryGetValue(name, out var term) ? OutsideTable(term) : Value.Empty;
+
+    private Value OutsideTable(Term term)
     {
-        if (reading || !definition.Terms.TryGetValue(name, out var term))
-            return Value.Empty;
         reading = true;
         try
         {

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Procedures.Definitions;
 using Procedures.Organisations;
 
 namespace Procedures.Running;
@@ -16,7 +15,7 @@ internal sealed partial class Run
     /// <summary>When the case is opened: it will be looked at on the last day of each.</summary>
     private void WatchSanctions()
     {
-        if (!State.Class.IsNeedToKnow())
+        if (!IsReview)
             return;
         foreach (
             var last in SanctionsOfSubject
@@ -69,7 +68,7 @@ internal sealed partial class Run
     /// <summary>What was held only for this case ends with it.</summary>
     private void ReleaseSanctions()
     {
-        if (!State.Class.IsNeedToKnow() || Concerned is not { } person)
+        if (!IsReview || Concerned is not { } person)
             return;
         RegisterRecord[] held =
         [

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Records;
 using Procedures.Steps;
 
 namespace Procedures.Running;
@@ -280,8 +281,10 @@ internal sealed partial class Run
                 $"Chưa có ghi nhận nào về “{kind.Name.Vi}” để sửa.",
                 $"Nothing is noted of “{kind.Name.En}” yet."
             );
+        // an office may note how one of its own records ended, also after its last day
         if (
             effect.Replaced is { } replaced
+            && facts.Rules.OfficeKind(row.Kind, Today) is null
             && Records(row.Kind, person, organisation).FirstOrDefault(one => one.Id == replaced)
                 is { To: { } ended, State: not RegisterRecord.UnderReview }
             && ended < Today

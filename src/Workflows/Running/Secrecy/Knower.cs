@@ -5,7 +5,7 @@ using Procedures.Organisations;
 namespace Procedures.Running;
 
 /// <summary>Somebody who may know a need-to-know case, or never may: a dated row of its circle.</summary>
-/// <param name="Person">null: whoever holds an inspection post of the organisation</param>
+/// <param name="Person">null: whoever holds an inspection post of the organisation, or with <see cref="Keeps"/> a post of its organisation board</param>
 /// <param name="Role">the post through which he came in; with it he is out</param>
 /// <param name="Organisation">where he does what he has to do with it</param>
 /// <param name="As">what that is: <see cref="Handles"/>, <see cref="Named"/>, <see cref="Asked"/>, <see cref="Inspects"/>; or <see cref="Involved"/>, and he learns nothing</param>
@@ -25,6 +25,7 @@ public sealed record Knower(
         Named = "named",
         Asked = "asked",
         Inspects = "inspects",
+        Keeps = "keeps",
         Involved = "involved";
 
     /// <summary>From then on he knows it no more; null: as long as the work is his.</summary>

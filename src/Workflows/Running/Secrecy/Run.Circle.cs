@@ -65,7 +65,7 @@ internal sealed partial class Run
                     Until = now + HandedOn,
                 }
             );
-        return rows.ToImmutable();
+        return [.. rows, .. Keepers()];
     }
 
     /// <summary>Those who knew it at the end read it for a while; then the inspection commission of the body that decided does.</summary>
@@ -75,11 +75,17 @@ internal sealed partial class Run
             return then;
         var never = Excluded;
         var end = definition.Circle?.AfterClose is { } rule ? EndOf(rule) : now + HandedOn;
-        return
+        ImmutableArray<Knower> people =
         [
             .. never.Select(KeptOut).Select(row => then.FirstOrDefault(row.IsSameAs) ?? row),
-            .. then.Where(row => row.KnowsAt(now) && !never.Contains(row.Person!.Value))
+            .. then.Where(row => row.KnowsAt(now) && row.Person is { } person && !never.Contains(person))
                 .Select(row => row with { Until = row.Until is { } sooner && sooner < end ? sooner : end }),
+        ];
+        if (IsPersonnel)
+            return [.. people, .. then.Where(row => row.As == Knower.Keeps)];
+        return
+        [
+            .. people,
             new Knower(
                 0,
                 null,
@@ -130,7 +136,7 @@ internal sealed partial class Run
     private IEnumerable<Knower> Needed()
     {
         // whom the case names works for the inspection commission that named him
-        var commission = CommissionOf(State.Organisation);
+        var commission = IsPersonnel ? Boards().First() : CommissionOf(State.Organisation);
         foreach (var item in State.WorkItems.Values)
         {
             foreach (var one in item.Assignees)
@@ -156,7 +162,7 @@ internal sealed partial class Run
             {
                 foreach (var one in sheet.First.Where(one => one.Person == sheet.EnteredBy))
                     yield return KnowerOf(one.Person, one.Name, one.Role, one.Organisation, Knower.Handles, item.Step);
-                foreach (var part in OfMeeting)
+                foreach (var part in IsPersonnel ? [] : OfMeeting)
                     if (Value.At(JsonElement.Parse(sheet.Data), part).Whole is { } leads)
                         yield return KnowerOf(
                             new(leads),
@@ -201,14 +207,17 @@ internal sealed partial class Run
             && (
                 State.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == one))
                 || circle.Values.Any(row =>
-                    row.KnowsAt(now) && (row.Person == one || row.Person is null && Inspects(one, row.Organisation))
+                    row.KnowsAt(now) && (row.Person == one || row.Person is null && HoldsPostOf(one, row))
                 )
             );
 
-    private bool Inspects(PersonId person, OrganisationId organisation) =>
+    private bool HoldsPostOf(PersonId person, Knower row) =>
         facts
             .Organisations.PostsOf(person, Today)
-            .Any(post => post.Organisation == organisation && facts.Organisations.Roles.IsInspection(post.Role));
+            .Where(post => post.Organisation == row.Organisation)
+            .Any(post =>
+                row.As == Knower.Keeps ? Roles.IsOfBoard(post.Role) : facts.Organisations.Roles.IsInspection(post.Role)
+            );
 
     /// <summary>Where the inspection commission sits that sees to an organisation: a cell has none of its own.</summary>
     private OrganisationId CommissionOf(OrganisationId organisation) =>

@@ -40,7 +40,7 @@ internal sealed partial class Run
     private Seat? SeatOfVote(WorkItem item)
     {
         var step = definition.Step(item.Step);
-        if (!WaitingVote.IsAt(step))
+        if (!WaitingVote.MayJoin(State, step))
             return null;
         return (step.CompetentAs, item.Bodies) switch
         {

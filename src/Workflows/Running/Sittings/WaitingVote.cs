@@ -11,6 +11,10 @@ public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
     /// <summary>Whether a committee, and not a cell, may vote at a step.</summary>
     public static bool IsAt(Node step) => step is HumanStep { Voters.IsCell: false };
 
+    /// <summary>A sitting's own form has no room for the names of a poll, so a poll joins only as a restricted item.</summary>
+    public static bool MayJoin(CaseState @case, HumanStep step) =>
+        IsAt(step) && (step is not Poll || IsRestricted(@case, step));
+
     /// <summary>Whether only a circle may know of the vote, or of its outcome.</summary>
     public static bool IsRestricted(CaseState @case, HumanStep step) =>
         @case.Circle is not null

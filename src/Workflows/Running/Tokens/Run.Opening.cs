@@ -43,6 +43,7 @@ internal sealed partial class Run
                 HasCircle = definition.HasCircle,
             }
         );
+        prefill = open.Data;
         RefuseUnless(
             MayStart(),
             new Refusal(
@@ -68,7 +69,6 @@ internal sealed partial class Run
         );
         if (open.IsPreview)
             return new Accepted(State, [], Nothing);
-        prefill = open.Data;
         foreach (var span in definition.Spans.Where(span => span.StartsAt is null))
             StartSpan(span, Values());
         Place(definition.First, 0, null);

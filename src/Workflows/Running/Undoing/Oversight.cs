@@ -1,4 +1,3 @@
-using Procedures.Definitions;
 using Procedures.Organisations;
 
 namespace Procedures.Running;
@@ -26,7 +25,7 @@ internal sealed class Oversight(CaseState @case, OrganisationDirectory directory
     }
 
     private bool IsOfficer(string role) =>
-        @case.Class.IsNeedToKnow()
+        @case.IsReview
             ? directory.Roles.IsInspection(role)
             : directory.Roles.May(role, PostRight.KeepMembers) || directory.Roles.May(role, PostRight.KeepRegister);
 }

@@ -23,7 +23,7 @@ internal sealed partial class Run
         ];
         return found.IsEmpty
             ? Holders(
-                State.Circle is null ? Roles.OrganisationOfficer : Roles.InspectionHead,
+                State.Circle is null || IsPersonnel ? Roles.OrganisationOfficer : Roles.InspectionHead,
                 facts.Organisations.Place("grassroots", State.Organisation, Today)!.Value,
                 own: false,
                 restricted

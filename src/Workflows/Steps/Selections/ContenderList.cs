@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using Procedures.Definitions;
 
 namespace Procedures.Steps;
@@ -11,6 +12,9 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
 {
     /// <summary>The column in which a poll hands the name of a group on to the next one.</summary>
     public const string GroupName = "groupName";
+
+    /// <summary>The term of the places reads by this name which group it is asked about.</summary>
+    private static readonly Field GroupOfPlaces = new("group", FieldType.Text, new("Nhóm đang xét", "The group"));
 
     public static readonly ImmutableArray<StepInput> Inputs =
     [
@@ -62,7 +66,7 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
         return path;
     }
 
-    public IEnumerable<Use> Uses => [.. Use.Value("group", Group), .. Use.Term("places", Places)];
+    public IEnumerable<Use> Uses => [.. Use.Value("group", Group), .. Use.Term("places", Places, [GroupOfPlaces])];
 
     /// <summary>The value of a column in each row, empty ones included.</summary>
     public static ImmutableArray<Value> Cells(Look look, string path) =>
@@ -99,7 +103,7 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
         var places =
             Places is PathTerm { Path: var path } && RowsOf(path) is not null && int.TryParse(group, out var row)
                 ? Cells(look, path).ElementAtOrDefault(row - 1)
-                : Places.Of(look.Standing);
+                : Places.Of(look.Standing.InRow(new(JsonSerializer.SerializeToElement(new { group }))));
         return Math.Max(0, places?.Whole ?? 0);
     }
 

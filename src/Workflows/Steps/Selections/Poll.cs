@@ -28,6 +28,13 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     /// <summary>The chair chooses between two who have exactly half of the votes each.</summary>
     public bool SettlesHalves { get; init; }
 
+    /// <summary>The body that is polled; null: a conference that the register does not know.</summary>
+    public VotingBody? Body { get; init; }
+
+    internal override VotingBody? Voters => Body;
+
+    internal override Seat? Seat(Look look) => Body is null ? null : look.Seat(Body);
+
     public override string Kind => "poll";
     public override bool IsConfirmed => true;
     public override bool StandsAlone => true;
@@ -51,12 +58,19 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
         [
             .. Use.Member("names", Candidates.Names),
             .. Candidates.Uses,
+            .. Body is null ? [] : Use.Body("body", Body),
             .. Use.Rule<ThresholdRule>("quorum", Quorum),
             .. Use.Rule<ThresholdRule>("threshold", Threshold),
             .. Use.Rule<ThresholdRule>("fallback", Fallback),
         ];
 
-    internal override JsonObject Prefill(Look look) => new() { [PollFields.Counts] = RowsOf(look, _ => null) };
+    internal override JsonObject Prefill(Look look)
+    {
+        var form = new JsonObject { [PollFields.Counts] = RowsOf(look, _ => null) };
+        if (Body is not null && Look.Try(() => look.Base(Body), out _) is { Size: > 0 } summoned)
+            form[PollFields.Summoned] = summoned.Size;
+        return form;
+    }
 
     internal override ImmutableArray<Field> Sheet(Look look) =>
         TieChoice.Ask(
@@ -67,14 +81,14 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     /// <summary>Nine meet, and all are for the first name of each group.</summary>
     internal override JsonObject Example(Look look)
     {
-        const int Voters = 9;
+        const int Ballots = 9;
         var first = Candidates.In(look).DistinctBy(one => one.Group.Id).Select(one => one.Row).ToHashSet();
         var example = new JsonObject
         {
-            [PollFields.Counts] = RowsOf(look, one => first.Contains(one.Row) ? Voters : 0),
+            [PollFields.Counts] = RowsOf(look, one => first.Contains(one.Row) ? Ballots : 0),
         };
         foreach (var total in PollFields.Totals)
-            example[total] = Voters;
+            example[total] = Ballots;
         var members = look.OptionsOf(Field(VoteSheetFields.SecondPerson)! with { OptionsFrom = "members" })
             .Select(one => Value.Of(one.Id).Whole);
         example[VoteSheetFields.SecondPerson] = members
@@ -142,7 +156,14 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
         });
         return new(winners.Count > 0 ? Passed : Nobody, WordsOf(look, data, winners))
         {
-            Record = Settled.Recorded(new { needed = Threshold is null ? 0 : Needed(look, data, Threshold), passed }),
+            Record = Settled.Recorded(
+                new
+                {
+                    needed = Threshold is null ? 0 : Needed(look, data, Threshold),
+                    advises = Threshold is null,
+                    passed,
+                }
+            ),
         };
     }
 

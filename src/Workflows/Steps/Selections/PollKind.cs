@@ -11,6 +11,7 @@ internal static class PollKind
     public static readonly ImmutableArray<RecordPath> Found =
     [
         new("needed", RecordPath.Number, new("Số phiếu cần đạt", "Votes needed")),
+        new("advises", RecordPath.YesNo, new("Phiếu chỉ để tham khảo", "The poll only advises")),
         new("passed", RecordPath.Rows, new("Người được giới thiệu", "Who passed"))
         {
             Columns =
@@ -92,6 +93,14 @@ internal static class PollKind
                 "Khi hai người cùng được đúng một nửa",
                 "When two have exactly half each"
             ),
+            StepInput.Json(
+                "Body",
+                InputEditor.Body,
+                "Tập thể biểu quyết",
+                "Body",
+                "Để trống: hội nghị không có danh sách cố định",
+                "Empty: a conference without a fixed roll"
+            ),
             .. StepKind.Human,
             StepKind.DrawnOutcomes,
         ],
@@ -104,6 +113,7 @@ internal static class PollKind
             mode.Error($"Không có cách ghi phiếu “{mode.Text}”.", $"There is no mode “{mode.Text}”.");
         var poll = new Poll(id, label, ContenderList.Read(activity))
         {
+            Body = activity["body"].Input.IsNothing ? null : VotingBody.Read(activity),
             NamesOne = mode.Text == One,
             Quorum = activity["quorum"].Input.RequiredText("quorum"),
             Threshold = activity["threshold"].Input.Text,

@@ -1,0 +1,31 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+
+namespace Procedures.Definitions;
+
+/// <summary>The position of an item in a rule's list, from 1. Of several items it is the first position; of none it is empty.</summary>
+internal sealed record RankTerm(string Rule, Term Item) : Term
+{
+    public override Value Of(IValues values)
+    {
+        var items = Item.Of(values).Items;
+        foreach (var (index, listed) in values.Rule(Rule).Items.Index())
+            if (items.Any(listed.IsSameAs))
+                return Value.Of(index + 1);
+        return Value.Empty;
+    }
+
+    public override IEnumerable<Reference> References => [Reference.Rule(Rule), .. Item.References];
+
+    public override JsonNode ToJson() => new JsonObject { ["rank"] = Rule, ["of"] = Item.ToJson() };
+}
+
+/// <summary>The items of several lists, each once.</summary>
+internal sealed record DistinctTerm(ImmutableArray<Term> Lists) : ComputedTerm
+{
+    internal override string Name => "distinct";
+    internal override ImmutableArray<Term> Parts => Lists;
+
+    public override Value Of(IValues values) =>
+        Value.Of([.. Lists.SelectMany(list => list.Of(values).Items).Distinct()]);
+}
