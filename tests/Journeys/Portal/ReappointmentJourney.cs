@@ -1,0 +1,134 @@
+using Microsoft.Playwright;
+using Procedures.Tests;
+
+namespace Procedures.Journeys.Portal;
+
+/// <summary>An office enters a running term. The clock opens its reappointment, which ends with a signed decision.</summary>
+[Trait("needs", "browser")]
+public sealed class ReappointmentJourney(Browser browser)
+{
+    private const string Officer = "tochuc.xa01";
+    private const int Commune = 2;
+
+    private Official official = null!;
+
+    private IPage Page => official.Page;
+
+    private ILocator Main => Page.Locator("main");
+
+    [Theory]
+    [MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    public async Task The_clock_opens_a_reappointment_that_ends_with_a_signed_decision(int width)
+    {
+        using var tool = new SigningTool();
+        await using var app = await AppHost.StartAsync(
+            new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Signing:Roots"] = tool.RootsFile }
+        );
+        using var onlooker = new Onlooker(app.Url, Officer);
+        string[] procedures = ["cadre-entry", "reappointment"];
+        await onlooker.AskAsync(
+            Accounts.Administrator,
+            HttpMethod.Post,
+            "/api/begin/switches",
+            new
+            {
+                procedures,
+                number = "12-QĐ/TU",
+                date = "2026-01-05",
+            }
+        );
+        await onlooker.AskAsync(
+            Accounts.Administrator,
+            HttpMethod.Post,
+            "/api/begin/first-days/reappointment",
+            new { day = "2026-01-05" }
+        );
+        official = await Official.AtAsync(browser, app.Url, width);
+        await SwitchSigningOnAsync();
+        await official.SignInAsync(Officer);
+        official.Watcher = Officer;
+        await EnterTermAsync(lastDay: "10/06/2026");
+
+        await onlooker.MoveToAsync("2026-01-06");
+        (await ReappointmentsAsync(onlooker)).ShouldBeEmpty();
+        await onlooker.MoveToAsync("2026-01-13");
+        var id = (await ReappointmentsAsync(onlooker)).ShouldHaveSingleItem();
+
+        await official.SignInAsync(Officer);
+        await Page.GotoAsync("/work");
+        await CheckAsync();
+        while (await onlooker.NextAsync(id) is not null)
+            await DoNextAsync(id);
+        await ShouldSayAsync("Đã bổ nhiệm lại");
+        await CheckAsync();
+
+        await Page.GotoAsync($"/cases/{id}?tab=papers");
+        await Link("Quyết định bổ nhiệm lại").First.ClickAsync();
+        await Assertions.Expect(Page.Locator("body")).ToContainTextAsync("từ ngày 11/06/2026 đến hết ngày 10/06/2031");
+        await SignAsync(tool);
+    }
+
+    private async Task SwitchSigningOnAsync()
+    {
+        await official.SignInAsync("bithu.xa01");
+        await Page.GotoAsync($"/organisations/{Commune}");
+        await Page.LeaveAsync(() => Link("Duyệt, ký văn bản").ClickAsync());
+        await Main.Locator("button.main").ClickAsync();
+        await ShouldSayAsync("Đang bật");
+    }
+
+    private async Task EnterTermAsync(string lastDay)
+    {
+        var id = await official.StartAsync("cadre-entry", Commune);
+        var item = await official.ItemAsync(id);
+        await official.OpenAsync(item);
+        await official.ToLastPartAsync();
+        await official.PressAsync("Điền mẫu");
+        await official.OpenAsync(item);
+        await Page.GetByLabel("Đến hết ngày").First.FillAsync(lastDay);
+        await CheckAsync();
+        await official.ChooseFirstOutcomeAsync();
+        await official.SendAsync();
+        await DoNextAsync(id);
+    }
+
+    private async Task DoNextAsync(string id)
+    {
+        var item = await official.ItemAsync(id);
+        await official.OpenAsync(item);
+        await CheckAsync();
+        await official.DoAsync(item);
+    }
+
+    private async Task SignAsync(SigningTool tool)
+    {
+        var signer = await Page.Locator(".sign strong").Last.InnerTextAsync();
+        await Link("Hiệu lực, ký số").ClickAsync();
+        var download = await Page.RunAndWaitForDownloadAsync(() => Link("Tải tệp PDF để ký").ClickAsync());
+        var signed = await tool.SignAsync(await File.ReadAllBytesAsync(await download.PathAsync()), signer);
+        await Page.GetByLabel("Tệp PDF đã ký số")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "quyet-dinh.pdf",
+                    MimeType = "application/pdf",
+                    Buffer = signed,
+                }
+            );
+        await Main.Locator("button.main").ClickAsync();
+        await ShouldSayAsync("Trùng tên người ký ghi trên văn bản");
+        await CheckAsync();
+    }
+
+    private static async Task<string[]> ReappointmentsAsync(Onlooker onlooker)
+    {
+        var cases = await onlooker.ReadAsync("/api/cases?procedure=reappointment");
+        return [.. cases.GetProperty("items").EnumerateArray().Select(row => row.GetProperty("id").GetString()!)];
+    }
+
+    private Task CheckAsync() => Page.ShouldSuitBothWidthsAsync();
+
+    private ILocator Link(string name) => Main.GetByRole(AriaRole.Link, new() { Name = name });
+
+    private Task ShouldSayAsync(string words) => Assertions.Expect(Main).ToContainTextAsync(words);
+}
