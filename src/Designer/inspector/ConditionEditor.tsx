@@ -142,7 +142,9 @@ function Condition({
       return (
         <div className="condition">
           {head}
-          <Row edits={edits} condition={condition} {...rowsProps} />
+          <Among options={[]}>
+            <Row edits={edits} condition={condition} {...rowsProps} />
+          </Among>
         </div>
       );
     case 'not':

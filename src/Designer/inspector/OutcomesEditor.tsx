@@ -7,7 +7,6 @@ import { goesBack, outcomesOf } from '../model/kinds';
 import { stepsBefore } from '../model/returns';
 import { isSpokenOf } from '../model/spoken';
 import { free, kebab, textOf } from '../model/text';
-import { procedureOf } from '../model/workflow';
 import { activityOf } from '../model/workflow';
 import { t, words } from '../words/say';
 import { ConditionField } from './ConditionEditor';
@@ -18,6 +17,7 @@ import { ListEditor } from './ListEditor';
 import { PathField, StepField } from './picks';
 import { SequelsEditor } from './SequelsEditor';
 import { TermField } from './TermEditor';
+import { papersOf } from './suggestions';
 
 /** How a step may end. The first is the straight way; each is a port of the card. */
 export function OutcomesEditor({
@@ -130,10 +130,6 @@ function One({
           .map((each) => words(describeStep(workflow, each)))
           .join(', ')
       : '';
-  const papers = objectsOf(procedureOf(workflow)['dossier']).map((line) => ({
-    id: stringOf(line['code']),
-    label: `${stringOf(line['code'])} – ${words(textOf(line))}`,
-  }));
   const id = stringOf(outcome['id']);
   const follows =
     !fixed &&
@@ -185,7 +181,11 @@ function One({
         label={t('Hỏi lại một lần trước khi thực hiện', 'Asks once more before it is done')}
         edits={at(edits, 'final')}
       />
-      <ManyField label={t('Giấy tờ hết giá trị', 'Papers that lapse')} edits={at(edits, 'lapse')} options={papers} />
+      <ManyField
+        label={t('Giấy tờ hết giá trị', 'Papers that lapse')}
+        edits={at(edits, 'lapse')}
+        options={papersOf(workflow)}
+      />
       <details className="more">
         <summary>{t('Thêm cho kết quả này', 'More of this outcome')}</summary>
         <ConditionField label={t('Chỉ cho chọn khi', 'Offered only when')} edits={at(edits, 'when')} />

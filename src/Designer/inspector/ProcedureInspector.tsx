@@ -27,7 +27,7 @@ import { RelatedEditor } from './RelatedEditor';
 import { Section } from './Section';
 import { SequelsEditor } from './SequelsEditor';
 import { SituationsEditor } from './SituationsEditor';
-import { columnOptions, paperDates, paperOutcomes } from './suggestions';
+import { columnOptions, paperDates, paperOutcomes, papersOf } from './suggestions';
 import { TermField } from './TermEditor';
 import { WhoEditor } from './WhoEditor';
 
@@ -311,7 +311,7 @@ export function ProcedureInspector() {
               <TextPair label={t('Tên thời hạn', 'Name')} edits={item} />
               <RuleField label={t('Thời gian', 'How long')} edits={at(item, 'rule')} kinds={['duration', 'deadline']} />
               <TermField label={t('Tính từ', 'Counted from')} edits={at(item, 'from')} />
-              <TermField label={t('Hoặc đến ngày đã định', 'Or until a fixed day')} edits={at(item, 'due')} />
+              <TermField label={t('Hoặc đến ngày đã định', 'Or until a fixed day')} edits={fixedDayOf(item)} />
               <StepField
                 label={t('Bắt đầu khi xong bước', 'Starts when this step is done')}
                 help={t('Để trống: từ khi mở hồ sơ.', 'Empty: with the case.')}
@@ -432,7 +432,7 @@ export function ProcedureInspector() {
               <ManyField
                 label={t('Giấy tờ hết giá trị', 'Papers that lapse')}
                 edits={at(item, 'lapse')}
-                options={dossier.value.map((line) => ({ id: stringOf(line['code']), label: stringOf(line['code']) }))}
+                options={papersOf(workflow)}
               />
               <TextField
                 label={t('Mã mẫu văn bản gửi kèm', 'Code of the letter that goes out')}
@@ -486,6 +486,12 @@ export function ProcedureInspector() {
       </Section>
     </div>
   );
+}
+
+/** A span that ends on a fixed day is not counted by a rule. */
+function fixedDayOf(span: Edits<JsonObject>): Edits {
+  const { rule: _rule, from: _from, ...rest } = span.value ?? {};
+  return at({ ...span, value: rest }, 'due');
 }
 
 const counted = (value: readonly unknown[], noun: string): string =>

@@ -197,7 +197,12 @@ function Body({
     case 'between':
     case 'two':
     case 'many':
-      return <Parts label={label} edits={main} fixed={form.shape !== 'many'} rowsProps={rowsProps} />;
+      // an operand is a day or a number, whatever the options of the result are
+      return (
+        <Among options={[]}>
+          <Parts label={label} edits={main} fixed={form.shape !== 'many'} rowsProps={rowsProps} />
+        </Among>
+      );
     case 'byRule':
       return (
         <>

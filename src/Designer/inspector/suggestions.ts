@@ -2,7 +2,8 @@ import type { JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { text, textOf } from '../model/text';
-import { activityOf } from '../model/workflow';
+import type { Workflow } from '../model/workflow';
+import { activitiesOf, activityOf, procedureOf } from '../model/workflow';
 import type { KnownPath, Paths } from '../words/describe';
 import { columnsOf, pathWords, stepGroup } from '../words/describe';
 import { words } from '../words/say';
@@ -90,3 +91,12 @@ export const paperDates = (paper: JsonObject, paths: Paths): readonly Option[] =
 /** The organisations that a case names, as places of a post. */
 export const organisationOptions = (paths: Paths): readonly Option[] =>
   pathOptions(paths, 'organisation').filter(({ id }) => id.includes('.'));
+
+/** What may lapse: the lines of the dossier, and the papers that are printed or issued. */
+export function papersOf(workflow: Workflow): readonly { readonly id: string; readonly label: string }[] {
+  const { dossier, papers } = procedureOf(workflow);
+  const issued = activitiesOf(workflow).map((step) => objectOf(step['document']));
+  const all = [...objectsOf(dossier), ...objectsOf(papers), ...issued];
+  const codes = new Set(all.map((paper) => stringOf(paper['code'])).filter(Boolean));
+  return [...codes].map((id) => ({ id, label: `${id} – ${words(textOf(all.find((paper) => paper['code'] === id)))}` }));
+}

@@ -103,3 +103,12 @@ it('shows the fields of a message by name, and stores their paths', () => {
   type(screen.getByDisplayValue('[Các chức danh] [ghi tay] {gone.field}'), '[ghi tay] [Các chức danh]');
   expect(changed).toHaveBeenLastCalledWith('[ghi tay] {rule.titles}');
 });
+
+it('takes a number in a condition, although the result has options', () => {
+  const changed = edit(
+    { records: 'plan', where: { title: { holds: { field: { value: 'x' }, op: 'is-empty' } } } },
+    Term,
+  );
+  type(screen.getByDisplayValue('x'), '1');
+  expect(changed.mock.lastCall?.[0]).toHaveProperty('where.title.holds.field', { value: 1 });
+});

@@ -349,6 +349,11 @@ function gather(
         'date',
       ),
     ),
+    path('place.proposer', t('Tổ chức đề nghị', 'The organisation that proposes'), caseGroup, 'organisation'),
+    path('place.decider', t('Tổ chức quyết định', 'The organisation that decides'), caseGroup, 'organisation'),
+    ...(own?.['group'] === undefined
+      ? []
+      : [path('group', t('Nhóm đang xét', 'The group in hand'), stepGroup, 'text')]),
     ...dossierPaths(workflow),
     ...besidePaths(workflow, vocabulary),
   ];

@@ -87,6 +87,8 @@ export function unlistedPaths(workflow: Workflow, vocabulary: Vocabulary): reado
         stepNames,
       ),
     ),
+    unlisted('row', t('Mục đang xét', 'The item in hand')),
+    ...(vocabulary.records ?? []).map(({ id, label }) => unlisted(`records.${id}`, words(label))),
     ...recordPaths(vocabulary),
     ...milestonesOf(workflow.definitionId, vocabulary).map(({ id, label }) =>
       unlisted(`campaign.${id}`, t(`Hạn “${words(label)}” của đợt`, `The campaign’s due day of “${words(label)}”`)),

@@ -62,6 +62,7 @@ export function optionsAt(field: Json | undefined, { paths, vocabulary, rows }: 
 /** Words of the competence table and of rules that have no name there. */
 const otherValues: readonly Option[] = [
   { id: 'above', label: text('Cấp trên', 'Above') },
+  { id: 'own', label: text('Thuộc cấp mình', 'At its own level') },
   { id: 'inside', label: text('Trong đảng bộ', 'Inside the committee') },
   { id: 'outside', label: text('Ngoài tỉnh', 'Outside the province') },
   { id: 'signedOn', label: text('Ngày ký', 'The day of signing') },
