@@ -8,7 +8,7 @@ namespace Procedures.Journeys.Designer;
 /// <summary>A procedure, read as what somebody would have to draw: its steps in their order, each property with the editor it has in the inspector, the lines, and what belongs to the procedure as a whole.</summary>
 internal sealed record Blueprint
 {
-    /// <summary>Stamped by the host, or where things stand on the canvas: nobody draws it.</summary>
+    /// <summary>The host or the export adds these, and nobody draws them.</summary>
     private static readonly string[] Stamps =
     [
         "id",
@@ -22,6 +22,8 @@ internal sealed record Blueprint
         "state",
         "savedAt",
         "savedBy",
+        "$schema",
+        "procedureBundle",
     ];
 
     private readonly JsonObject _whole;
@@ -36,6 +38,9 @@ internal sealed record Blueprint
     public required JsonObject Procedure { get; init; }
     public required IReadOnlyList<BlueprintStep> Steps { get; init; }
     public required IReadOnlyList<BlueprintLine> Lines { get; init; }
+
+    /// <summary>A comparison passes over differences of <see cref="Notation"/>.</summary>
+    public bool IgnoresNotation { get; init; }
 
     public static Blueprint Of(string procedure) => Read("workflows", procedure, "workflow.json");
 
@@ -67,7 +72,16 @@ internal sealed record Blueprint
         var found = new List<string>();
         var shipped = _whole.DeepClone().AsObject();
         shipped["name"] = Name;
-        Compare("", Bare(shipped), Bare(JsonNode.Parse(drawn.GetRawText())!.AsObject()), found);
+        var wanted = Bare(shipped);
+        var made = Bare(JsonNode.Parse(drawn.GetRawText())!.AsObject());
+        if (IgnoresNotation)
+        {
+            // only Elsa Studio reads the name of the flowchart
+            wanted["root"]!["name"] ??= made["root"]!["name"]!.DeepClone();
+            Compare("", Notation.Plain(wanted), Notation.Plain(made), found);
+        }
+        else
+            Compare("", wanted, made, found);
         return found;
     }
 

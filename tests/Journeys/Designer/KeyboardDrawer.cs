@@ -116,6 +116,12 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await hand.PressAsync("Escape");
     }
 
+    private string PaperName(string code)
+    {
+        var dossier = blueprint.Procedure["dossier"]!.AsArray();
+        return $"{code} – {dossier.Single(line => line!["code"]!.GetValue<string>() == code)!["vi"]}";
+    }
+
     /// <summary>What the steps from which a paper is printed call an outcome.</summary>
     private string OutcomeName(JsonObject paper, string outcome)
     {
@@ -148,7 +154,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await SeveralAsync("Trước khi xong bước", interrupt["before"]);
         await SeveralAsync("Chuyển đến bước", interrupt["goTo"]);
         await SelectAsync("Đóng lại", interrupt["scope"]);
-        await ManyAsync(Strings(interrupt["lapse"]));
+        await ManyAsync(Strings(interrupt["lapse"]).Select(PaperName));
         await FillAsync("Mã mẫu văn bản gửi kèm", interrupt["document"]);
         await RowsInsideAsync("Thêm trường", interrupt["fields"], FieldAsync);
         await RowsInsideAsync("Thêm thay đổi", interrupt["effects"], EffectAsync);
@@ -519,11 +525,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await TickAsync("Yêu cầu bổ sung, xong quay thẳng về đây", Drawn("supplement", given?.Supplement));
         await TickAsync("Không cần điền hết biểu mẫu", outcome["unfinished"]);
         await TickAsync("Hỏi lại một lần trước khi thực hiện", outcome["final"]);
-        var papers = blueprint.Procedure["dossier"]!.AsArray();
-        await ManyAsync(
-            Strings(outcome["lapse"])
-                .Select(code => $"{code} – {papers.Single(paper => paper!["code"]!.GetValue<string>() == code)!["vi"]}")
-        );
+        await ManyAsync(Strings(outcome["lapse"]).Select(PaperName));
         string[] more =
         [
             "when",

@@ -76,6 +76,14 @@ internal sealed partial class MouseInspector
         await OpenAsync("details.section[data-path=\"papers\"]");
         foreach (var (path, paper) in Items("papers", procedure["papers"]))
             await PaperAsync(path, paper);
+        // a paper is printed from an interrupt, or lapses by one, so this comes after both
+        foreach (var (path, interrupt) in Items("interrupts", procedure["interrupts"]))
+            if (interrupt["lapse"] is { } lapse)
+            {
+                await UnfoldAsync(path);
+                await ManyAsync($"{path}.lapse", lapse);
+                await FoldAsync(path);
+            }
         await OpenAsync("details.section[data-path=\"terms\"]");
         foreach (var (name, term) in procedure["terms"]?.AsObject() ?? [])
         {
@@ -208,7 +216,6 @@ internal sealed partial class MouseInspector
         await ConditionFieldAsync($"{path}.when", interrupt["when"]);
         await StepAsync($"{path}.goTo", interrupt["goTo"]);
         await SelectAsync($"{path}.scope", interrupt["scope"]);
-        await ManyAsync($"{path}.lapse", interrupt["lapse"]);
         await TextAsync($"{path}.document", interrupt["document"]);
         if (interrupt["fields"] is { } fields)
             await FieldsAsync($"{path}.fields", fields);

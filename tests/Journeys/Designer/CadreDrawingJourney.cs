@@ -1,0 +1,50 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
+using Procedures.Journeys.Portal;
+
+namespace Procedures.Journeys.Designer;
+
+/// <summary>The procedures of cadre work can be drawn from an empty page, without a line of JSON.</summary>
+[Trait("needs", "browser")]
+public sealed class CadreDrawingJourney(Browser browser, DemoApp shared)
+{
+    /// <summary>The variable DRAW names other folders of <c>workflows</c>, separated by commas.</summary>
+    public static TheoryData<string> Drawn =>
+        [.. (Environment.GetEnvironmentVariable("DRAW") ?? "working-regulations,appointment").Split(',')];
+
+    [Theory, MemberData(nameof(Drawn)), Trait("run", "all")]
+    public async Task What_is_drawn_and_exported_says_the_same_as_the_shipped_file(string procedure)
+    {
+        var shipped = Blueprint.Of(procedure);
+        var blueprint = shipped with { Name = $"Vẽ lại: {shipped.Name}", IgnoresNotation = true };
+        var drawer = await Drawer.AtAsync(browser, await shared.UrlAsync());
+        var page = drawer.Page;
+        var faults = new List<string>();
+        page.PageError += (_, fault) => faults.Add(fault);
+
+        // a drawing without a matter has its id for one, and the new drawing gets another id
+        var vocabulary = await (await page.APIRequest.GetAsync("/api/designer/vocabulary")).JsonAsync();
+        var matters = vocabulary!.Value.GetProperty("matters").EnumerateArray();
+        if (matters.Any(matter => matter.GetProperty("id").ValueEquals(procedure)))
+            blueprint.Procedure["matter"] ??= procedure;
+
+        var id = await MouseDrawer.DrawAsync(drawer, blueprint);
+        await drawer.OpenAsync(id);
+        await drawer.KeysAsync("Control+k");
+        var file = await page.RunAndWaitForDownloadAsync(() =>
+            page.GetByText("Lưu quy trình thành tệp", new() { Exact = true }).ClickAsync()
+        );
+
+        await using var content = await file.CreateReadStreamAsync();
+        using var exported = await JsonDocument.ParseAsync(
+            content,
+            cancellationToken: TestContext.Current.CancellationToken
+        );
+        blueprint.Differences(exported.RootElement).ShouldBeEmpty();
+        await Assertions
+            .Expect(page.Locator(".problems-bar"))
+            .ToHaveTextAsync(new Regex(@"^\s*(Không có lỗi|\d+ nên xem)\s*$"));
+        faults.ShouldBeEmpty();
+    }
+}
