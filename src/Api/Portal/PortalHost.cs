@@ -30,6 +30,7 @@ public static class PortalHost
         services.AddSingleton<SealedWords>();
         services.AddScoped<FrameQueries>();
         services.AddScoped<Uploads>();
+        services.AddScoped<RowUploads>();
         services.AddSingleton<PostedBack>();
         // a committee's list has thousands of rows, and each has several values
         services.Configure<FormOptions>(form => form.ValueCountLimit = MostValues);
@@ -63,6 +64,7 @@ public static class PortalHost
         // whoever makes a browser post this has changed its language and nothing else: a page from before the sign-in may do it too
         forms.MapPost("/language", ChooseLanguage).AllowAnonymous().DisableAntiforgery();
         forms.MapTyping();
+        forms.MapRowFiles();
         forms.MapSheets();
         forms
             .MapGet("/rules/file/export", (OverrideExchange rules) => OverrideFiles.Download(rules))

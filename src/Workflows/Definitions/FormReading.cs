@@ -99,6 +99,7 @@ internal static class FormReading
             ReadOnly = source["readOnly"].Flag,
             Private = source["private"].Flag,
             Identity = source["identity"].Flag,
+            Unique = source["unique"].Flag,
             Key = source["key"].Flag,
             Part = source["part"].Text,
         };

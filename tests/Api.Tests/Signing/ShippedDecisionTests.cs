@@ -8,6 +8,7 @@ using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Records;
 using Procedures.Organisations;
+using Procedures.Tests;
 using static Procedures.Api.Tests.Signing.TheOffice;
 
 namespace Procedures.Api.Tests.Signing;
@@ -85,6 +86,47 @@ public sealed class ShippedDecisionTests : IAsyncLifetime
 
         (await host.CountAsync("select count(*) from positions")).ShouldBe(postsBefore + 2);
         (await host.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task An_examination_is_approved_at_a_sitting_and_each_of_its_papers_goes_to_the_signer()
+    {
+        const string ProvinceClerk = "vanthu.tinh";
+        const string ProvinceSigner = "bithu.tinh";
+        var province = host.Get<ReferenceDataCache>().Current.Directory.Root;
+        var prepare = new Preparation(host.Factory.Services);
+        await host.DoAsync(ProvinceSigner, $"/api/organisations/{province}/signing", new { on = true });
+        var id = await OpenAsync("recruitment", "chuyenvien.tinh", province);
+        var vote = await prepare.BringAsync(new(Guid.Parse(id)), "plan-vote");
+        var sitting = await prepare.SittingAsync(province, [vote]);
+        await prepare.StepAsync(
+            sitting.Case,
+            new { items = new[] { new { item = vote, way = "block" } }, noObjection = true }
+        );
+        await prepare.StepAsync(sitting.Case, outcome: "confirm");
+        (await host.CaseAsync(id)).Items("openWorkItems")[0].GetProperty("step").Text("id").ShouldBe("plan-paper");
+
+        await SignAsync("plan-paper", "2026-01-05");
+        await SignAsync("announcement", "2026-01-05");
+        await host.MoveClockAsync("2026-02-05");
+        await BringAsync(id, until: "round-two");
+        await host.SendAsync(id).JsonAsync();
+        await host.MoveClockAsync("2026-02-23");
+        await SignAsync("decision", "2026-02-23");
+
+        (await host.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
+
+        async Task SignAsync(string step, string day)
+        {
+            var paper = await BringAsync(id, step);
+            await host.TryIssueAsync([paper], day, ProvinceClerk).ProblemAsync(422, "papers-not-ready");
+            await host.DoAsync(
+                ProvinceSigner,
+                "/api/signing/approve",
+                Ticked(await host.SubmitAsync(paper, ProvinceClerk, ProvinceSigner))
+            );
+            await host.TryIssueAsync([paper], day, ProvinceClerk).JsonAsync();
+        }
     }
 
     private async Task<APaper> NewDeputyAsync(string opener, OrganisationId committee)

@@ -38,7 +38,14 @@ internal sealed class Screen(HttpClient browser, Action<Screen> onLoad)
         return true;
     }
 
-    public async Task PressAsync(IElement button)
+    public async Task PressAsync(IElement button) => await ShowAsync(await PostAsync(button));
+
+    /// <summary>Chooses a file for the only list of the form, and has it read.</summary>
+    public async Task ReadRowsAsync(byte[] file) =>
+        await ShowAsync(await PostAsync(Find("button[value^='read-rows:']")!, file));
+
+    /// <summary>Posts a form and leaves the page as it is, as a download does.</summary>
+    public async Task<HttpResponseMessage> PostAsync(IElement button, byte[]? file = null)
     {
         var form = ((IHtmlButtonElement)button).Form!;
         var entries = Entries(form).ToList();
@@ -46,7 +53,16 @@ internal sealed class Screen(HttpClient browser, Action<Screen> onLoad)
             entries.Add(new(name, button.GetAttribute("value") ?? ""));
         using HttpContent body =
             form.Enctype == "multipart/form-data" ? Multipart(entries) : new FormUrlEncodedContent(entries);
-        await ShowAsync(await browser.PostAsync(form.GetAttribute("action") ?? Address, body));
+        if (file is not null)
+            ((MultipartFormDataContent)body).Add(
+                new ByteArrayContent(file),
+                Find("[type=file]")!.GetAttribute("name")!,
+                "tep"
+            );
+        return await browser.PostAsync(
+            button.GetAttribute("formaction") ?? form.GetAttribute("action") ?? Address,
+            body
+        );
     }
 
     /// <summary>The fields of the drawn form that hold something.</summary>

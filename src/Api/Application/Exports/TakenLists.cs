@@ -72,6 +72,20 @@ public sealed partial class TakenLists
     {
         if (Find(id) is not { } list || await OpenAsync(list, viewer, filter, language, cancel) is not { } taken)
             return (null, Refusals.NotFound);
+        return await WriteAsync(viewer, list, taken, purpose, language, to, cancel);
+    }
+
+    /// <summary>The same for a list that the caller has opened.</summary>
+    internal async Task<(string? Name, Refusal? Refusal)> WriteAsync(
+        Viewer viewer,
+        ITakenList list,
+        TakenList taken,
+        string? purpose,
+        Language language,
+        Stream to,
+        CancellationToken cancel
+    )
+    {
         purpose = string.IsNullOrWhiteSpace(purpose) ? null : purpose.Trim();
         if (purpose?.Length > LongestPurpose)
             return (null, PurposeTooLong);

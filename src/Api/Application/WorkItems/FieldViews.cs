@@ -116,6 +116,8 @@ internal static class FieldViews
             Future = field.Future,
             ReadOnly = field.ReadOnly,
             Private = field.Private,
+            Unique = field.Unique,
+            IsComputed = field is { ReadOnly: true, Prefill: not null },
             Origin = sources.Path.Length == 0 ? sources.OriginOf(field.Id, value) : null,
             Value = value,
             ValueWords = value is { } given ? Print(field, given, options, sources, context) : null,
@@ -174,7 +176,7 @@ internal static class FieldViews
         field.Type switch
         {
             FieldType.Date => Value.From(value).Day is { } day ? context.Day(day) : Plain(value),
-            FieldType.Number => Value.From(value).Number is { } number
+            FieldType.Number => FormReader.NumberOf(value) is { } number
                 ? number.ToString(
                     IsYear(field) ? "0" : "#,0.##",
                     context.English ? CultureInfo.InvariantCulture : Vietnamese.Culture

@@ -189,6 +189,27 @@ public sealed record FieldView
     /// <summary>Rows of one choice each, like names: they fit where a table has no room.</summary>
     [JsonIgnore]
     public bool IsShortList => Type == "repeat" && Fields is [{ Type: "member" or "choice" or "organisation" }];
+
+    /// <summary>Of a column: no two rows have the same value.</summary>
+    [JsonIgnore]
+    public bool Unique { get; init; }
+
+    /// <summary>Of a column: it gets its value when the form is sent.</summary>
+    [JsonIgnore]
+    public bool IsComputed { get; init; }
+
+    /// <summary>Of a repeat whose rows are fixed: the column that says whom a row is about.</summary>
+    [JsonIgnore]
+    public FieldView? KeyColumn =>
+        Fields?.Where(column => column.ReadOnly && (column.Unique || column.Required)).MaxBy(column => column.Unique);
+
+    /// <summary>The options of a column, and whoever was looked up for its rows.</summary>
+    [JsonIgnore]
+    public IEnumerable<OptionView> Choices =>
+        (Options ?? []).UnionBy(Named?.Select(named => new OptionView(named.Key, named.Value)) ?? [], option =>
+            option.Id
+        );
+
     public bool Future { get; init; }
     public bool ReadOnly { get; init; }
     public bool Private { get; init; }

@@ -127,7 +127,10 @@ internal sealed partial class Run
             .OfType<Node>()
             .Where(node => node is not (NoticeStep or ISendingStep))
             .SelectMany(Mentions.Of)
-            .Where(mention => !DecidingNothing.Any(part => mention.Path.StartsWith(part, StringComparison.Ordinal)))
+            .Where(mention =>
+                HasCarriedRows(mention)
+                || !DecidingNothing.Any(part => mention.Path.StartsWith(part, StringComparison.Ordinal))
+            )
             // the step's own checks have passed, and its own effects are compared one by one
             .Where(mention =>
                 mention.Node != step
@@ -144,6 +147,15 @@ internal sealed partial class Run
                 _ => null,
             };
     }
+
+    /// <summary>A finished step has copied these rows, so a correction would not reach what follows from them.</summary>
+    private bool HasCarriedRows(Mention mention) =>
+        mention.Node is { } node
+        && State.Visits.ContainsKey(node)
+        && definition.Nodes[node] is HumanStep step
+        && step.Fields.Any(field =>
+            CarriedRows.KeyOf(field) is not null && mention.Path == $"fields[{field.Id}].prefill"
+        );
 
     /// <summary>What a question comes to, as a text that can be compared.</summary>
     private string AnswerTo(Mention mention)

@@ -16,7 +16,7 @@ internal sealed partial class Run
         var look = new Look(this, step, item);
         look = look with { Typed = JsonSerializer.SerializeToElement(Drawn(look.Step)) };
         var meeting = confirms ? null : MeetingOf(look);
-        var prefill = Prefill(look, meeting);
+        var prefill = CarriedRows.Restore(look.Step.Fields, Prefill(look, meeting), Values());
         look = look with { Typed = typed is { } draft && !confirms ? WithReadOnly(look.Step, draft) : prefill };
         var directory = new RunDirectory(this, step.DayOfEvent(look));
         var asked = look.Step with { Fields = step.Sheet(look) };
@@ -46,7 +46,7 @@ internal sealed partial class Run
             MayBeDemanded = [.. CheckedFields(asked), .. late is null ? [] : new[] { LateReason.Id }],
             BasisOn = step.Basis is { } basis ? DayOf(basis) : null,
             Scores = scores ?? ImmutableSortedDictionary<string, OfferedScores>.Empty,
-            Step = asked,
+            Step = asked with { Fields = [.. asked.Fields.Select(field => WithoutHiddenColumns(field, step, values))] },
             Part = look.Part,
             Sheet = sheet,
             Trouble = sheet?.Trouble ?? unscored,
@@ -71,6 +71,18 @@ internal sealed partial class Run
                 .. asked.Fields.Where(field => field.RequiredWhen?.Holds(values) == true).Select(field => field.Id),
             ],
         };
+    }
+
+    /// <summary>A column that the answers of other steps rule out is asked for in no row.</summary>
+    private Field WithoutHiddenColumns(Field repeat, HumanStep step, IValues values)
+    {
+        return repeat.Fields.Any(IsHidden) ? repeat with { Fields = repeat.Fields.RemoveAll(IsHidden) } : repeat;
+
+        bool IsHidden(Field column) =>
+            column.ShownWhen is { } shown && PathsReadBy(shown.References).All(IsOfOtherStep) && !shown.Holds(values);
+
+        bool IsOfOtherStep(string[] path) =>
+            path is [var head, _, ..] && head != step.Id && definition.Nodes.ContainsKey(head);
     }
 
     private static ImmutableArray<Text> Warnings(HumanStep step, JsonElement form, IValues values) =>

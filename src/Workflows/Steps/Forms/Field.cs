@@ -69,4 +69,7 @@ public sealed record Field(string Id, FieldType Type, Text Label)
 
     /// <summary>A second open case of the procedure with the same value is refused.</summary>
     public bool Identity { get; init; }
+
+    /// <summary>Of a column: no two rows have the same value.</summary>
+    public bool Unique { get; init; }
 }

@@ -14,9 +14,11 @@ internal sealed class FieldChecks(
     ImmutableArray<FieldError>.Builder errors
 )
 {
+    /// <summary>The values that could not be read. They are not called missing too.</summary>
+    private readonly HashSet<string> unread = [.. errors.Select(error => error.Path)];
+
     public void Group(ImmutableArray<Field> fields, JsonObject data, IValues values, string prefix)
     {
-        var refused = errors.Select(error => error.Path).ToHashSet();
         foreach (var field in fields)
         {
             var path = prefix + field.Id;
@@ -42,9 +44,7 @@ internal sealed class FieldChecks(
             }
             if (data[field.Id] is { } value)
                 One(field, value, values, path, fields);
-            else if (
-                !refused.Contains(path) && (demands && field.Required || field.RequiredWhen?.Holds(values) == true)
-            )
+            else if (!unread.Contains(path) && (demands && field.Required || field.RequiredWhen?.Holds(values) == true))
                 Refuse(path, Missing(field));
         }
     }
@@ -128,7 +128,25 @@ internal sealed class FieldChecks(
             var row = rows[i]!.AsObject();
             Group(field.Fields, row, new RowInForm(values, row), $"{path}[{i}].");
         }
+        foreach (var column in field.Fields.Where(column => column.Unique))
+            Duplicates(column, rows, path);
         Items(field, rows.Count, path, "dòng", "rows");
+    }
+
+    private void Duplicates(Field column, JsonArray rows, string path)
+    {
+        var firstRows = new Dictionary<string, int>();
+        foreach (var (index, row) in rows.Index())
+        {
+            var key = RowKeys.Of(row![column.Id]?.ToString());
+            if (key.Length > 0 && !firstRows.TryAdd(key, index + 1))
+                Refuse(
+                    $"{path}[{index}].{column.Id}",
+                    column,
+                    $"trùng với dòng {firstRows[key]}.",
+                    $"the same as in row {firstRows[key]}."
+                );
+        }
     }
 
     private void Day(Field field, DateOnly day, IValues values, string path, ImmutableArray<Field> fields)
@@ -232,8 +250,9 @@ internal sealed class FieldChecks(
     /// <summary>What is typed in a hidden field does not matter, nor what was wrong with it.</summary>
     private void Forget(string path)
     {
+        var inRows = path + "[";
         for (var i = errors.Count - 1; i >= 0; i--)
-            if (errors[i].Path == path || errors[i].Path.StartsWith(path + "[", StringComparison.Ordinal))
+            if (errors[i].Path == path || errors[i].Path.StartsWith(inRows, StringComparison.Ordinal))
                 errors.RemoveAt(i);
     }
 
@@ -246,7 +265,8 @@ internal sealed class FieldChecks(
     {
         private IValues Now => form.InRow(new ObjectValue(JsonSerializer.SerializeToElement(row)));
 
-        public Value At(string path) => Now.At(path);
+        public Value At(string path) =>
+            row[path] is { } cell ? Value.From(JsonSerializer.SerializeToElement(cell)) : Now.At(path);
 
         public Text? NameOf(string path) => form.NameOf(path);
 

@@ -11,8 +11,11 @@ namespace Procedures.Steps;
 /// </summary>
 public static class FormReader
 {
-    /// <summary>The most rows of a repeat: the delegates of the largest congress fit.</summary>
-    public const int MostRows = 1_000;
+    /// <summary>The most rows of a repeat: the candidates of a large examination fit.</summary>
+    public const int MostRows = 5_000;
+
+    /// <summary>A number as a form reads it: 72.5, "72,5" or "1.950". Null for anything else.</summary>
+    public static decimal? NumberOf(JsonElement typed) => FieldConversion.NumberOf(typed);
 
     /// <summary>
     /// The normalised data, and what is wrong with it. <paramref name="values"/> is the case as the step sees it; the form's own fields are put in front of it here,
@@ -30,6 +33,7 @@ public static class FormReader
         var errors = ImmutableArray.CreateBuilder<FieldError>();
         var form = new FormValues(step, outcome?.Id, values);
 
+        data = CarriedRows.Restore(step.Fields, data, values, errors);
         // First every value by its type, then the conditions between fields: a field may depend on one that stands below it.
         form.Data = FieldConversion.Group(step.Fields, data, "", errors);
         var check = new FieldChecks(today, directory, Demands(outcome), errors);

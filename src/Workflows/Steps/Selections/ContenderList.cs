@@ -95,16 +95,23 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
         ];
     }
 
-    /// <summary>A choice among the rows of a list has the row's number as its id.</summary>
     public int PlacesOf(Look look, string group)
     {
         if (Places is null)
             return int.MaxValue;
         var places =
-            Places is PathTerm { Path: var path } && RowsOf(path) is not null && int.TryParse(group, out var row)
-                ? Cells(look, path).ElementAtOrDefault(row - 1)
+            Places is PathTerm { Path: var path } && RowsOf(path) is not null && RowOf(look, group) is { } row
+                ? Cells(look, path).ElementAtOrDefault(row)
                 : Places.Of(look.Standing.InRow(new(JsonSerializer.SerializeToElement(new { group }))));
         return Math.Max(0, places?.Whole ?? 0);
+    }
+
+    /// <summary>A choice among the rows of a list has the row's number as its id; a choice from a column has the value.</summary>
+    private int? RowOf(Look look, string group)
+    {
+        if (Group is not null && FieldAt(look, Group)?.OptionsFrom is { } column && RowsOf(column) is not null)
+            return Cells(look, column).Select(cell => cell.Print()).ToList().IndexOf(group);
+        return int.TryParse(group, out var number) ? number - 1 : null;
     }
 
     /// <summary>The drawn field of a column; null when a step has computed it.</summary>

@@ -20,6 +20,12 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
     /// <summary>A rule: the fewest points, without the bonus.</summary>
     public string? Minimum { get; init; }
 
+    /// <summary>A column that tells people of one name apart. Default: the number of the row.</summary>
+    public string? Codes { get; init; }
+
+    /// <summary>The codes of those who have dropped out since the step was last done.</summary>
+    public Term? Without { get; init; }
+
     public override string Kind => "ranking";
     public override bool StandsAlone => true;
     public override bool HasPrivateRecord => true;
@@ -34,6 +40,8 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
             .. Candidates.Uses,
             .. Use.Value("points", Points),
             .. Use.Value("bonus", Bonus),
+            .. Use.Value("codes", Codes),
+            .. Use.Term("without", Without),
             .. Use.Value("tieBreak", TieBreak),
             .. Use.Rule<CountRule>("minimum", Minimum),
         ];
@@ -63,10 +71,9 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
                 new("reserve", RankingKind.Reserve.Label, Shown(qualified.Except(certain).Except(tied))),
                 new(
                     "failed",
-                    new("Không đủ điểm hoặc không có điểm", "Below the minimum, or without points"),
+                    new("Không đủ điểm, vắng hoặc đã thôi", "Below the minimum, absent or dropped out"),
                     [
-                        .. Candidates
-                            .In(look)
+                        .. Contenders(look)
                             .ExceptBy(qualified.Select(one => one.Row), one => one.Row)
                             .Select(one => new OfferedRow(one.Label)),
                     ]
@@ -107,6 +114,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
                     candidates,
                     passed = winners.Select(Recorded),
                     reserve = qualified.Except(winners).Select(Recorded),
+                    droppedOut = DroppedOut(look),
                 }
             ),
         };
@@ -115,6 +123,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
             new
             {
                 number = one.Row + 1,
+                code = one.Code,
                 name = one.Name,
                 groupName = one.Group.Label.Vi,
                 points = one.Merit.Second,
@@ -126,11 +135,13 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
     private Contender[] Qualified(Look look)
     {
         var minimum = Minimum is null ? 0 : look.Rule(Minimum).Count;
+        var droppedOut = DroppedOut(look).ToHashSet();
         var points = Numbers(Points);
         var bonus = Numbers(Bonus);
         var tieBreak = Numbers(TieBreak);
         var scored =
-            from one in Candidates.In(look)
+            from one in Contenders(look)
+            where !droppedOut.Contains(one.Code)
             let own = points.ElementAtOrDefault(one.Row)
             where own >= minimum
             let total = own.Value + (bonus.ElementAtOrDefault(one.Row) ?? 0)
@@ -155,10 +166,38 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
                 ];
     }
 
-    private Shortlist[] Shortlists(Look look, Contender[] qualified) =>
-        [
-            .. qualified
-                .GroupBy(one => one.Group.Id)
-                .Select(group => Shortlist.Of(group, Candidates.PlacesOf(look, group.Key))),
-        ];
+    private IEnumerable<Contender> Contenders(Look look)
+    {
+        var codes = Codes is null ? [] : ContenderList.Cells(look, Codes);
+        return Candidates
+            .In(look)
+            .Select(one =>
+                codes.ElementAtOrDefault(one.Row) is { IsEmpty: false } code ? one with { Code = code.Print() } : one
+            );
+    }
+
+    private string[] DroppedOut(Look look) =>
+        Without is null
+            ? []
+            : [.. LastTime(look, "droppedOut").Union(Without.Of(look.Standing).Items.Select(code => code.Print()))];
+
+    private IEnumerable<string> LastTime(Look look, string path) =>
+        look.Visit(Id) is { Lapsed: false, Record: { } record }
+            ? Value.At(record, path).Items.Select(code => code.Print())
+            : [];
+
+    /// <summary>When somebody has dropped out, the others keep their places: a settled tie is not opened again.</summary>
+    private Shortlist[] Shortlists(Look look, Contender[] qualified)
+    {
+        var placed = DroppedOut(look).Length > 0 ? LastTime(look, "passed.code").ToHashSet() : [];
+        return [.. qualified.GroupBy(one => one.Group.Id).Select(OfGroup)];
+
+        Shortlist OfGroup(IGrouping<string, Contender> group)
+        {
+            var places = Candidates.PlacesOf(look, group.Key);
+            var keeping = group.Where(one => placed.Contains(one.Code)).Take(places).ToArray();
+            var others = Shortlist.Of(group.Except(keeping), places - keeping.Length);
+            return others with { Certain = [.. keeping, .. others.Certain] };
+        }
+    }
 }

@@ -14,6 +14,7 @@ internal static class RankingKind
         Columns =
         [
             new("number", RecordPath.Number, new("Số thứ tự trong danh sách", "Number in the list")),
+            new("code", RecordPath.Text, new("Mã số", "Code")),
             new("name", RecordPath.Text, new("Họ và tên", "Name")),
             new(ContenderList.GroupName, RecordPath.Text, new("Vị trí", "Position")),
             new("points", RecordPath.Number, new("Điểm", "Points")),
@@ -84,6 +85,22 @@ internal static class RankingKind
                 "Chưa cộng điểm ưu tiên",
                 "Without the points of priority"
             ),
+            StepInput.Text(
+                "Codes",
+                InputEditor.Path,
+                "Cột mã số",
+                "Codes",
+                "Ví dụ số báo danh; để trống: số thứ tự của dòng",
+                "Such as the candidate number; empty: the number of the row"
+            ),
+            StepInput.Json(
+                "Without",
+                InputEditor.Term,
+                "Mã số của người đã thôi",
+                "Codes of those who dropped out",
+                "Khi xếp hạng lại, người kế tiếp nhận chỗ của họ",
+                "When the step is done again, the next ones get their places"
+            ),
             .. StepKind.Human,
             StepKind.DrawnOutcomes,
         ],
@@ -100,6 +117,8 @@ internal static class RankingKind
             Bonus = candidates.Column(activity["bonus"].Input),
             TieBreak = candidates.Column(activity["tieBreak"].Input),
             Minimum = activity["minimum"].Input.Text,
+            Codes = candidates.Column(activity["codes"].Input),
+            Without = activity["without"].Input.Term,
         };
         return StepReader.Human(activity, ranking, Kind);
     }

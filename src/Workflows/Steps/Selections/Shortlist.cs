@@ -10,8 +10,10 @@ internal sealed record Contender(int Row, string Name, FieldOption Group)
     /// <summary>The higher one wins. Each later number decides only between equals.</summary>
     public (decimal First, decimal Second, decimal Third) Merit { get; init; }
 
-    /// <summary>Two contenders may have one name, so a choice names the row too.</summary>
-    public string Label => Group.Id == "" ? $"{Row + 1}. {Name}" : $"{Row + 1}. {Name} – {Group.Label.Vi}";
+    /// <summary>Two contenders may have one name. This tells them apart.</summary>
+    public string Code { get; init; } = $"{Row + 1}";
+
+    public string Label => Group.Id == "" ? $"{Code}. {Name}" : $"{Code}. {Name} – {Group.Label.Vi}";
 }
 
 /// <summary>Who gets the places of one group, as far as the numbers say.</summary>

@@ -196,6 +196,8 @@ internal sealed class ContentViews(
             var value = Tell(field, last.Data, last, earlier.Select(round => words.Of(field, round.Data, round)));
             return value.IsNothing ? null : new ContentFieldView(field.Id, type, label, value, [], []);
         }
+        if (field.Private && !PrivateFields.MaySee(context.Viewer.Person, last.Entry.Person, @case))
+            return null;
         var rows = Rows(field, last, earlier.FirstOrDefault(round => round.At(field.Id) is not null));
         var filled = Enumerable
             .Range(0, field.Fields.Length)

@@ -87,6 +87,15 @@ public static class PostedForm
         var rows = new JsonArray();
         // A row carries its read-only columns through the form: nothing else says whom it is about.
         FieldView[] columns = [.. (field.Fields ?? []).Select(column => column with { ReadOnly = false })];
+        if (form[PackedRows.Name(path)] is [{ } packed])
+        {
+            rows = PackedRows.Unpack(packed);
+            foreach (
+                var shown in RowWindow.Numbers(form[PackedRows.Shown(path)].ToString()).Where(row => row < rows.Count)
+            )
+                rows[shown] = ReadRow(columns, form, FieldPath.Row(path, shown));
+            return rows;
+        }
         // one row more than the limit is refused with a sentence
         for (var i = 0; i < Math.Min(count, FormReader.MostRows + 1); i++)
             rows.Add(ReadRow(columns, form, FieldPath.Row(path, i)));

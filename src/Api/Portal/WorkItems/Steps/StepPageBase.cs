@@ -19,6 +19,9 @@ namespace Procedures.Api.Portal.WorkItems.Steps;
 /// </summary>
 public abstract class StepPageBase : PortalPage
 {
+    /// <summary>A value of <see cref="Checked"/>: only the rows of one list are checked.</summary>
+    private const string OnlyRows = "rows";
+
     [Parameter]
     public string Id { get; set; } = "";
 
@@ -43,6 +46,9 @@ public abstract class StepPageBase : PortalPage
 
     [Inject]
     internal Uploads Uploads { get; set; } = default!;
+
+    [Inject]
+    internal RowUploads RowUploads { get; set; } = default!;
 
     [Inject]
     internal ApprovalQueries Approvals { get; set; } = default!;
@@ -92,7 +98,10 @@ public abstract class StepPageBase : PortalPage
         if (PostErrors.Any)
             Errors = PostErrors;
         else if (Checked is not null && !IsPost && View.Mine && await Acts.DraftedAsync(Viewer, key) is { } drafted)
-            Errors = await WrongAsync(drafted, TypedDossier) ?? FormErrors.None;
+            Errors =
+                Checked == OnlyRows
+                    ? await WrongRowsAsync(drafted)
+                    : await WrongAsync(drafted, TypedDossier) ?? FormErrors.None;
         if (ChosenOutcome is null && View is { Outcomes.Count: 1, FindsOutcome: false })
             ChosenOutcome = View.Outcomes[0].Id;
     }
@@ -122,12 +131,32 @@ public abstract class StepPageBase : PortalPage
             return;
         var typed = PostedStep.Read(View, Posted);
         var (data, wrongFiles) = await Uploads.AddAsync(typed.Data, View.Form.Fields, Posted, Viewer, Language);
-        typed = typed with { Data = data };
+        var filled = await RowUploads.ReadAsync(data, View.Form.Fields, Posted, Language);
+        typed = typed with { Data = filled.Data };
+        if (filled.Errors.Any)
+            wrongFiles = filled.Errors with
+            {
+                ByPath = filled
+                    .Errors.ByPath.UnionBy((wrongFiles ?? FormErrors.None).ByPath, error => error.Key)
+                    .ToDictionary(),
+            };
         var act = PostedWord("act") ?? "recheck";
         if (wrongFiles is not null && (await Acts.SaveDraftAsync(Viewer, Key, typed.Draft)).Saved is not null)
         {
             // the files that were good are in the draft now
             Refuse(wrongFiles, form: FormCollection.Empty);
+            return;
+        }
+        // whichever button came with a file, its rows are shown before anything is sent
+        if (filled is { List: { } list, Rows: { } rows })
+        {
+            var report = Addresses.With(
+                Here,
+                ("checked", OnlyRows),
+                ("read", $"{rows.Read}"),
+                ("without", string.Join(',', rows.Missing))
+            );
+            await KeepAsync(typed, RowWindow.Around(list, 0).At($"{report}#top"));
             return;
         }
         switch (act.Split(':'))
@@ -149,14 +178,11 @@ public abstract class StepPageBase : PortalPage
                 else
                     await KeepAsync(typed, Here + "/preview");
                 return;
-            case ["add-row" or "leave-out" or "fill-down", var path, ..]:
-                await KeepAsync(
-                    typed with
-                    {
-                        Data = FormEdits.Pressed(data, PostedWord("act")),
-                    },
-                    $"{Here}#{FieldPath.Id(path)}"
-                );
+            case ["add-row" or "leave-out" or "fill-down" or "show-rows", var path, ..]:
+                await EditRowsAsync(typed, act, path);
+                return;
+            case ["recheck"] when RowWindow.After(Posted, View.Form.Fields, data).List is { } searched:
+                await EditRowsAsync(typed, act, searched);
                 return;
             case ["way", var path, var way]:
                 await KeepAsync(
@@ -185,8 +211,8 @@ public abstract class StepPageBase : PortalPage
                             line.KeptAt
                         )
                     );
-                var filled = await Work.FillByExampleAsync(Viewer, Key, typed.Completion) ?? data;
-                await KeepAsync(typed with { Data = filled, Dossier = papers }, EndOfForm);
+                var example = await Work.FillByExampleAsync(Viewer, Key, typed.Completion) ?? data;
+                await KeepAsync(typed with { Data = example, Dossier = papers }, EndOfForm);
                 return;
             case ["claim"]:
                 await AnswerAsync(await Acts.ClaimAsync(Viewer, Key), typed, $"{Here}?done=claim");
@@ -205,6 +231,32 @@ public abstract class StepPageBase : PortalPage
                 await KeepAsync(typed, EndOfForm);
                 return;
         }
+    }
+
+    private Task EditRowsAsync(PostedStep typed, string act, string path)
+    {
+        var data = FormEdits.Pressed(typed.Data, act);
+        var window = RowWindow.After(Posted, View!.Form.Fields, data);
+        // whoever takes a wrong row out of a long list goes on with the other wrong ones
+        var isCorrecting =
+            Checked is not null && window.List is not null && act.StartsWith("leave-out", StringComparison.Ordinal);
+        var page = isCorrecting ? $"{Here}?checked={OnlyRows}" : Here;
+        return KeepAsync(typed with { Data = data }, window.At($"{page}#{FieldPath.Id(path)}"));
+    }
+
+    /// <summary>What is wrong in the rows of the list that the address names. The rest of the form may still be empty.</summary>
+    private async Task<FormErrors> WrongRowsAsync(CompleteRequest drafted)
+    {
+        if (View is { FindsOutcome: false, Outcomes: [var straight, ..] })
+            drafted = drafted with { Outcome = drafted.Outcome ?? straight.Id };
+        var errors = await WrongAsync(drafted, TypedDossier) ?? FormErrors.None;
+        var inRows = $"{RowWindow.Of(Http.Request.Query).List}[";
+        return new(
+            "",
+            new OrderedDictionary<string, IReadOnlyList<string>>(
+                errors.ByPath.Where(error => error.Key.StartsWith(inRows, StringComparison.Ordinal))
+            )
+        );
     }
 
     /// <summary>Why it could not be sent as it stands; null when it could.</summary>

@@ -1,0 +1,76 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Definitions;
+
+namespace Procedures.Api.Application.WorkItems.RowFiles;
+
+/// <summary>Turns cells into what a user would have typed into a column. What it cannot read stays as text, which the form refuses.</summary>
+internal sealed class ColumnReader(FieldView column, DateOnly today)
+{
+    private const int YearsAhead = 50;
+    private static readonly string[] Yes = ["co", "x", "1", "yes", "y", "true", "dung"];
+    private static readonly string[] No = ["khong", "0", "no", "n", "false", "sai"];
+
+    private readonly ILookup<string, OptionView> options = column.Choices.ToLookup(option =>
+        CellText.Key(option.Label)
+    );
+
+    public JsonNode? Read(Cell cell)
+    {
+        var text = TextOf(cell);
+        if (text is "" or "-" or "–")
+            return null;
+        return column.Type switch
+        {
+            "date" when DayOf(cell) is { } day => Written.Iso(day),
+            "yesNo" when Yes.Contains(CellText.Key(text)) => true,
+            "yesNo" when No.Contains(CellText.Key(text)) => false,
+            "choice" or "member" or "organisation" => Chosen(text),
+            "multiChoice" => Several(text),
+            _ => text,
+        };
+    }
+
+    private DateOnly? DayOf(Cell cell) => DayCells.Read(cell, column.Future ? today.AddYears(YearsAhead) : today);
+
+    private string TextOf(Cell cell) =>
+        cell.Kind switch
+        {
+            // a form would read 7.125 as thousands
+            CellKind.Number => cell.Number.ToString("0.##########", Vietnamese.Culture),
+            CellKind.Day => DayOf(cell) is { } day ? Written.Date(day) : $"{cell.Text}?",
+            CellKind.Text or CellKind.Error or CellKind.Empty => cell.Text.TrimStart('\''),
+        };
+
+    private JsonArray? Several(string text)
+    {
+        if (Find(text) is { } only)
+            return new(only);
+        if (No.Contains(CellText.Key(text)))
+            return null;
+        var parts = text.Split(
+            [";", ", ", "+"],
+            StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries
+        );
+        return new([.. parts.Select(part => JsonValue.Create(Chosen(part)))]);
+    }
+
+    /// <summary>The question mark keeps an unknown "12" from being taken for the member or row of that number.</summary>
+    private string Chosen(string text) => Find(text) ?? (text.Any(char.IsLetter) ? text : $"{text}?");
+
+    /// <summary>Accents and capitals count only between options that differ in nothing else.</summary>
+    private string? Find(string text)
+    {
+        if (
+            decimal.TryParse(text.Replace('.', ','), NumberStyles.AllowDecimalPoint, Vietnamese.Culture, out var number)
+            && !options.Contains(CellText.Key(text))
+        )
+            text = Value.Of(number).Print();
+        var alike = options[CellText.Key(text)].ToArray();
+        if (alike.Length > 1)
+            alike = [.. alike.Where(option => option.Label.Equals(text, StringComparison.OrdinalIgnoreCase))];
+        return alike is [var only] ? only.Id : null;
+    }
+}

@@ -1,0 +1,85 @@
+using System.Text.Json;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.WorkItems.RowFiles;
+
+/// <summary>Saves the rows of an open form as a workbook that <see cref="RowImport"/> reads again.</summary>
+public sealed class RowExport(CaseStore cases, TakenLists lists)
+{
+    private static readonly Text HeaderOnly = new(
+        "Hồ sơ hạn chế: tệp chỉ có tên các cột.",
+        "A restricted case: the file has only the header."
+    );
+
+    /// <returns>the name of the file, or why there is none</returns>
+    public async Task<(string? Name, Refusal? Refusal)> WriteAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        FieldView repeat,
+        Language language,
+        Stream to
+    )
+    {
+        if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found)
+            return (null, Refusals.NotFound);
+        var step = found.Case.Drawing.Step(found.Item.Step);
+        FieldView[] columns = [.. repeat.Fields!.Where(column => !column.IsComputed)];
+        SheetColumn[] header = [.. columns.Select(column => new SheetColumn(column.Label, Width: 24))];
+        // what only a circle may know leaves in no list, and leaves no trace in the audit log
+        if (found.State.Class.IsNeedToKnow() || step.Class.IsNeedToKnow())
+        {
+            using var empty = new SheetWriter(to, repeat.Label, header, HeaderOnly.In(language));
+            return ("mau.xlsx", null);
+        }
+
+        var rows = repeat.Value is { } value ? Value.From(value).Items.OfType<ObjectValue>() : [];
+        var cells = rows.Select(row => columns.Select(column => CellOf(column, row.Json, language)).ToArray());
+        var taken = new TakenList(new(found.State.Number), header, cells.ToAsyncEnumerable())
+        {
+            Title = new(repeat.Label),
+            IsOfPeople = repeat.Private || columns.Any(column => column.Private || column.Type == "member"),
+        };
+        return await lists.WriteAsync(
+            viewer,
+            new FormRows(taken),
+            taken,
+            step.Label.Vi,
+            language,
+            to,
+            CancellationToken.None
+        );
+    }
+
+    private static SheetValue CellOf(FieldView column, JsonElement row, Language language)
+    {
+        if (FieldViews.At(row, column.Id) is not { } cell)
+            return default;
+        if (column.Type == "number" && FormReader.NumberOf(cell) is { } number)
+            return (decimal?)number;
+        if (column.Type == "date" && Value.From(cell).Day is { } day)
+            return (DateOnly?)day;
+        return CellWords.Of(column, cell, language);
+    }
+
+    private sealed class FormRows(TakenList taken) : ITakenList
+    {
+        public string Id => "form-rows";
+        public Text Lines => new("dòng", "rows");
+        public Text Name => new("danh sách trong biểu mẫu", "list of a form");
+
+        public ValueTask<TakenList?> OpenAsync(
+            Viewer viewer,
+            ListFilter filter,
+            Language language,
+            CancellationToken cancel
+        ) => new(taken);
+    }
+}

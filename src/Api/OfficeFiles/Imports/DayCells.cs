@@ -1,0 +1,22 @@
+using Procedures.Organisations;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>Reads a column in which every cell is one whole day.</summary>
+public static class DayCells
+{
+    /// <summary>Null for anything else, such as a year alone.</summary>
+    /// <param name="latest">a year of two figures that would be later means 19…</param>
+    public static DateOnly? Read(Cell cell, DateOnly latest)
+    {
+        if (cell.Kind == CellKind.Day)
+            return Days.OfNumber(cell.Number, cell.Shown) is { Part: KnownPart.Day } counted ? counted.First : null;
+        return Days.Of(cell.Text, latest) is [{ Part: KnownPart.Day } typed] ? typed.First : null;
+    }
+
+    /// <summary>The index of a cell that has the month first, unless another one surely has the day first; else -1.</summary>
+    public static int FindMonthFirst(Cell[] column, DateOnly latest) =>
+        column.Any(cell => Days.IsInFigures(cell.Text) && Read(cell, latest) is { Day: > 12 })
+            ? -1
+            : Array.FindIndex(column, cell => Days.MonthFirst(cell.Text, latest) is not null);
+}

@@ -1,0 +1,137 @@
+using System.Xml;
+using Procedures.Api.OfficeFiles.Csv;
+using Procedures.Running;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>The rows of a file under a header that has given labels, in any order.</summary>
+public sealed class LabelledTable
+{
+    private readonly Letters letters;
+    private readonly BookRow header;
+
+    /// <summary>For each label, the columns that have it.</summary>
+    private readonly int[][] columns;
+    private readonly List<BookRow> rows = [];
+
+    private LabelledTable(BookRow header, Letters letters, IReadOnlyList<string> labels)
+    {
+        this.header = header;
+        this.letters = letters;
+        var wanted = labels.Select(CellText.Key).ToArray();
+        var titled = Enumerable.Range(0, header.Width).ToLookup(column => TitleKey(TextOf(header[column]), wanted));
+        columns = [.. wanted.Select(key => titled[key].ToArray())];
+    }
+
+    /// <summary>The numbers that the rows have in the file.</summary>
+    public IEnumerable<int> RowNumbers => rows.Select(row => row.Number);
+
+    private IEnumerable<int> Found => columns.SelectMany(found => found.Take(1));
+
+    /// <summary>The cells under the label of that index, with clean text. Null: the file has no such column.</summary>
+    public Cell[]? Column(int label) =>
+        columns[label] is [var column] ? [.. rows.Select(row => row[column] with { Raw = TextOf(row[column]) })] : null;
+
+    /// <summary>The table, or the reason why the file cannot be used.</summary>
+    public static (LabelledTable? Table, Refusal? Refusal) Read(string path, IReadOnlyList<string> labels, int mostRows)
+    {
+        try
+        {
+            var book = FileKinds.Open(path, "");
+            var (sheet, table) = Find(book, labels);
+            table.ReadRows(book, sheet, mostRows);
+            return (table, null);
+        }
+        catch (UnreadableException unreadable)
+        {
+            return (null, unreadable.Refusal);
+        }
+        catch (Exception damaged) when (damaged is XmlException or InvalidDataException or EndOfStreamException)
+        {
+            return (null, ReadRefusals.Damaged);
+        }
+    }
+
+    private static (int Sheet, LabelledTable Table) Find(Book book, IReadOnlyList<string> labels)
+    {
+        var headers =
+            from sheet in Enumerable.Range(0, book.Sheets.Count)
+            where !book.Sheets[sheet].Hidden
+            from row in book.Rows(sheet).Take(Headers.SearchedRows)
+            from letters in Enum.GetValues<Letters>()
+            select (Sheet: sheet, Table: new LabelledTable(row.Copy(), letters, labels));
+        var best = headers.GroupBy(header => header.Table.Found.Count()).MaxBy(alike => alike.Key);
+        if (best is null || best.Key < Math.Min(2, labels.Count))
+            throw Unreadable(
+                $"Không thấy dòng tiêu đề có các cột: {string.Join("; ", labels)}.",
+                $"No header row has the columns: {string.Join("; ", labels)}."
+            );
+        if (best.DistinctBy(header => header.Sheet).Count() > 1)
+            throw Unreadable(
+                "Nhiều trang tính có danh sách này. Đề nghị chỉ để một trang.",
+                "Several sheets have this list. Keep only one."
+            );
+        var twice = Array.FindIndex(best.First().Table.columns, found => found.Length > 1);
+        if (twice >= 0)
+            throw Unreadable(
+                $"Tệp có hai cột “{labels[twice]}”. Đề nghị chỉ để một cột.",
+                $"The file has two columns “{labels[twice]}”. Keep only one."
+            );
+        return best.First();
+    }
+
+    private void ReadRows(Book book, int sheet, int mostRows)
+    {
+        var titles = new List<string>();
+        foreach (var row in book.Rows(sheet))
+        {
+            if (row.Number < header.Number)
+                titles.AddRange(Enumerable.Range(0, row.Width).Select(column => TextOf(row[column])));
+            else if (HasValues(row))
+                rows.Add(row.Copy());
+            if (rows.Count > mostRows)
+                throw Unreadable($"Tệp có hơn {mostRows} dòng.", $"The file has more than {mostRows} rows.");
+        }
+        if (TitleRows.IsSecret([.. titles, book.PageHeader(sheet)]))
+            throw new UnreadableException(ReadRefusals.Secret);
+        if (rows.Count == 0)
+            throw Unreadable("Tệp không có dòng nào dưới dòng tiêu đề.", "The file has no row below its header.");
+        // between commas, 72,5 without quotes would be read as 72
+        if (book is DelimitedBook && rows.Find(row => row.Width > header.Width) is { } wide)
+            throw Unreadable(
+                $"Dòng {wide.Number} của tệp có nhiều ô hơn dòng tiêu đề. Đề nghị xem lại dấu phẩy, hoặc lưu thành .xlsx.",
+                $"Row {wide.Number} of the file has more cells than the header. Check its commas, or save it as .xlsx."
+            );
+        FillMerged(book.Merges(sheet));
+    }
+
+    /// <summary>A printed list repeats its header on every page.</summary>
+    private bool HasValues(BookRow row) =>
+        Found.Any(column => TextOf(row[column]).Length > 0)
+        && Found.Any(column => row[column].Text != header[column].Text);
+
+    /// <summary>A cell that spans several rows holds for each of them.</summary>
+    private void FillMerged(IReadOnlyList<Merge> merges)
+    {
+        var starts = merges.ToLookup(merge => (merge.Row, merge.Column), merge => merge.LastRow);
+        foreach (var column in Found)
+        {
+            var lastRow = 0;
+            foreach (var (index, row) in rows.Index())
+            {
+                if (row.Number <= lastRow)
+                    row.Set(column, rows[index - 1][column]);
+                else
+                    lastRow = starts[(row.Number, column)].FirstOrDefault();
+            }
+        }
+    }
+
+    private string TextOf(Cell cell) => CellText.Clean(OldFonts.Decode(cell.Text, letters));
+
+    /// <summary>A title may add a note to its label: "Ngày sinh (ngày/tháng/năm)".</summary>
+    private static string TitleKey(string title, string[] wanted) =>
+        CellText.Key(wanted.Contains(CellText.Key(title)) ? title : title.Split('(')[0]);
+
+    private static UnreadableException Unreadable(string vi, string en) => new(new Refusal("unusable-table", vi, en));
+}

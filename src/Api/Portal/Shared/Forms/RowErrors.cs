@@ -1,0 +1,45 @@
+using System.Text.Json;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.WorkItems.RowFiles;
+
+namespace Procedures.Api.Portal.Shared.Forms;
+
+/// <summary>The errors in the rows of a list.</summary>
+internal static class RowErrors
+{
+    /// <summary>The rows that have errors, from the top.</summary>
+    public static int[] RowsOf(FormErrors errors, string list) =>
+        [.. errors.ByPath.Keys.Select(path => RowAt(path, list)).OfType<int>().Distinct().Order()];
+
+    /// <summary>For the summary: each error names its row. Of a long list, only the rows on the page are told.</summary>
+    public static FormErrors Named(FormErrors errors, IEnumerable<FieldView> fields, Language language) =>
+        fields
+            .Where(field => RowUploads.Fits(field) || RowWindow.IsLong(field))
+            .Aggregate(errors, (named, list) => Named(named, list, language));
+
+    private static FormErrors Named(FormErrors errors, FieldView list, Language language)
+    {
+        if (list.Value is not { ValueKind: JsonValueKind.Array } rows || rows.GetArrayLength() < 2)
+            return errors;
+        var untold = RowWindow.IsLong(list) ? RowsOf(errors, list.Id).Skip(RowWindow.Size).ToHashSet() : [];
+        var byPath = new OrderedDictionary<string, IReadOnlyList<string>>();
+        foreach (var (path, sentences) in errors.ByPath)
+        {
+            if (RowAt(path, list.Id) is not { } row)
+                byPath[path] = sentences;
+            else if (!untold.Contains(row))
+                byPath[path] = [.. sentences.Select(sentence => $"{NameOf(rows, row).In(language)} – {sentence}")];
+        }
+        var named = errors with { ByPath = byPath };
+        var more = new Text($"Còn {untold.Count} dòng khác cần sửa.", $"{untold.Count} more rows need correcting.");
+        return untold.Count == 0 ? named : named.With(list.Id, more.In(language));
+    }
+
+    private static Text NameOf(JsonElement rows, int row) =>
+        JsonWords.Property(rows.EnumerateArray().ElementAtOrDefault(row), RowImport.FileRow) is { } inFile
+            ? new($"Dòng {row + 1} (dòng {inFile} của tệp)", $"Row {row + 1} (row {inFile} of the file)")
+            : new($"Dòng {row + 1}", $"Row {row + 1}");
+
+    private static int? RowAt(string path, string list) =>
+        FieldPath.Parts(path).ToArray() is [string field, int row, ..] && field == list ? row : null;
+}

@@ -1,0 +1,65 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.WorkItems.RowFiles;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Portal.Shared.Forms;
+
+/// <summary>The files that come with a form to fill its lists. They are read and not kept.</summary>
+internal sealed class RowUploads(CaseClock clock)
+{
+    private const int FewRows = 10;
+
+    /// <summary>A form after its files were read.</summary>
+    /// <param name="List">the last list that got a file; null: none did</param>
+    internal sealed record Filled(JsonElement Data, FormErrors Errors, string? List = null, ImportedRows? Rows = null);
+
+    public static string File(string path) => "rows-file." + path;
+
+    public static string Replaces(string path) => "rows-replace." + path;
+
+    /// <summary>A table that may grow long, and whose columns can all be written in words.</summary>
+    public static bool Fits(FieldView field) =>
+        field is { ReadOnly: false, Ballot: null, Fields: { Count: > 1 } columns, MaxItems: null or > FewRows }
+        && columns.All(column =>
+            column.ReadOnly
+            || column.Type switch
+            {
+                "file" or "repeat" or "scores" => false,
+                "member" or "organisation" => column.Options is { Count: > 0 },
+                _ => true,
+            }
+        );
+
+    public async Task<Filled> ReadAsync(
+        JsonElement data,
+        IEnumerable<FieldView> fields,
+        IFormCollection form,
+        Language language
+    )
+    {
+        var filled = new Filled(data, FormErrors.None);
+        foreach (var list in fields.Where(Fits))
+        {
+            var (rows, refusal) = await ReadAsync(data, list, form);
+            if (refusal is not null)
+                filled = filled with { Errors = filled.Errors.With(list.Id, refusal.In(language)) };
+            if (rows is not null)
+                filled = new(FormEdits.Put(filled.Data, list.Id, rows.Rows), filled.Errors, list.Id, rows);
+        }
+        return filled;
+    }
+
+    private async Task<(ImportedRows?, Text?)> ReadAsync(JsonElement data, FieldView list, IFormCollection form)
+    {
+        if (form.Files.GetFile(File(list.Id)) is not { } file)
+            return (null, form["act"] == $"read-rows:{list.Id}" ? new("Đề nghị chọn tệp.", "Choose a file.") : null);
+        var present =
+            JsonWords.Property(data, list.Id) is { } rows && !form.ContainsKey(Replaces(list.Id))
+                ? JsonArray.Create(rows)!
+                : [];
+        await using var content = file.OpenReadStream();
+        return await RowImport.ReadAsync(list, present, content, clock.Today);
+    }
+}

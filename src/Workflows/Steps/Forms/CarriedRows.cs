@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Definitions;
+
+namespace Procedures.Steps;
+
+/// <summary>
+/// A prefilled repeat with a read-only unique column carries a list from step to step. The case says which rows it
+/// has and what their read-only columns hold. The user fills in the other columns.
+/// </summary>
+internal static class CarriedRows
+{
+    /// <summary>Null: the field carries no list.</summary>
+    public static Field? KeyOf(Field repeat) =>
+        repeat is { Prefill: not null, ReadOnly: false }
+            ? repeat.Fields.FirstOrDefault(column => column is { Unique: true, ReadOnly: true })
+            : null;
+
+    /// <summary>The form in which each carried list has the rows of the case, with what was typed into them.</summary>
+    /// <param name="errors">gets the typed rows that belong to no row of the case; null: they are dropped</param>
+    public static JsonElement Restore(
+        ImmutableArray<Field> fields,
+        JsonElement data,
+        IValues values,
+        ImmutableArray<FieldError>.Builder? errors = null
+    )
+    {
+        var lists = fields.Where(field => KeyOf(field) is not null).ToArray();
+        if (lists.Length == 0)
+            return data;
+        var form = new Dictionary<string, JsonElement>();
+        foreach (var property in data.ValueKind == JsonValueKind.Object ? data.EnumerateObject() : [])
+            form[property.Name] = property.Value;
+        foreach (var list in lists)
+            form[list.Id] = Rows(list, Value.At(data, list.Id), values, errors);
+        return JsonSerializer.SerializeToElement(form);
+    }
+
+    private static JsonElement Rows(Field list, Value typed, IValues values, ImmutableArray<FieldError>.Builder? errors)
+    {
+        var key = KeyOf(list)!;
+        var given = list.Prefill!.Of(values).Items.Select(Condition.Row).ToArray();
+        var known = given.Select(KeyIn).ToHashSet();
+        var answers = new Dictionary<string, ObjectValue>();
+        foreach (var (index, row) in typed.Items.Select(Condition.Row).Index())
+        {
+            if (!known.Contains(KeyIn(row)) || !answers.TryAdd(KeyIn(row), row))
+                errors?.Add(
+                    new(
+                        list.Id,
+                        new(
+                            $"Dòng {index + 1}: “{key.Label.Vi}” bị trùng hoặc không có trong danh sách.",
+                            $"Row {index + 1}: “{key.Label.En}” is repeated, or is not on the list."
+                        )
+                    )
+                );
+        }
+        return JsonSerializer.SerializeToElement(
+            given.Select(row => Row(list, row, answers.GetValueOrDefault(KeyIn(row), row)))
+        );
+
+        string KeyIn(ObjectValue row) => RowKeys.Of(Value.At(row.Json, key.Id).ToJson()?.ToString());
+    }
+
+    private static Dictionary<string, JsonElement> Row(Field list, ObjectValue given, ObjectValue typed)
+    {
+        var row = new Dictionary<string, JsonElement>();
+        foreach (var column in list.Fields)
+        {
+            if ((column.ReadOnly ? given : typed).Json.TryGetProperty(column.Id, out var cell))
+                row[column.Id] = cell;
+        }
+        return row;
+    }
+}

@@ -1,0 +1,118 @@
+using System.Text;
+using Microsoft.Playwright;
+using Procedures.Tests;
+
+namespace Procedures.Journeys.Portal;
+
+/// <summary>Sixty people apply for one place. A re-marking changes who gets it.</summary>
+[Trait("needs", "browser"), Trait("run", "all")]
+public sealed class ExaminationJourney(Browser browser)
+{
+    private const string Officer = "chuyenvien.tinh";
+    private static readonly int[] Numbers = [.. Enumerable.Range(1, 60)];
+
+    [Theory, InlineData(360), InlineData(1280)]
+    public async Task A_re_marked_paper_wins_the_place(int width)
+    {
+        await using var app = await DemoApp.StartAsync();
+        using var onlooker = new Onlooker(app.Url, Officer);
+        var official = await Official.AtAsync(browser, app.Url, width);
+        official.Watcher = Officer;
+        var page = official.Page;
+        await official.SignInAsync(Officer);
+        await page.GotoAsync("/cases/start/recruitment");
+        await official.PressAsync("Lập hồ sơ");
+        var id = await page.StartedCaseAsync();
+        await official.CarryAsync(id, until: "applications");
+        await onlooker.MoveToAsync("2026-02-05");
+
+        await official.OpenAsync(await official.ItemAsync(id));
+        await ReadAsync(
+            official,
+            "Số báo danh;Họ và tên;Ngày sinh;Số định danh;Vị trí dự tuyển;Ngày nộp phiếu;Điểm ưu tiên",
+            Numbers
+                .Append(7)
+                .Select(number =>
+                    $"TS{number};Nguyễn Thị Mẫu {number};10/3/1998;0641980000{number:00};Chuyên viên Văn phòng;20/1/2026;{(number == 42 ? "5" : "")}"
+                )
+        );
+        await SeeAsync("duplicate", "Dòng 61 (dòng 62 của tệp) – Số báo danh: trùng với dòng 7.");
+        await page.LeaveAsync(() => page.GetByRole(AriaRole.Button, new() { Name = "Bỏ dòng này" }).ClickAsync());
+        await official.ChooseFirstOutcomeAsync();
+        await official.SendAsync();
+        await official.CarryAsync(id, until: "round-two");
+
+        await official.OpenAsync(await official.ItemAsync(id));
+        await ReadAsync(
+            official,
+            "Số báo danh;Điểm viết",
+            Numbers.Select(number => $"TS{number};{(number == 3 ? "77,5" : "72,5")}")
+        );
+        await SeeAsync("points", "Đã đọc 60 dòng");
+        await OpenFileBoxAsync(page);
+        var saved = await page.RunAndWaitForDownloadAsync(() => page.GetByText("Tải bảng về để điền").ClickAsync());
+        saved.SuggestedFilename.ShouldStartWith("diem-vong-2");
+        await official.SendAsync();
+        await onlooker.MoveToAsync("2026-02-23");
+
+        await official.OpenAsync(await official.ItemAsync(id));
+        await page.GetByLabel("Tìm trong danh sách").FillAsync("mau 42");
+        await page.LeaveAsync(() => page.Keyboard.PressAsync("Enter"));
+        await page.GetByLabel("Ngày nhận đơn").FillAsync("21/02/2026");
+        await page.GetByLabel("Điểm viết chấm lại").FillAsync("73");
+        await page.GetByLabel("Có thay đổi điểm").CheckAsync();
+        await official.SendAsync();
+        await SeeAsync("remark", "Chỉ nhận đơn phúc khảo đến hết ngày 20/02/2026.");
+        await page.GetByLabel("Ngày nhận đơn").FillAsync("20/02/2026");
+        await official.SendAsync();
+
+        await official.OpenAsync(await official.ItemAsync(id));
+        await page.GetByText("Người được chọn: 1").ClickAsync();
+        await SeeAsync("ranking", "73 + 5 = 78");
+        await official.CarryAsync(id, until: "hiring");
+        await official.OpenAsync(await official.ItemAsync(id));
+        await SeeAsync("hiring", "Họ và tên: Nguyễn Thị Mẫu 42");
+        await official.CarryAsync(id);
+        await SeeAsync("end", "Đã tuyển xong");
+
+        async Task SeeAsync(string picture, string words)
+        {
+            await Assertions.Expect(page.Locator("main")).ToContainTextAsync(words);
+            await page.ScreenshotAsync(
+                new()
+                {
+                    FullPage = true,
+                    Path = Path.Combine(
+                        Repository.Root,
+                        "artifacts",
+                        "screenshots",
+                        $"examination-{picture}-{width}.png"
+                    ),
+                }
+            );
+            await page.ShouldFitItsWidthAsync();
+            await page.ShouldBeAccessibleAsync();
+        }
+    }
+
+    private static async Task OpenFileBoxAsync(IPage page)
+    {
+        if (!await page.GetByLabel("Tệp Excel hoặc CSV").IsVisibleAsync())
+            await page.GetByText("Nhập từ tệp Excel").ClickAsync();
+    }
+
+    private static async Task ReadAsync(Official official, string header, IEnumerable<string> rows)
+    {
+        var page = official.Page;
+        await official.ToLastPartAsync();
+        await OpenFileBoxAsync(page);
+        var file = new FilePayload
+        {
+            Name = "danh-sach.csv",
+            MimeType = "text/csv",
+            Buffer = Encoding.UTF8.GetBytes(string.Join('\n', rows.Prepend(header))),
+        };
+        await page.GetByLabel("Tệp Excel hoặc CSV").SetInputFilesAsync(file);
+        await page.LeaveAsync(() => page.GetByText("Đọc tệp").ClickAsync());
+    }
+}
