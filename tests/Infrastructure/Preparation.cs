@@ -37,10 +37,11 @@ internal sealed class Preparation(IServiceProvider services)
         string procedure,
         PersonId by,
         OrganisationId at,
-        SubjectRequest? about = null
+        SubjectRequest? about = null,
+        JsonElement? data = null
     )
     {
-        var opened = await Get<CaseCommands>().OpenAsync(Viewer(by), new(procedure, at.Value, about, null));
+        var opened = await Get<CaseCommands>().OpenAsync(Viewer(by), new(procedure, at.Value, about, data));
         // the calendar may have opened it already
         if (opened.Other is { } existing)
             return await WorkInAsync(existing);

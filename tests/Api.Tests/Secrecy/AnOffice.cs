@@ -52,7 +52,8 @@ internal sealed class AnOffice : IAsyncDisposable
     private const string Typed = "Kín " + Kept;
 
     private bool hasSecret,
-        hasCase;
+        hasCase,
+        isOfPersonnel;
 
     private sealed class Quiet : AHost
     {
@@ -87,9 +88,15 @@ internal sealed class AnOffice : IAsyncDisposable
     public Task SettleAsync() => Host.Factory.Services.GetRequiredService<Launching>().RunAsync();
 
     /// <param name="wholeCase">what is secret is a case, not a step of one</param>
-    public static async Task<AnOffice> OpenAsync(bool withSecret, bool wholeCase = false)
+    /// <param name="personnel">the secret cases are a plan and an appointment</param>
+    public static async Task<AnOffice> OpenAsync(bool withSecret, bool wholeCase = false, bool personnel = false)
     {
-        var office = new AnOffice { hasSecret = withSecret && !wholeCase, hasCase = withSecret && wholeCase };
+        var office = new AnOffice
+        {
+            hasSecret = withSecret && !wholeCase,
+            hasCase = withSecret && wholeCase,
+            isOfPersonnel = personnel,
+        };
         await office.Host.InitializeAsync();
         // Sign-ins take numbers of the audit log. Those who do the secret work sign in at both offices.
         await office.Host.AsAsync(office.Host.UserWith(Roles.InspectionOfficer, DemoProvince.MainCommittee.Value));
@@ -178,7 +185,14 @@ internal sealed class AnOffice : IAsyncDisposable
             ("the cell's secretary", Host.Secretary, null),
             ("an administrator", Host.UserWith(Roles.Administrator), null),
         ];
-        if (wholeCase)
+        if (isOfPersonnel)
+            outsiders =
+            [
+                .. outsiders,
+                ("the commune's inspector", Host.UserWith(Roles.InspectionHead, DemoProvince.Commune.Value), null),
+                ("the commune's clerk", Host.UserWith(Roles.Clerk, DemoProvince.Commune.Value), null),
+            ];
+        else if (wholeCase)
             outsiders =
             [
                 .. outsiders,
@@ -203,9 +217,7 @@ internal sealed class AnOffice : IAsyncDisposable
         scenes.Add(await SittingAsync(plain, concerned));
         if (wholeCase)
         {
-            var (open, past) = hasCase
-                ? (await ReviewAsync(concerned, ends: false), await ReviewAsync(Somebody, ends: true))
-                : (Nowhere(), Nowhere());
+            var (open, past) = await SecretCasesAsync(concerned);
             Past = Past with
             {
                 SecretCase = past.SecretCase,
@@ -271,7 +283,7 @@ internal sealed class AnOffice : IAsyncDisposable
             praised
         );
         var sitting = await prepare.SittingAsync(committee, [vote], Bodies.FullCommittee);
-        if (hasCase)
+        if (hasCase && !isOfPersonnel)
         {
             var inspector = prepare.Holder(restricted.Holder, committee);
             var secret = await prepare.OpenAboutAsync(restricted.Id, inspector, DemoProvince.MainCell, concerned);
@@ -316,6 +328,19 @@ internal sealed class AnOffice : IAsyncDisposable
     /// <summary>The head lays a case to rest, with a reason that is nobody else's business.</summary>
     public async Task<Guid> RestAsync() =>
         (await BeginAsync(await Host.AsAsync(Host.Secretary), "Người tạm dừng", outcome: "rest")).Case;
+
+    private async Task<(Scene Open, Scene Past)> SecretCasesAsync(int concerned)
+    {
+        if (isOfPersonnel)
+            await PersonnelScenes.SwitchOnAsync(Host);
+        if (isOfPersonnel && !hasCase)
+            await PersonnelScenes.IssueOtherPapersAsync(Host.Factory.Services);
+        if (!hasCase)
+            return (Nowhere(), Nowhere());
+        return isOfPersonnel
+            ? await PersonnelScenes.AddAsync(Host.Factory.Services, concerned)
+            : (await ReviewAsync(concerned, ends: false), await ReviewAsync(Somebody, ends: true));
+    }
 
     private static Scene Nowhere() => new(default, 0, 0) { SecretCase = Guid.CreateVersion7() };
 

@@ -42,6 +42,16 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         await EndAsync(told, calls);
     }
 
+    [Fact, Trait("run", "all")]
+    public async Task Every_page_and_every_route_answers_an_outsider_as_if_there_were_no_plan_and_no_appointment()
+    {
+        await using var offices = await Two.OpenAsync(wholeCase: true, personnel: true);
+
+        var (told, calls) = await WalkAsync(offices);
+
+        await EndAsync(told, calls);
+    }
+
     [Fact]
     public async Task An_administrator_does_every_act_that_he_is_offered_and_knows_no_more_than_before()
     {
@@ -116,11 +126,11 @@ public sealed class OutsiderTests(ITestOutputHelper output)
 
     private sealed record Two(AnOffice With, AnOffice Without) : IAsyncDisposable
     {
-        public static async Task<Two> OpenAsync(bool wholeCase)
+        public static async Task<Two> OpenAsync(bool wholeCase, bool personnel = false)
         {
             var offices = await Task.WhenAll(
-                Task.Run(() => AnOffice.OpenAsync(withSecret: true, wholeCase)),
-                Task.Run(() => AnOffice.OpenAsync(withSecret: false, wholeCase))
+                Task.Run(() => AnOffice.OpenAsync(withSecret: true, wholeCase, personnel)),
+                Task.Run(() => AnOffice.OpenAsync(withSecret: false, wholeCase, personnel))
             );
             return new(offices[0], offices[1]);
         }

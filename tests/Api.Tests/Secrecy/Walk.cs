@@ -305,6 +305,7 @@ internal sealed partial class Walk
                     ("activity-executions", "id") => $"{scene.CaseOf(names)}.{scene.SecretToken}.0",
                     ("files", "id") => office.SecretFile,
                     ("members", "id") or ("users", "person") => Number(office.Somebody),
+                    ("units", "id") when names != Names.Known => $"{DemoProvince.Commune}",
                     ("organisations" or "paper-books" or "units", "id" or "organisation") => Number(office.Host.Cell),
                     (
                         "procedures"
