@@ -282,8 +282,11 @@ public sealed class PeriodOpenings(
         {
             if (result is RunResult.Done)
                 opened++;
-            // somebody else was quicker: that is as it should be
-            else if (result is RunResult.Refused { Other: null } refused)
+            // the case may exist already, and a need-to-know one is then refused without its id
+            else if (
+                result is RunResult.Refused { Other: null } refused
+                && refused.Refusal.Code != Refusal.SpeakFirst.Code
+            )
                 log.LogWarning(
                     "No case of {Procedure} was opened for {Subject} in organisation {Organisation}: {Reason}",
                     definition.Id,
