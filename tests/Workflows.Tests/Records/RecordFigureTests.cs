@@ -34,8 +34,8 @@ public sealed class RecordFigureTests
         Share(Count("plan", RecordMeasure.Young)).ShouldBe("5/21 23,80 %");
         Count("plan", RecordMeasure.Holders).Parts.Select(part => part.Count.Number).ShouldBe([1, 21]);
         var vacant = Count("plan", RecordMeasure.Vacant).Missing.Select(title => title.Vi).ToArray();
-        vacant.ShouldContain("Phó bí thư");
-        vacant.ShouldNotContain("Bí thư");
+        vacant.ShouldContain("Phó bí thư thường trực");
+        vacant.Length.ShouldBe(6, "two of eight titles have somebody");
     }
 
     [Fact]
