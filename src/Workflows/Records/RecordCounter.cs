@@ -37,7 +37,8 @@ public sealed class RecordCounter(
         var begun = records.Where(kept => isMeant(kept) && period.Covers(kept.Record.From));
         var inForce = records.Where(kept => isMeant(kept) && kept.IsInForce(Day));
         var last = KeptRecord.WithoutFollower(records, kind).Where(kept => isMeant(kept) && !kept.IsOfFormerMember);
-        var amount = CountOf(figure.Rule);
+        // an office may name any count rule, also one that leads out of the calendar
+        var amount = Math.Min(CountOf(figure.Rule), Day.Year - 1);
         return figure.Measure switch
         {
             RecordMeasure.Begun => Listed(begun),
