@@ -95,25 +95,25 @@ internal sealed class Host : IAsyncDisposable
         var members = allMembers
             ? province.Members()
             : province.Members().Where(member => holders.Contains(member.Person)).Concat(beside ?? []);
-        await Get<BulkRegister>().WriteAsync(RegisterOf(() => members));
+        await Get<BulkRegister>().WriteAsync(RegisterOf(province, () => members));
         await Get<DefinitionStore>().ImportAsync(await File.ReadAllTextAsync(ApprovalWork.File), publish: true);
     }
 
     /// <summary>The province's organisations, posts and accounts, with these members.</summary>
-    public static RegisterSeed RegisterOf(Func<IEnumerable<MemberRow>> members)
+    public static RegisterSeed RegisterOf(DemoProvince province, Func<IEnumerable<MemberRow>> members)
     {
         var password = PasswordHashes.Hash(DemoAccount.Password);
-        var accounts = Province.Accounts.Select(account => new AccountSeed(
+        var accounts = province.Accounts.Select(account => new AccountSeed(
             account.UserName,
             password,
             account.Person,
             account.Email
         ));
         return new(
-            Province.Organisations,
-            Province.Positions,
-            Province.Absences,
-            Province.BodyMembers,
+            province.Organisations,
+            province.Positions,
+            province.Absences,
+            province.BodyMembers,
             members,
             [.. accounts],
             DemoProvince.Start

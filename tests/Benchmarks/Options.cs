@@ -8,9 +8,18 @@ namespace Procedures.Benchmarks;
 internal sealed record Options(string Measure, int? Cases, double Seconds, bool Sqlite, bool Postgres)
 {
     public const string Usage =
-        "dotnet run -c Release --project tests/Benchmarks -- [steps|parts|pages|every-page|members|board|forms|sheets|open|campaign|rating|deadlines|morning|routing|start|mail|seed|import|size|lists|all] [--cases N] [--seconds S] [--sqlite|--postgres] [--keep FOLDER] [--only REGEX] [--program FOLDER]";
+        "dotnet run -c Release --project tests/Benchmarks -- [steps|hour|tenfold|parts|pages|every-page|members|board|forms|sheets|open|campaign|rating|deadlines|morning|routing|start|mail|seed|import|size|lists|all] [--cases N] [--seconds S] [--sqlite|--postgres] [--keep FOLDER] [--only REGEX] [--program FOLDER] [--before FOLDER] [--server CONNECTION] [--rate N]";
 
-    /// <summary>Where "every-page" keeps its SQLite files from one run to the next.</summary>
+    /// <summary>A running PostgreSQL on this machine. It keeps the prepared databases from one run to the next.</summary>
+    public string? Server { get; init; }
+
+    /// <summary>An earlier build of the product, which "hour" measures in the same run.</summary>
+    public string? EarlierProgramFolder { get; init; }
+
+    /// <summary>"hour" tries this rate alone, for a profiler to watch.</summary>
+    public int? Rate { get; init; }
+
+    /// <summary>Keeps the prepared SQLite files from one run to the next.</summary>
     public string? KeptFolder { get; init; }
 
     /// <summary>"every-page" visits only the addresses that match.</summary>
@@ -30,6 +39,9 @@ internal sealed record Options(string Measure, int? Cases, double Seconds, bool 
                 "--seconds" => options with { Seconds = double.Parse(Next(ref i), CultureInfo.InvariantCulture) },
                 "--keep" => options with { KeptFolder = Path.GetFullPath(Next(ref i)) },
                 "--program" => options with { ProgramFolder = Path.GetFullPath(Next(ref i)) },
+                "--before" => options with { EarlierProgramFolder = Path.GetFullPath(Next(ref i)) },
+                "--server" => options with { Server = Next(ref i) },
+                "--rate" => options with { Rate = int.Parse(Next(ref i), CultureInfo.InvariantCulture) },
                 "--only" => options with { Only = new(Next(ref i)) },
                 "--sqlite" => options with { Postgres = false },
                 "--postgres" => options with { Sqlite = false },
@@ -45,8 +57,8 @@ internal sealed record Options(string Measure, int? Cases, double Seconds, bool 
     public IEnumerable<Databases> Databases()
     {
         if (Sqlite)
-            yield return new SqliteDatabases();
+            yield return new SqliteDatabases(KeptFolder);
         if (Postgres)
-            yield return new PostgresDatabases();
+            yield return new PostgresDatabases(Server);
     }
 }

@@ -1,5 +1,6 @@
 using Procedures.Benchmarks;
 using Procedures.Benchmarks.EveryPage;
+using Procedures.Benchmarks.Hour;
 using Procedures.Benchmarks.Importing;
 using Procedures.Benchmarks.Running;
 using Procedures.Benchmarks.Steps;
@@ -26,6 +27,10 @@ try
             if (options.Measure is "parts" && databases is SqliteDatabases)
                 await PartsBenchmark.RunAsync(databases, TimeSpan.FromSeconds(options.Seconds));
             var lap = TimeSpan.FromSeconds(options.Seconds);
+            if (options.Measure is "hour" or "all")
+                await HourBenchmark.RunAsync(databases, options);
+            if (options.Measure is "tenfold" && databases is PostgresDatabases)
+                await TenfoldBenchmark.RunAsync(databases, options);
             if (options.Measure is "start" or "all")
                 await StartBenchmark.RunAsync(databases, options.Cases ?? 1_000);
             if (options.Measure is "seed" or "open" or "all")

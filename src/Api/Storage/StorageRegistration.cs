@@ -73,7 +73,8 @@ public static class StorageRegistration
         services.AddSingleton(provider => new Backups(
             Store(provider),
             provider.GetRequiredService<BackupKey>(),
-            provider.GetRequiredService<DatabaseKey>()
+            provider.GetRequiredService<DatabaseKey>(),
+            provider.GetRequiredService<CommandProgress>()
         ));
         services.AddSingleton(_ => new DatabaseKey(configuration));
         services.AddSingleton(provider => new DatabaseEncryption(
@@ -128,6 +129,7 @@ public static class StorageRegistration
             provider.GetRequiredService<ShippedFiles>().Folder
         ));
         services.AddSingleton<Verification>();
+        services.AddSingleton<CommandProgress>();
         services.AddSingleton<CampaignStore>();
         services.AddSingleton<SubCaseStore>();
         services.AddSingleton<MemberBookCache>();

@@ -4,7 +4,7 @@ namespace Procedures;
 /// What a pure function has answered lately, for cases that come by the thousand and ask the same. It never grows: an answer stays until another takes its place. Any number of threads may ask.
 /// </summary>
 /// <param name="answer">the same for keys that are equal, and never changed by whoever gets it</param>
-internal sealed class Recent<TKey, TValue>(int places, Func<TKey, TValue> answer, IEqualityComparer<TKey>? same = null)
+public sealed class Recent<TKey, TValue>(int places, Func<TKey, TValue> answer, IEqualityComparer<TKey>? same = null)
     where TKey : notnull
 {
     private readonly IEqualityComparer<TKey> same = same ?? EqualityComparer<TKey>.Default;

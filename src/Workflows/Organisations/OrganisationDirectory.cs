@@ -76,7 +76,7 @@ public sealed partial class OrganisationDirectory
     public Roles Roles => Known.Roles;
     public Bodies Bodies => Known.Bodies;
 
-    public IEnumerable<Organisation> All => organisations.Values.OrderBy(o => o.Id);
+    public IEnumerable<Organisation> All => field ??= organisations.Values.OrderBy(o => o.Id).ToImmutableArray();
 
     public Organisation? Find(OrganisationId id) => organisations.GetValueOrDefault(id);
 
@@ -152,6 +152,13 @@ public sealed partial class OrganisationDirectory
             foreach (var child in ChildrenAt(next, on).Reverse())
                 open.Push(child);
         }
+    }
+
+    /// <summary>The same, with the organisations that were dissolved by then.</summary>
+    public IEnumerable<OrganisationId> EverWithinAt(OrganisationId id, DateOnly on)
+    {
+        var children = everChildren.GetValueOrDefault(id, []).Where(child => ParentAt(child, on) == id);
+        return Find(id) is null ? [] : children.SelectMany(child => EverWithinAt(child, on)).Prepend(id);
     }
 
     /// <summary>Whether the organisation is the other one or lies below it on that day.</summary>

@@ -185,6 +185,9 @@ public sealed class Facts(
     /// <summary>The version with which new cases of a procedure begin.</summary>
     public Func<string, Definitions.Definition?>? LatestDrawing { get; init; }
 
+    /// <summary>Offers come without examples. Only a demo shows them, and they cost a third of an offer.</summary>
+    public bool SkipsExamples { get; set; }
+
     public void Add(FactKey key, object? value)
     {
         loaded[key] = value;

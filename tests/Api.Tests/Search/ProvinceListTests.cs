@@ -65,4 +65,24 @@ public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWhol
 
         (await SumAsync()).ShouldBe(2);
     }
+
+    [Fact]
+    public async Task Readers_share_a_running_count_but_not_its_failure()
+    {
+        var sums = host.Factory.Services.GetRequiredService<ProvinceSums>();
+        var slow = new TaskCompletionSource<int>();
+        var left = new TaskCompletionSource<int>();
+        Task<int>[] first = [sums.GetAsync("slow", () => slow.Task), sums.GetAsync("left", () => left.Task)];
+        Task<int>[] second =
+        [
+            sums.GetAsync("slow", () => Task.FromResult(2)),
+            sums.GetAsync("left", () => Task.FromResult(2)),
+        ];
+
+        slow.SetResult(1);
+        left.SetCanceled();
+
+        (await Task.WhenAll(second)).ShouldBe([1, 2]);
+        await Should.ThrowAsync<OperationCanceledException>(first[1]);
+    }
 }

@@ -6,7 +6,7 @@ namespace Procedures.Api.Tests.Seeds;
 public class DemoProvinceTests
 {
     private static readonly Lazy<DemoProvince> SmallOnce = new(DemoProvince.Small);
-    private static readonly Lazy<DemoProvince> FullOnce = new(DemoProvince.Full);
+    private static readonly Lazy<DemoProvince> FullOnce = new(() => DemoProvince.Full());
     private static readonly DateOnly Before = new(2026, 7, 25);
     private static readonly DateOnly After = new(2026, 7, 26);
 

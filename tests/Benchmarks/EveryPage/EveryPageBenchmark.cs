@@ -1,4 +1,5 @@
 using Procedures.Api.Host.Demo;
+using Procedures.Benchmarks.Filling;
 using Procedures.Benchmarks.Running;
 using Procedures.Tests;
 
@@ -43,11 +44,13 @@ internal static class EveryPageBenchmark
     /// <returns>whether every page kept its limits</returns>
     public static async Task<bool> RunAsync(Databases databases, Options options)
     {
-        var installations = await Installations.OpenAsync(databases, options.KeptFolder);
-        // noon: after everything that was written when the data were made
-        var settings = new Dictionary<string, string?> { ["Clock:Start"] = "2026-03-02T12:00" };
-        await using var small = await PublishedProgram.StartAsync(installations.Small, settings);
-        await using var province = await PublishedProgram.StartAsync(installations.Province, settings);
+        var installations = new Installations(databases);
+        var provinceData = await installations.ProvinceAsync();
+        await using var small = await PublishedProgram.StartAsync(
+            await installations.SmallAsync(),
+            Installations.AtNoon
+        );
+        await using var province = await PublishedProgram.StartAsync(provinceData, Installations.AtNoon);
         var visitors = new List<Visitor>();
         var visits = new List<Visit>();
         foreach (var person in People)

@@ -16,6 +16,8 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
 
     private PublishedProgram(ChildProcess process, Uri url) => (this.process, this.url) = (process, url);
 
+    public Uri Url => url;
+
     public long Resident => Machine.Resident(Machine.ChildOf(process.Id));
 
     public static void PublishOnce() => _ = published.Value;
@@ -25,9 +27,50 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
 
     /// <summary>Starts it and waits until it is ready.</summary>
     /// <param name="settings">what else it is told</param>
-    public static async Task<PublishedProgram> StartAsync(
+    public static Task<PublishedProgram> StartAsync(
         Database database,
         IReadOnlyDictionary<string, string?>? settings = null
+    ) =>
+        StartAsync(
+            database,
+            ["--Demo:Enabled=true", $"--Clock:Start={Host.Start}", .. ArgumentsOf(settings)],
+            published.Value,
+            environment: null
+        );
+
+    /// <summary>Starts it as an office runs it: no demo, and Quartz ticks. libfaketime gives the process the date of the data.</summary>
+    /// <param name="folder">of another build</param>
+    public static Task<PublishedProgram> StartLiveAsync(
+        Database database,
+        Instant now,
+        IReadOnlyDictionary<string, string?>? settings = null,
+        string? folder = null
+    )
+    {
+        folder ??= published.Value;
+        var library = Directory
+            .EnumerateDirectories("/usr/lib")
+            .Select(place => Path.Combine(place, "faketime", "libfaketimeMT.so.1"))
+            .FirstOrDefault(File.Exists)
+            ?? throw new InvalidOperationException("This measure needs the package 'faketime'.");
+        var environment = new Dictionary<string, string?>
+        {
+            ["LD_PRELOAD"] = library,
+            ["FAKETIME"] = $"{(now.InVietnam - TimeProvider.System.GetUtcNow()).TotalSeconds:+0;-0}",
+            ["FAKETIME_DONT_FAKE_MONOTONIC"] = "1",
+            ["FAKETIME_FORCE_MONOTONIC_FIX"] = "0",
+        };
+        return StartAsync(database, ArgumentsOf(settings), folder, environment);
+    }
+
+    private static IEnumerable<string> ArgumentsOf(IReadOnlyDictionary<string, string?>? settings) =>
+        settings?.Select(setting => $"--{setting.Key}={setting.Value}") ?? [];
+
+    private static async Task<PublishedProgram> StartAsync(
+        Database database,
+        IEnumerable<string> arguments,
+        string folder,
+        Dictionary<string, string?>? environment
     )
     {
         var url = new Uri($"http://127.0.0.1:{Repository.FreePort()}");
@@ -38,13 +81,10 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
                 "--urls",
                 url.ToString(),
                 $"--{database.Setting}={database.Connection}",
-                "--Demo:Enabled=true",
-                $"--Clock:Start={Host.Start}",
-                .. (settings ?? new Dictionary<string, string?>()).Select(setting =>
-                    $"--{setting.Key}={setting.Value}"
-                ),
+                .. arguments,
             ],
-            published.Value
+            folder,
+            environment
         );
         var program = new PublishedProgram(process, url);
         using var http = new HttpClient { BaseAddress = url };

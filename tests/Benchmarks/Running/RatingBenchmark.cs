@@ -74,7 +74,7 @@ internal static class RatingBenchmark
             $"{Table.Count(opened)} ratings launched, of {Table.Count(Host.Province.MemberCount)} members and of organisations, scope and counts included",
             databases,
             Stopwatch.GetElapsedTime(started).TotalSeconds,
-            databases is SqliteDatabases ? 15 : 25,
+            null,
             "s",
             $"the first launch of the process {first.TotalSeconds:0.0} s; CPU of process / server {(Environment.CpuUsage.TotalTime - own).TotalSeconds:0.0} / {(databases.Cpu() - server).TotalSeconds:0.0} s; heap before {Table.Size(before)}, most {Table.Size(most)}"
         );

@@ -1,3 +1,4 @@
+using System.Runtime;
 using Procedures.Benchmarks.Approval;
 using Procedures.Benchmarks.Filling;
 
@@ -8,6 +9,11 @@ internal static class StepsBenchmark
 {
     // many short turns: what else runs on the machine then weighs on both alike
     private const int Pairs = 7;
+    private const int MostWarmUps = 15;
+    private const int FewMethods = 60;
+
+    /// <summary>Only the first table of a process has cold steps.</summary>
+    private static bool hasRun;
 
     public static async Task RunAsync(Databases databases, int openCases, TimeSpan lap)
     {
@@ -39,8 +45,14 @@ internal static class StepsBenchmark
         await using Contender ours = new Ours(started, work);
         await using Contender limit =
             databases is SqliteDatabases ? new SqliteLimit(copy, trace) : new PostgresLimit(copy, trace);
-        await ours.RunAsync(databases, 4, TimeSpan.FromSeconds(2));
-        await limit.RunAsync(databases, 1, TimeSpan.FromSeconds(1));
+        var isCold = !hasRun;
+        hasRun = true;
+        var first = await ours.RunAsync(databases, 1, lap);
+        if (isCold)
+            Row("1, cold", await limit.RunAsync(databases, 1, lap), first);
+        await WarmUpAsync(ours, databases, writers: 16);
+        await WarmUpAsync(ours, databases, writers: 1);
+        await WarmUpAsync(limit, databases, writers: 1);
 
         foreach (var writers in databases is SqliteDatabases ? new[] { 1, 16 } : [1, 4, 16])
         {
@@ -51,9 +63,12 @@ internal static class StepsBenchmark
                 limits.Add(await limit.RunAsync(databases, databases is SqliteDatabases ? 1 : writers, lap));
                 laps.Add(await ours.RunAsync(databases, writers, lap));
             }
-            var (most, mine) = (Lap.Median(limits), Lap.Median(laps));
+            Row($"{writers}", Lap.Median(limits), Lap.Median(laps));
+        }
+
+        void Row(string writers, Lap most, Lap mine) =>
             table.Row(
-                $"{writers}",
+                writers,
                 Table.Count(most.Rate),
                 Table.Count(mine.Rate),
                 $"**{mine.Rate / most.Rate:0.00}**",
@@ -62,6 +77,17 @@ internal static class StepsBenchmark
                 $"{Table.Ms(most.P50)} / {Table.Ms(most.P99)}",
                 $"{Table.Ms(mine.P50)} / {Table.Ms(mine.P99)}"
             );
+    }
+
+    /// <summary>Works until the runtime has all but stopped compiling.</summary>
+    private static async Task WarmUpAsync(Contender contender, Databases databases, int writers)
+    {
+        for (var round = 0; round < MostWarmUps; round++)
+        {
+            var compiled = JitInfo.GetCompiledMethodCount();
+            await contender.RunAsync(databases, writers, TimeSpan.FromSeconds(2));
+            if (JitInfo.GetCompiledMethodCount() - compiled < FewMethods)
+                return;
         }
     }
 }

@@ -20,12 +20,17 @@ public sealed class CampaignKeeper(
     // for what its case was asked last: once a day, and whenever that may be enough
     private readonly ConcurrentDictionary<(CaseId, string), (DateOnly Day, int Open)> asked = [];
 
+    /// <summary>How many campaigns the last run looked at.</summary>
+    internal int Running { get; private set; }
+
     /// <summary>How many campaigns have ended by it.</summary>
     public async Task<int> RunAsync(CancellationToken cancel = default)
     {
         await EndAskingAsync(cancel);
         var ended = 0;
-        foreach (var campaign in await campaigns.RunningAsync(cancel))
+        var running = await campaigns.RunningAsync(cancel);
+        Running = running.Length;
+        foreach (var campaign in running)
         {
             var today = clock.Today;
             var drawn = registers

@@ -29,8 +29,7 @@ public sealed class CampaignQueries(
 
     /// <summary>A unit and all below it, dissolved ones too.</summary>
     internal static readonly DirectoryCache<OrganisationId, OrganisationId[]> EverWithin = new(
-        (directory, day, unit) =>
-            [.. directory.All.Select(organisation => organisation.Id).Where(id => directory.IsWithin(id, unit, day))]
+        (directory, day, unit) => [.. directory.EverWithinAt(unit, day).Order()]
     );
 
     /// <summary>Those in which the viewer has something to see, the latest first.</summary>

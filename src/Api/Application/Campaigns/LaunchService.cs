@@ -17,11 +17,16 @@ internal sealed class LaunchService(
     ILogger<LaunchService> log
 ) : WorkBeside
 {
+    /// <summary>Many running campaigns are looked at less often: so many for each second, but all once a minute.</summary>
+    private const int CampaignsPerTick = 20;
+    private const int MostTicksToSkip = 59;
+
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
     protected override async Task WorkAsync(CancellationToken stopping)
     {
         using var timer = new PeriodicTimer(Pause);
+        var ticksToSkip = 0;
         while (await timer.WaitForNextTickAsync(stopping))
         {
             if (advance.IsMoving)
@@ -29,7 +34,10 @@ internal sealed class LaunchService(
             try
             {
                 await launching.RunAsync(stopping);
+                if (ticksToSkip-- > 0)
+                    continue;
                 await keeper.RunAsync(stopping);
+                ticksToSkip = Math.Min(keeper.Running / CampaignsPerTick, MostTicksToSkip);
                 if (!clock.IsMovable)
                     await reminders.RunDueAsync(clock.Now, stopping);
             }

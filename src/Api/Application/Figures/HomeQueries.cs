@@ -70,7 +70,9 @@ public sealed class HomeQueries(
             language,
             people: false
         );
-        var overview = await figures.IsReadyWithinAsync(Soon, cancel) ? await units.OverviewAsync(unit, context) : null;
+        var overview = await figures.IsReadyWithinAsync(Soon, cancel)
+            ? await units.OverviewAsync(unit, context, allMonths: false)
+            : null;
         var shown = overview is null ? null : await units.ViewAsync(overview);
         var late = (overview?.Late ?? await lateWork.ShownAsync(unit)).Below(unit);
 

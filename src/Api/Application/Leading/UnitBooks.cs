@@ -24,12 +24,13 @@ public sealed class UnitBooks(
 )
 {
     /// <summary>For pages. That of a large province is kept for a minute, or until somebody enters a target.</summary>
-    internal async Task<UnitBook> ShownAsync(OrganisationId top) =>
+    /// <param name="allMonths">false: only the meetings of recent months are read</param>
+    internal async Task<UnitBook> ShownAsync(OrganisationId top, bool allMonths = true) =>
         top == register.Current.Directory.Root
-            ? await sums.GetAsync(top, () => ReadAsync(top), await entries.VersionAsync())
-            : await ReadAsync(top);
+            ? await sums.GetAsync((top, allMonths), () => ReadAsync(top, allMonths), await entries.VersionAsync())
+            : await ReadAsync(top, allMonths);
 
-    internal async Task<UnitBook> ReadAsync(OrganisationId top)
+    internal async Task<UnitBook> ReadAsync(OrganisationId top, bool allMonths = true)
     {
         var current = register.Current;
         var tree = current.Directory;
@@ -37,13 +38,14 @@ public sealed class UnitBooks(
         var path = tree.ReachAt(top, today);
         var year = FigurePeriod.Year(today.Year);
         var months = UnitMeetingBook.MonthsUntil(today);
+        var monthsToRead = allMonths ? months : UnitMeetingBook.RecentOf(months, current, today);
         var said = await sums.GetAsync(today, () => figures.SaidAsync(today, default));
         var proposals = await cases.OfAsync(path, new(months[0].Start, today), today, Figure.Proposals);
         var unanswered = proposals[Figure.Proposals].Where(proposal => proposal.Counts.N == 0);
         return new(new(await members.CurrentAsync(), tree, said.Profiles) { Seats = said.Seats }, today)
         {
             At = clock.Now,
-            Meetings = new(await figures.OwedAsync(path, months), months, current, today),
+            Meetings = new(await figures.OwedAsync(path, monthsToRead), months, current, today),
             Targets = await entries.TargetsAsync(Figure.Admitted, year),
             Reported = await ReportedAsync(year),
             OpenProposals = UnitPaths.RollUp(unanswered, proposal => tree.PathAt(proposal.Organisation, today)),
@@ -67,15 +69,12 @@ public sealed class UnitBooks(
     {
         var tree = current.Directory;
         // a campaign notes who is not rated long before anybody has a grade
-        var noted = (await ratings.OfAsync(today.Year))
-            .Where(row => row.Count.Object == RatingQuery.Member)
-            .Select(row => row.Count.Grade)
-            .ToHashSet();
+        var noted = (await ratings.OfMembersAsync(today.Year)).Grades;
         var hasGrades =
             RatingFigures.RuleOf(today.Year, current.Rules)?.Grades.Any(grade => noted.Contains(grade.Id)) == true;
         var year = hasGrades ? today.Year : today.Year - 1;
         var grades = RatingFigures.RuleOf(year, current.Rules)?.Grades ?? [];
-        var within = CampaignQueries.EverWithin.Get(tree, today, top).ToHashSet();
+        var within = CampaignQueries.EverWithin.Get(tree, today, top);
         var comparable = current.Rules.At(RatingFigures.ComparablePercent, today).Count;
         return new(
             year,
@@ -87,9 +86,8 @@ public sealed class UnitBooks(
 
         async Task<ILookup<string, RatingCount>> OfAsync(int ratingYear)
         {
-            var counts = (await ratings.OfAsync(ratingYear))
-                .Select(row => row.Count)
-                .Where(count => count.Object == RatingQuery.Member && within.Contains(count.Place));
+            var byPlace = (await ratings.OfMembersAsync(ratingYear)).ByPlace;
+            var counts = within.SelectMany(place => byPlace[place]);
             return UnitPaths.RollUp(counts, count => tree.PathAt(count.Place, today));
         }
     }

@@ -17,9 +17,9 @@ internal sealed class UnitMeetingBook(
     DateOnly today
 )
 {
-    private readonly ILookup<string, OwedMeeting> byPath = UnitPaths.RollUp(owed, meeting => meeting.CellPath);
+    private readonly ILookup<string, OwedMeeting> byMonth = owed.ToLookup(meeting => meeting.Month.Id);
     private readonly Period[] over = [.. months.Where(month => MeetingPeriods.IsOver(month, register, today))];
-    private readonly ConcurrentDictionary<OrganisationId, ILookup<string, OwedMeeting>> byMonth = [];
+    private readonly ConcurrentDictionary<string, ILookup<string, OwedMeeting>> byMonthAndPath = [];
 
     /// <summary>The running month is the last.</summary>
     public IReadOnlyList<Period> Months => months;
@@ -34,10 +34,17 @@ internal sealed class UnitMeetingBook(
                 .Select(back => MeetingPeriods.Of(new DateOnly(today.Year, today.Month, 1).AddMonths(back), 1)),
         ];
 
-    public IEnumerable<OwedMeeting> Owed(OrganisationId unit, Period month) =>
-        byMonth.GetOrAdd(unit, id =>
-            byPath[register.Directory.PathAt(id, today)].ToLookup(meeting => meeting.Month.Id)
-        )[month.Id];
+    /// <summary>The months that a unit's figures need: the two latest that are over, and those after them.</summary>
+    public static IEnumerable<Period> RecentOf(Period[] months, ReferenceData register, DateOnly today) =>
+        months.Skip(months.Count(month => MeetingPeriods.IsOver(month, register, today)) - 2);
+
+    public IEnumerable<OwedMeeting> Owed(OrganisationId unit, Period month)
+    {
+        var byPath = byMonthAndPath.GetOrAdd(month.Id, id =>
+            UnitPaths.RollUp(byMonth[id], meeting => meeting.CellPath)
+        );
+        return byPath[register.Directory.PathAt(unit, today)];
+    }
 
     /// <summary>The cells that met, of those that owed it. It is unknown for a month without cases.</summary>
     public UnitFigure Met(OrganisationId unit, Period month)

@@ -110,8 +110,8 @@ public sealed class UnitQueries(
         }
     }
 
-    internal async Task<Overview> OverviewAsync(OrganisationId unit, ViewContext context) =>
-        new(unit, await books.ShownAsync(unit), await late.ShownAsync(unit), context);
+    internal async Task<Overview> OverviewAsync(OrganisationId unit, ViewContext context, bool allMonths = true) =>
+        new(unit, await books.ShownAsync(unit, allMonths), await late.ShownAsync(unit), context);
 
     internal Task<IReadOnlyList<CampaignListView>> CampaignsAsync(OrganisationId unit) =>
         sums.OfUnitAsync(unit, unit, () => campaigns.RunningAsync(unit));

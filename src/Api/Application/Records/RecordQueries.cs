@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Figures.Forms;
+using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -14,6 +15,7 @@ public sealed class RecordQueries(
     ReferenceDataCache registers,
     KeptRecordStore store,
     PersonStore people,
+    ProvinceSums sums,
     CaseClock clock
 )
 {
@@ -108,11 +110,13 @@ public sealed class RecordQueries(
         {
             var path = scope.Register.Directory.ReachAt(scope.Unit, viewer.Today);
             var since = kind.ListsEvents ? scope.Period.First : default;
-            return new(
-                scope,
-                id,
-                kind,
-                await store.WithinAsync(new(id, path, since, kind.EndedBy), day, clock.Now, cancel)
+            return await sums.OfUnitAsync(scope.Unit, (id, scope.Period, scope.Language), async () =>
+                new RecordBook(
+                    scope,
+                    id,
+                    kind,
+                    await store.WithinAsync(new(id, path, since, kind.EndedBy), day, clock.Now, cancel)
+                )
             );
         }
         if (viewer.IsOpenOnly || !kind.Readers.Any(post => viewer.Holds(post, scope.Unit)))

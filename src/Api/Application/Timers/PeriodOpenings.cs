@@ -115,11 +115,8 @@ public sealed class PeriodOpenings(
                 : AskedAsync(definition, register.Directory, had, loader, now.Day, cancel);
             await foreach (var record in asked)
             foreach (
-                var occasion in await OccasionsAsync(
-                    Facts(register, noted),
-                    SubjectValues.Of(record),
-                    record.Cell,
-                    period => had.Of(period, record.Id.Value)
+                var occasion in await OccasionsAsync(register.Facts(), SubjectValues.Of(record), record.Cell, period =>
+                    had.Of(period, record.Id.Value)
                 )
             )
                 yield return new OpenCase(CaseIds.New(), record.Cell, SubjectValues.Of(record), NothingGiven)

@@ -197,11 +197,14 @@ public sealed class WorkItemQueries(
         var drafts = full.Select(row => row.Work.Draft is { } kept ? FormDraft.Read(kept) : null).ToArray();
         HashSet<SheetRowFound> like =
             rows.Count <= LongList ? [] : [.. full.GroupBy(row => row.Asked).SelectMany(alike => alike.Skip(1))];
-        var offers = await looks.OfferManyAsync([
-            .. full.Zip(drafts, (row, draft) =>
-                new SheetDryRun(row.Work.State, row.Work.Item, row.By, draft?.Data, like.Contains(row))
-            ),
-        ]);
+        var offers = await looks.OfferManyAsync(
+            [
+                .. full.Zip(drafts, (row, draft) =>
+                    new SheetDryRun(row.Work.State, row.Work.Item, row.By, draft?.Data, like.Contains(row))
+                ),
+            ],
+            withExamples: demo.On
+        );
         var secret = full.DistinctBy(row => row.Definition.VersionId)
             .ToDictionary(row => row.Definition.VersionId, row => row.Definition.SecretSteps());
         WorkItemView Show(SheetRowFound row, int at) =>
@@ -287,7 +290,7 @@ public sealed class WorkItemQueries(
         if (typed.Count == 0)
             return [];
         var (rows, context) = await TypedAsync(viewer, sheet, typed, language);
-        var offers = await looks.OfferManyAsync([.. rows.Select(row => row.Look)]);
+        var offers = await looks.OfferManyAsync([.. rows.Select(row => row.Look)], withExamples: false);
         return rows.Zip(offers)
             .ToDictionary(
                 one => one.First.Key,

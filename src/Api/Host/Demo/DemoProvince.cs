@@ -71,7 +71,8 @@ internal sealed class DemoProvince
     public static DemoProvince Small() => new(DemoTree.Small());
 
     /// <summary>139 committees directly under the province, 1,950 grassroots organisations, 147,994 members.</summary>
-    public static DemoProvince Full() => new(DemoTree.Full());
+    /// <param name="times">multiplies these numbers, for benchmarks</param>
+    public static DemoProvince Full(int times = 1) => new(DemoTree.Full(times));
 
     public IReadOnlyList<Organisation> Organisations => tree.Organisations;
     public IReadOnlyList<Position> Positions => posts.Positions;

@@ -44,11 +44,11 @@ internal sealed class DemoTree
         return tree;
     }
 
-    public static DemoTree Full()
+    public static DemoTree Full(int times)
     {
         var tree = Small();
-        tree.AddTheRest();
-        tree.ShareOutMembers();
+        tree.AddTheRest(times);
+        tree.ShareOutMembers(times * Members);
         return tree;
     }
 
@@ -135,25 +135,25 @@ internal sealed class DemoTree
         AddCell(AddGrassrootsCell(small, 3, "Chi bộ Văn phòng Đảng ủy xã Mẫu 02", "Party Office Cell, Mẫu 02"), 16, 0);
     }
 
-    private void AddTheRest()
+    private void AddTheRest(int times)
     {
         var province = organisations[0];
-        var direct = DirectCommittees - organisations.Count(o => Is(o, OrganisationTypes.DirectSuperior));
-        var committees = GrassrootsCommittees - organisations.Count(o => Is(o, OrganisationTypes.GrassrootsCommittee));
-        var ownCells = GrassrootsCells - organisations.Count(o => Is(o, OrganisationTypes.GrassrootsCell));
+        var direct = times * DirectCommittees - organisations.Count(o => Is(o, OrganisationTypes.DirectSuperior));
+        var committees =
+            times * GrassrootsCommittees - organisations.Count(o => Is(o, OrganisationTypes.GrassrootsCommittee));
+        var ownCells = times * GrassrootsCells - organisations.Count(o => Is(o, OrganisationTypes.GrassrootsCell));
         for (var i = 0; i < direct; i++)
         {
-            var number = i + 3; // communes go on after the two of the small province, the last three are the other offices of the province
-            var parent =
-                number > Communes
-                    ? AddDirect(
-                        province,
-                        number + 1,
-                        OfficesOfTheProvince[number - Communes - 1],
-                        $"Provincial Office Party Organisation {number - Communes + 1}",
-                        "urban"
-                    )
-                    : AddCommune(province, number);
+            var number = i + 3; // communes go on after the two of the small province, and three are the other offices of the province
+            var parent = number is > Communes and < DirectCommittees
+                ? AddDirect(
+                    province,
+                    number + 1,
+                    OfficesOfTheProvince[number - Communes - 1],
+                    $"Provincial Office Party Organisation {number - Communes + 1}",
+                    "urban"
+                )
+                : AddCommune(province, number);
             var below = 0;
             for (var c = Share(committees, i, direct); c > 0; c--)
             {
@@ -197,9 +197,9 @@ internal sealed class DemoTree
     }
 
     // The members that are left, shared out by weight; the running sum makes the total exact.
-    private void ShareOutMembers()
+    private void ShareOutMembers(int members)
     {
-        long rest = Members - persons,
+        long rest = members - persons,
             weights = unsized.Sum(u => (long)u.Weight),
             sum = 0;
         foreach (var (organisation, weight) in unsized)

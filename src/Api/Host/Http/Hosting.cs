@@ -68,6 +68,7 @@ internal static class Hosting
         app.UseRateLimiter();
         app.UseAuthorization();
         app.UseLargeBodies();
+        app.Use(new Overload(app.Configuration).InvokeAsync);
         app.UseAntiforgery();
         app.UseCookieCalls();
         app.UseJsonTurns();

@@ -25,6 +25,12 @@ internal static class Commands
         TextWriter wrong
     )
     {
+        await using var progress = ProgressLines.Start(
+            services.GetRequiredService<CommandProgress>(),
+            wrong,
+            TimeProvider.System,
+            pause: TimeSpan.FromSeconds(10)
+        );
         switch (line.Command)
         {
             case CommandLine.Backup or CommandLine.TestCopy:
@@ -102,6 +108,7 @@ internal static class Commands
     {
         await services.RequireStorageAsync();
         await services.OwnStorageAsync();
+        services.GetRequiredService<CommandProgress>().Begin("Đang mã hóa", "Encrypting");
         await services.GetRequiredService<DatabaseEncryption>().ChangeKeyAsync();
         await said.WriteLineAsync(
             StartFaults.Both(

@@ -37,7 +37,7 @@ public static class Allowances
         });
 
     /// <summary>A hub's connection stays open and costs nothing; whoever watches the host must not wait behind others; the page that says no is one.</summary>
-    private static bool IsUncounted(HttpContext http) =>
+    public static bool IsUncounted(HttpContext http) =>
         http.Features.Get<IStatusCodeReExecuteFeature>() is not null
         || http.GetEndpoint()?.Metadata.GetMetadata<HubMetadata>() is not null
         || http.Request.Path.StartsWithSegments("/health", StringComparison.Ordinal);

@@ -19,12 +19,14 @@ public sealed class Backups
     private readonly IStore store;
     private readonly BackupKey key;
     private readonly DatabaseKey databaseKey;
+    private readonly CommandProgress progress;
 
-    internal Backups(IStore store, BackupKey key, DatabaseKey databaseKey)
+    internal Backups(IStore store, BackupKey key, DatabaseKey databaseKey, CommandProgress progress)
     {
         this.store = store;
         this.key = key;
         this.databaseKey = databaseKey;
+        this.progress = progress;
     }
 
     // every host that starts notes some
@@ -59,10 +61,12 @@ public sealed class Backups
             Directory.CreateDirectory(Path.GetDirectoryName(file)!);
             // it holds all that the office knows, and the keys of its sessions
             await using (File.Open(clear, Private(FileMode.Create))) { }
+            progress.Begin("Đang chép cơ sở dữ liệu", "Copying the database");
             if (store is SqliteStore sqlite)
                 await sqlite.SaveAsync(clear, cancel);
             else
                 await SaveAsync(clear, cancel);
+            progress.Begin("Đang ghi tệp", "Writing the file");
             if (forTests)
                 await TestCopy.MakeAsync(clear, databaseKey, cancel);
             if (key.Value is { } secret)
@@ -152,6 +156,7 @@ public sealed class Backups
         var copy = store is SqliteStore own ? own.File + ".part" : Path.GetTempFileName();
         try
         {
+            progress.Begin("Đang đọc tệp", "Reading the file");
             if (EncryptedFile.Is(file))
                 await DecryptAsync(file, copy);
             else
@@ -226,9 +231,15 @@ public sealed class Backups
                 "Cơ sở dữ liệu còn ở phiên bản trước; đề nghị sao lưu bằng chương trình của phiên bản đó, trước khi nâng cấp.",
                 "The database is still of the version before; back it up with that version's program, before the upgrade."
             );
-        await using var backup = new SqliteStore(file);
-        await backup.MigrateAsync(cancel);
-        await CopyAsync(store, backup, cancel);
+        string[] indexes;
+        await using (var backup = new SqliteStore(file))
+        {
+            await backup.MigrateAsync(cancel);
+            indexes = await BackupIndexes.DropAsync(backup, cancel);
+            await CopyAsync(store, backup, cancel);
+        }
+        progress.Begin("Đang lập chỉ mục", "Building indexes");
+        await BackupIndexes.CreateAsync(file, indexes, cancel);
     }
 
     private async Task FillAsync(SqliteStore backup, CancellationToken cancel)
@@ -255,7 +266,7 @@ public sealed class Backups
     }
 
     /// <summary>Every row of every table, as they were at one moment, in one transaction.</summary>
-    private static async Task CopyAsync(IStore from, IStore to, CancellationToken cancel)
+    private async Task CopyAsync(IStore from, IStore to, CancellationToken cancel)
     {
         await using var db = from.Open();
         var tables = db.Model.GetEntityTypes().Select(BackupTable.Of).ToArray();
@@ -264,17 +275,25 @@ public sealed class Backups
         await db.Database.OpenConnectionAsync(cancel);
         var connection = db.Database.GetDbConnection();
         await using var moment = await connection.BeginTransactionAsync(IsolationLevel.RepeatableRead, cancel);
+        progress.Begin("Số dòng đã chép", "Rows copied");
         await to.ImportAsync(
             [
                 .. tables.Select(table => new ImportTable(
                     table.Name,
                     table.Columns,
                     table.Types,
-                    table.Rows(connection, moment)
+                    table.Rows(connection, moment).Select(Counted)
                 )),
             ],
             cancel
         );
+
+        object?[] Counted(object?[] row)
+        {
+            cancel.ThrowIfCancellationRequested();
+            progress.Advance();
+            return row;
+        }
     }
 
     private static async Task<bool> IsOneAsync(SqliteStore backup, CancellationToken cancel)

@@ -43,10 +43,14 @@ public sealed class Verification(
     IDatabase database,
     ReferenceDataCache register,
     AnchorStore anchors,
-    SettingStore settings
+    SettingStore settings,
+    CommandProgress progress
 )
 {
     private const int Block = 200;
+
+    /// <summary>So many cases are replayed side by side. Hosts may be serving from the same database.</summary>
+    private const int AtOnce = 4;
 
     private static readonly Statement ReadIds = new(
         $"select id from {CaseRows.ForSystem} where id > $1 order by id limit $2",
@@ -114,22 +118,28 @@ public sealed class Verification(
         await register.RefreshAsync(cancel);
         var count = new Count();
         var last = new CaseId(Guid.Empty);
+        progress.Begin("Số hồ sơ đã kiểm tra", "Cases verified");
         while (true)
         {
             var ids = new List<CaseId>(Block);
             await database.ReadAsync(cancel, new Query(ReadIds.With(last, Block), row => ids.Add(row.Case(0))));
-            foreach (var id in ids)
+            var found = new (Count Found, bool Restricted)[ids.Count];
+            var parallel = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel };
+            await Parallel.ForAsync(0, ids.Count, parallel, async (at, _) =>
             {
-                var (one, restricted) = await LookAsync(id);
+                found[at] = await LookAsync(ids[at]);
                 // who works in the case while it is read makes it look wrong; what is wrong is so again
-                for (var again = 0; one.IsWrong && again < 2; again++)
-                    (one, restricted) = await LookAsync(id);
-                count.Add(one, restricted ? new CaseMarks(settings).Of(id) : null);
-            }
+                for (var again = 0; found[at].Found.IsWrong && again < 2; again++)
+                    found[at] = await LookAsync(ids[at]);
+            });
+            foreach (var (id, (ofCase, restricted)) in ids.Zip(found))
+                count.Add(ofCase, restricted ? new CaseMarks(settings).Of(id) : null);
+            progress.Advance(found.Count(@case => !@case.Restricted));
             if (ids.Count < Block)
                 break;
             last = ids[^1];
         }
+        progress.Begin("Đang kiểm tra số tổng, nhật ký và dấu niêm phong", "Verifying sums, logs and anchors");
         foreach (var fault in await SubCaseVerification.SumsAsync(database, cancel))
             count.Add(fault);
         if (await AuditLog.Chain.FindBreakAsync(database, cancel) is { } entry)

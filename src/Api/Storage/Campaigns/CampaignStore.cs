@@ -565,6 +565,13 @@ public sealed class CampaignStore(IDatabase database)
         await using var db = database.Open();
         var rows = db.Set<SubCaseCountRow>()
             .Where(row => ids.Contains(row.Parent) && steps.Contains(row.Step) && row.N != 0);
+        if (only is [_, ..])
+        {
+            // PostgreSQL does not look up a third list in the index, but it does check a range there
+            var first = only.Min();
+            var last = only.Max();
+            rows = rows.Where(row => row.Organisation.CompareTo(first) >= 0 && row.Organisation.CompareTo(last) <= 0);
+        }
         rows = only is not null
             ? rows.Where(row => EF.Parameter(only).Contains(row.Organisation))
             : rows.GroupBy(row => new

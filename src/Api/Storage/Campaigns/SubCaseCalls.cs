@@ -68,6 +68,27 @@ internal static class SubCaseCalls
             ];
     }
 
+    /// <summary>Whether it is one of the calls by which <see cref="OfSubCase"/> counts a case anew.</summary>
+    public static bool IsRecount(Call call) =>
+        call.Statement == SubCaseStatements.HoldCase
+        || call.Statement == SubCaseStatements.UncountCase
+        || call.Statement == SubCaseStatements.Put
+        || call.Statement == SubCaseStatements.CountCase;
+
+    /// <summary>The recounts among these calls, done for all their cases at once.</summary>
+    public static IEnumerable<Call> RecountTogether(IEnumerable<Call> calls)
+    {
+        var byStatement = calls.ToLookup(call => call.Statement);
+        var cases = byStatement[SubCaseStatements.HoldCase].Select(call => call.Values[0]);
+        return
+        [
+            .. SubCaseStatements.HoldCases.Calls(cases),
+            .. SubCaseStatements.UncountCases.Calls(cases),
+            .. byStatement[SubCaseStatements.Put],
+            .. SubCaseStatements.CountCases.Calls(cases),
+        ];
+    }
+
     /// <summary>What the entry launches, adjusts or ends.</summary>
     public static IEnumerable<Call> OfCampaigns(
         CaseState? before,

@@ -71,6 +71,8 @@ internal static class SubCaseStatements
 
     public static readonly Statement CountCase = Count(1, OfCase, Case),
         UncountCase = Count(-1, OfCase, Case);
+    public static readonly ManyStatement CountCases = new(Count(1, "s.case_id in ($keys)").Sql, Case);
+    public static readonly ManyStatement UncountCases = new(Count(-1, "s.case_id in ($keys)").Sql, Case);
     public static readonly Statement CountRows = Count(1, OfRows, Case, Str, Long, Long),
         UncountRows = Count(-1, OfRows, Case, Str, Long, Long);
 
@@ -171,6 +173,10 @@ internal static class SubCaseStatements
 
     /// <summary>Holds a sub-case's row before it is counted anew.</summary>
     public static readonly Statement HoldCase = new("update sub_cases set state = state where case_id = $1", Case);
+    public static readonly ManyStatement HoldCases = new(
+        "update sub_cases set state = state where case_id in ($keys)",
+        Case
+    );
     public static readonly Statement HoldRows = new(
         "update sub_cases set state = state where parent = $1 and step = $2 and \"row\" >= $3 and \"row\" <= $4",
         Case,

@@ -35,6 +35,13 @@ internal static class CaseFilters
     public static IQueryable<CaseRow> InAnyStatus(this IQueryable<CaseRow> rows, bool isOfWholeProvince) =>
         isOfWholeProvince ? rows.Where(row => Statuses.Contains(row.Status)) : rows;
 
+    public static IQueryable<CaseRow> Newest(this IQueryable<CaseRow> rows, int count) =>
+        rows.OrderByDescending(row => row.OpenedAt).ThenByDescending(row => row.Number).Take(count);
+
+    /// <summary>Does for PostgreSQL what <see cref="InAnyStatus"/> does for SQLite.</summary>
+    public static IQueryable<CaseRow> NewestOfEachStatus(this IQueryable<CaseRow> rows, int count) =>
+        Statuses.Select(status => rows.Where(row => row.Status == status).Newest(count)).Aggregate(Queryable.Concat);
+
     public static IQueryable<CaseRow> OpenedWithin(this IQueryable<CaseRow> rows, DateOnly? first, DateOnly? last)
     {
         if (first is not null)

@@ -3,6 +3,7 @@ using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
@@ -298,15 +299,17 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
     {
         if (command.By.Person is not { } person || !command.FitsIn(@case))
             return null;
-        var (scope, knows) = (ReadScope.Of(person, register.Directory, now.Day) with { Now = now }, false);
+        ReadScope Scope() => ReadScope.Of(person, register.Directory, now.Day) with { Now = now };
         // of who stands outside a drawn circle the engine knows nothing but that
         if (@case.Circle is not null)
-            return Circles.Told(@case, scope, register.Definitions, whole: true) is { } part && !command.FitsIn(part)
+            return Circles.Told(@case, Scope(), register.Definitions, whole: true) is { } part && !command.FitsIn(part)
                 ? part
                 : null;
         var seen = Redaction.Of(@case, VersionsOf(@case, register.Definitions), person);
         if (command.FitsIn(seen))
             return null;
+        var scope = Scope();
+        var knows = false;
         await read([
             new Query(ReadCircle.With(@case.Id, person), row =>
                 knows |=
@@ -367,9 +370,13 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
 #pragma warning restore CA1309
         }
         var size = Cursor.Size(filter.Size);
-        var page = await rows.OrderByDescending(row => row.OpenedAt)
-            .ThenByDescending(row => row.Number)
-            .Take(size + 1)
+        if (
+            db is PostgresDb
+            && isOfWholeProvince
+            && filter is { Procedure: not null, Status: null, Search.Period: null }
+        )
+            rows = rows.NewestOfEachStatus(size + 1);
+        var page = await rows.Newest(size + 1)
             .Select(row => new CaseListRow(
                 row.Id,
                 row.Number,

@@ -28,18 +28,16 @@ internal sealed class ManyStatement(string sql, Column key, params Column[] othe
     /// <summary>Without a key there is nothing to ask.</summary>
     /// <param name="values">of the other parameters</param>
     public IEnumerable<Query> Of<T>(IEnumerable<T> keys, Action<Row> each, params object?[] values) =>
+        Calls(keys, values).Select(call => new Query(call, each));
+
+    /// <summary>The same for a statement that writes.</summary>
+    public IEnumerable<Call> Calls<T>(IEnumerable<T> keys, params object?[] values) =>
         keys.Distinct()
             .Chunk(Most)
             .Select(some =>
             {
                 var at = Array.FindIndex(Sizes, size => size >= some.Length);
-                return new Query(
-                    ofSize[at]
-                        .With([
-                            .. values,
-                            .. some.Concat(Enumerable.Repeat(some[^1], Sizes[at] - some.Length)).Cast<object?>(),
-                        ]),
-                    each
-                );
+                var filled = some.Concat(Enumerable.Repeat(some[^1], Sizes[at] - some.Length));
+                return ofSize[at].With([.. values, .. filled.Cast<object?>()]);
             });
 }

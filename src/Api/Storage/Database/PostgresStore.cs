@@ -2,13 +2,14 @@ using Microsoft.EntityFrameworkCore;
 using Npgsql;
 using NpgsqlTypes;
 using Procedures.Api.Storage.Encryption;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
 /// PostgreSQL: a step is two round trips. The first reads; the second is one batch of prepared statements, which the server takes as one transaction.
-/// Keys, not locks, decide races within a case.
+/// Keys, not locks, decide races within a case. Ordinary steps that wait at the same time share the second round trip and its commit.
 /// </summary>
 internal sealed class PostgresStore : IStore
 {
@@ -33,6 +34,7 @@ internal sealed class PostgresStore : IStore
     private readonly NpgsqlDataSource source;
     private readonly DbContextOptions<PostgresDb> options;
     private readonly ICommandWatch? watch;
+    private readonly Batcher<IReadOnlyList<Call>, bool> commits = new(longestWait: TimeSpan.FromMilliseconds(20));
     private long steps;
 
     public PostgresStore(string connectionString, ICommandWatch? watch = null)
@@ -323,10 +325,40 @@ internal sealed class PostgresStore : IStore
         {
             if (begin != BeginRepeatable)
                 Interlocked.Increment(ref store.steps);
+            if (
+                !began
+                && calls is IReadOnlyList<Call> step
+                && OrdinarySteps.IsOrdinary(step)
+                && await store.commits.RunAsync(step, TryCommitTogetherAsync)
+            )
+                return;
             var joined = JoinedCalls.Of(calls);
             await store.WriteAsync(connection, began ? joined.Append(Commit) : joined, cancel);
             began = false;
         }
+
+        /// <returns>false: nothing was written, and each step finds out alone whether it was the cause</returns>
+        private async Task<bool> TryCommitTogetherAsync(IReadOnlyList<IReadOnlyList<Call>> steps)
+        {
+            try
+            {
+                // one caller who gives up must not cancel the others
+                await store.WriteAsync(
+                    connection,
+                    JoinedCalls.Of(OrdinarySteps.Merge(steps)),
+                    steps.Count == 1 ? cancel : CancellationToken.None
+                );
+                return true;
+            }
+            catch (Exception failure) when (steps.Count > 1 && WroteNothing(failure))
+            {
+                return false;
+            }
+        }
+
+        /// <summary>After a lost connection nobody knows. An <see cref="ArgumentException"/> is a value that could not be sent.</summary>
+        private static bool WroteNothing(Exception failure) =>
+            failure is LostRaceException or PostgresException { InvariantSeverity: "ERROR" } or ArgumentException;
 
         /// <summary>A step that took a number and then was refused, or failed, gives it back.</summary>
         public async Task LeaveAsync()

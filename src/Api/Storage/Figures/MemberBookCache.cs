@@ -17,6 +17,14 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
     private const int Overlap = 1_000;
 
     private static readonly Statement ReadCount = new("select count(*) from member_rows");
+
+    // It changes with every new row, also with one that comes late. Only then are all rows counted.
+    private static readonly Statement ReadMark = new(
+        $"""
+        select coalesce(max(id), 0), count(*), (select version from register_version where id = 1)
+        from member_rows where id between (select max(id) - {Overlap} from member_rows) and (select max(id) from member_rows)
+        """
+    );
     private static readonly Statement ReadAll = new(
         "select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows order by person, id"
     );
@@ -27,6 +35,7 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
 
     private readonly SemaphoreSlim reading = new(1);
     private volatile Known? known;
+    private volatile RowCount? counted;
 
     /// <summary>As the register is now. The first time takes a second for a province.</summary>
     public async Task<MemberBook> CurrentAsync(CancellationToken cancel = default)
@@ -58,8 +67,11 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
 
     private async Task<long> CountAsync(CancellationToken cancel)
     {
-        var rows = 0L;
-        await database.ReadAsync(cancel, new Query(ReadCount.With(), row => rows = row.Long(0)));
+        var mark = await database.SingleAsync(ReadMark.With(), row => (row.Long(0), row.Long(1), row.Long(2)), cancel);
+        if (counted is { } last && last.Mark == mark)
+            return last.Rows;
+        var rows = await database.SingleAsync(ReadCount.With(), row => row.Long(0), cancel);
+        counted = new(mark, rows);
         return rows;
     }
 
@@ -91,6 +103,8 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
     }
 
     public void Dispose() => reading.Dispose();
+
+    private sealed record RowCount((long LastId, long RecentRows, long Version) Mark, long Rows);
 
     /// <param name="Rows">how many rows it was read from</param>
     /// <param name="Recent">the latest of them</param>

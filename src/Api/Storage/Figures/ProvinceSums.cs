@@ -20,6 +20,8 @@ public sealed class ProvinceSums(IDatabase database, ReferenceDataCache register
         "select (select coalesce(max(id), 0) from records), (select coalesce(max(id), 0) from member_rows)"
     );
 
+    private readonly Lock gate = new();
+
     /// <param name="key">everything else that the sum depends on. A sum must not depend on who asks</param>
     /// <param name="version">a sum of another version is replaced</param>
     public async Task<T> GetAsync<T>(object key, Func<Task<T>> count, object? version = null)
@@ -30,9 +32,26 @@ public sealed class ProvinceSums(IDatabase database, ReferenceDataCache register
         var lastRows = await database.SingleAsync(ReadLastRows.With(), row => (row.Long(0), row.Long(1)));
         var stamp = (current, clock.Today, lastRows, version);
         var place = (typeof(T), key);
-        if (cache.Get<Kept<T>>(place) is { } kept && kept.Stamp.Equals(stamp))
-            return kept.Sum;
-        return cache.Set(place, new Kept<T>(stamp, await count()), Lifetime).Sum;
+        var own = new Kept<T>(stamp, new(count));
+        Kept<T> shared;
+        lock (gate)
+            shared =
+                cache.Get<Kept<T>>(place) is { } kept && kept.Stamp.Equals(stamp)
+                    ? kept
+                    : cache.Set(place, own, Lifetime);
+
+        // Whoever comes during the count waits for it. If it fails, or its reader leaves, the others count for themselves.
+        try
+        {
+            return await shared.Sum.Value;
+        }
+        catch (Exception)
+        {
+            cache.Remove(place);
+            if (ReferenceEquals(shared, own))
+                throw;
+            return await count();
+        }
     }
 
     /// <summary>Keeps the sum of the province only. A commune is counted anew each time.</summary>
@@ -42,5 +61,5 @@ public sealed class ProvinceSums(IDatabase database, ReferenceDataCache register
     /// <summary>For an act whose result must show at once.</summary>
     public void Forget<T>(object key) => cache.Remove((typeof(T), key));
 
-    private sealed record Kept<T>(object Stamp, T Sum);
+    private sealed record Kept<T>(object Stamp, Lazy<Task<T>> Sum);
 }

@@ -38,7 +38,13 @@ public sealed record LateItem(
 /// <summary>Defines late work for every figure, list and mail of leaders. Need-to-know cases and steps are never among it.</summary>
 public sealed class LateWorkStore(IDatabase database, ReferenceDataCache register)
 {
-    private static readonly Statement ReadWithin = new(Select("d.unit_path >= $2 and d.unit_path < $3"), Day, Str, Str);
+    // The way is asked of both tables: the database begins with the late deadlines or with the unit's cases, whichever are fewer.
+    private static readonly Statement ReadWithin = new(
+        Select("d.unit_path >= $2 and d.unit_path < $3 and c.unit_path >= $2 and c.unit_path < $3"),
+        Day,
+        Str,
+        Str
+    );
 
     private static readonly Statement ReadUrged = new(
         Select("(d.case_id, d.deadline) in (select case_id, deadline from urged_work where person = $2 and day = $3)"),

@@ -44,6 +44,10 @@ public sealed record NotedRating(
     string Cause
 );
 
+/// <summary>The ratings of members in one year.</summary>
+/// <param name="Grades">all that occur</param>
+public sealed record MemberRatings(ILookup<OrganisationId, RatingCount> ByPlace, IReadOnlySet<string> Grades);
+
 /// <summary>Ratings of the register, counted once for everybody until the next record is written. What counts no more, or was replaced, is nowhere among them.</summary>
 public sealed class RatingStore(IDatabase database)
 {
@@ -119,30 +123,42 @@ public sealed class RatingStore(IDatabase database)
 
     private static readonly Statement ReadLast = new("select coalesce(max(id), 0) from records");
 
-    private ImmutableDictionary<
-        int,
-        (long Last, long At, ImmutableArray<(string Path, RatingCount Count)> Counts)
-    > kept = ImmutableDictionary<int, (long, long, ImmutableArray<(string, RatingCount)>)>.Empty;
+    private ImmutableDictionary<int, CountedYear> kept = ImmutableDictionary<int, CountedYear>.Empty;
 
     /// <summary>All that is counted of a year, by the way of the place where it was decided.</summary>
     public async Task<ImmutableArray<(string Path, RatingCount Count)>> OfAsync(
         int year,
         CancellationToken cancel = default
-    )
+    ) => (await CountAsync(year, cancel)).Counts;
+
+    /// <summary>The same for whoever needs only a few places.</summary>
+    public async Task<MemberRatings> OfMembersAsync(int year) => (await CountAsync(year, default)).Members;
+
+    private async Task<CountedYear> CountAsync(int year, CancellationToken cancel)
     {
         var last = 0L;
         await database.ReadAsync(cancel, new Query(ReadLast.With(), row => last = row.Long(0)));
-        if (kept.TryGetValue(year, out var known) && known.Last == last && Stopwatch.GetElapsedTime(known.At) < Longest)
-            return known.Counts;
-        var counts = ImmutableArray.CreateBuilder<(string, RatingCount)>();
+        if (kept.TryGetValue(year, out var known) && known.Last == last)
+        {
+            if (Stopwatch.GetElapsedTime(known.At) < Longest)
+                return known;
+            // this reader counts anew, and the others take the old counts meanwhile
+            kept = kept.SetItem(year, known with { At = Stopwatch.GetTimestamp() });
+        }
+        var counts = ImmutableArray.CreateBuilder<(string Path, RatingCount Count)>();
         await database.ReadAsync(cancel, new Query(ReadCounts.With(year), row =>
             {
                 if (PlaceIn(row.Text(0)) is { } place)
                     counts.Add((row.Text(0), new(place, row.Text(1), row.Text(2), (int)row.Long(3), (int)row.Long(4))));
             }));
-        var all = counts.ToImmutable();
-        kept = kept.SetItem(year, (last, Stopwatch.GetTimestamp(), all));
-        return all;
+        RatingCount[] ofMembers = [.. counts.Select(row => row.Count).Where(count => count.Object == "member")];
+        var members = new MemberRatings(
+            ofMembers.ToLookup(count => count.Place),
+            ofMembers.Select(count => count.Grade).ToHashSet()
+        );
+        var counted = new CountedYear(last, Stopwatch.GetTimestamp(), counts.ToImmutable(), members);
+        kept = kept.SetItem(year, counted);
+        return counted;
     }
 
     /// <summary>The first who were rated in one place after another one there.</summary>
@@ -302,4 +318,12 @@ public sealed class RatingStore(IDatabase database)
         && int.TryParse(last, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
             ? new OrganisationId(id)
             : null;
+
+    /// <param name="Last">the newest record when it was counted</param>
+    private sealed record CountedYear(
+        long Last,
+        long At,
+        ImmutableArray<(string Path, RatingCount Count)> Counts,
+        MemberRatings Members
+    );
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using static Procedures.Api.Storage.Database.Column;
 
@@ -46,11 +47,21 @@ public static class RegisterRows
     private static readonly Statement RenameHolder = new("update positions set name = $2 where person = $1", Int, Str);
     private static readonly Statement RenameSeat = new("update body_members set name = $2 where person = $1", Int, Str);
 
+    private const string Below = "unit_path >= $1 and unit_path < $2";
+    private const string InCasesBelow = $"{Below} and case_id in (select id from {CaseRows.ForSystem} where {Below})";
+
+    // Work and deadlines have no index of ways. They are found through their cases, before these move.
     private static readonly Statement[] MovePaths =
     [
-        .. from table in new[] { "cases", "work_items", "deadlines", "persons" }
+        .. from rows in new (string Table, string Which)[]
+        {
+            ("work_items", InCasesBelow),
+            ("deadlines", InCasesBelow),
+            ("cases", Below),
+            ("persons", Below),
+        }
         select new Statement(
-            $"update {table} set unit_path = $3 || substr(unit_path, $4) where unit_path >= $1 and unit_path < $2",
+            $"update {rows.Table} set unit_path = $3 || substr(unit_path, $4) where {rows.Which}",
             Str,
             Str,
             Str,

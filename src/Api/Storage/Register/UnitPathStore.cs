@@ -42,7 +42,7 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache registe
     private static readonly Statement OfSubCases = new("select distinct parent, unit_path from sub_cases");
 
     private static readonly Statement MoveRecords = new(
-        "update records set unit_path = $2 where unit_path <> $2 and (organisation = $1 or person in (select id from persons where cell = $1))",
+        "update records set unit_path = $2 where unit_path <> $2 and id in (select id from records where organisation = $1 union all select r.id from persons p join records r on r.person = p.id where p.cell = $1)",
         Int,
         Str
     );

@@ -100,6 +100,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
     /// <summary>The same of many rows of a sheet: what they ask is read for all at once.</summary>
     public async Task<IReadOnlyList<Offer>> OfferManyAsync(
         IReadOnlyList<SheetDryRun> rows,
+        bool withExamples = true,
         CancellationToken cancel = default
     )
     {
@@ -120,7 +121,8 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
                     )
                 )),
             ],
-            cancel
+            cancel,
+            withExamples
         );
         return [.. results.Cast<Offered>().Select(result => result.Offer)];
     }
@@ -195,10 +197,12 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
     private async Task<OfferResult[]> LookManyAsync(
         ReferenceData current,
         IReadOnlyList<Looked> rows,
-        CancellationToken cancel
+        CancellationToken cancel,
+        bool withExamples = true
     )
     {
         var (facts, results) = (current.Facts(), new OfferResult[rows.Count]);
+        facts.SkipsExamples = !withExamples;
         foreach (var alike in Enumerable.Range(0, rows.Count).GroupBy(at => rows[at].At))
         {
             var (first, others, asked) = (rows[alike.First()], alike.Skip(1).ToArray(), new List<FactKey>());

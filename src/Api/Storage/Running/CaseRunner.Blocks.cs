@@ -219,7 +219,7 @@ public sealed partial class CaseRunner
             );
         }
         if (written.Count > 0)
-            await session.CommitAsync((await Task.WhenAll(written)).SelectMany(rows => rows.Calls));
+            await session.CommitAsync(OrdinarySteps.OfBlock(await Task.WhenAll(written)));
         return results.ToImmutable();
     }
 }

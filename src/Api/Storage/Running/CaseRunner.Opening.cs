@@ -22,21 +22,27 @@ public sealed partial class CaseRunner
             async () =>
             {
                 var (opening, known) = await Subjects.PrepareAsync(database, command, samePerson, cancel);
-                return await database.RunAsync(session => OnceAsync(session, lost, idempotency, async () =>
-                        {
-                            var (result, rows) = await OpenAsync(
-                                session.ReadAsync,
-                                NumbersOf(session),
-                                procedure,
-                                opening,
-                                idempotency,
-                                known: known,
-                                another: samePerson == false
-                            );
-                            if (rows is not null)
-                                await session.CommitAsync(rows.Calls);
-                            return result;
-                        }), alone: true, cancel);
+                var isPlain = !lost && known is null && samePerson is null;
+                return await (
+                    isPlain ? OpenBesideOthersAsync(procedure, new(opening, idempotency), AloneAsync) : AloneAsync()
+                );
+
+                Task<RunResult> AloneAsync() =>
+                    database.RunAsync(session => OnceAsync(session, lost, idempotency, async () =>
+                            {
+                                var (result, rows) = await OpenAsync(
+                                    session.ReadAsync,
+                                    NumbersOf(session),
+                                    procedure,
+                                    opening,
+                                    idempotency,
+                                    known: known,
+                                    another: samePerson == false
+                                );
+                                if (rows is not null)
+                                    await session.CommitAsync(rows.Calls);
+                                return result;
+                            }), alone: true, cancel);
             },
             cancel,
             lost: () => lost = true

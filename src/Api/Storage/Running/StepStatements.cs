@@ -565,7 +565,10 @@ internal static class StepStatements
         Int,
         Str,
         Long
-    );
+    )
+    {
+        PutsRow = true,
+    };
 
     public static readonly Statement LinkFile = new(
         "update files set case_id = $2, step = $3, class = $4 where id = $1 and case_id is null",

@@ -16,6 +16,15 @@ internal static class StoredCases
     /// <summary>So many histories are held at a time.</summary>
     private const int Histories = 200;
 
+    private const int LargestKept = 4 * 1024;
+
+    /// <summary>To send a sheet reads each of its cases three times. The key is the stored bytes, so no state is ever stale.</summary>
+    private static readonly Recent<byte[], CaseState> RecentStates = new(
+        places: 256,
+        Parse,
+        EqualityComparer<byte[]>.Create((first, second) => first.AsSpan().SequenceEqual(second), HashOf)
+    );
+
     /// <summary>Up to an entry.</summary>
     public static readonly Statement ReadEntries = new(
         $"select {Entries.Columns} from case_events where case_id = $1 and number <= $2 order by number",
@@ -46,12 +55,22 @@ internal static class StoredCases
         row.DecryptedBytesOrNull(column) is { } packed ? Read(packed) : null;
 
     /// <summary>A state, or the entry that stands for it.</summary>
-    public static CaseState Read(byte[] packed)
+    public static CaseState Read(byte[] packed) =>
+        packed.Length <= LargestKept ? RecentStates.Of(packed) : Parse(packed);
+
+    private static CaseState Parse(byte[] packed)
     {
         var text = Packed.Open(packed);
         return text[0] == (byte)'['
             ? new CaseEntry(1, default, null, "", null, null, default, CaseJson.ReadEvents(text)).ApplyTo(null)
             : CaseJson.ReadState(text);
+    }
+
+    private static int HashOf(byte[] packed)
+    {
+        var hash = new HashCode();
+        hash.AddBytes(packed);
+        return hash.ToHashCode();
     }
 
     /// <summary>Cases as they stand, in the order in which they are asked for: a few commands, however many they are, and one round trip where the database can and none of them is closed.</summary>

@@ -84,6 +84,14 @@ internal abstract class ProceduresDb(DbContextOptions options) : DbContext(optio
             text.SetCollation("C");
         // Room on the page, so that the row of a case is rewritten in place.
         modelBuilder.Entity<CaseRow>().HasStorageParameter("fillfactor", 80);
+
+        // These spare a large installation a scan of all its years. At the size of a SQLite file they would cost more than they save.
+        modelBuilder.Entity<CaseRow>().HasIndex(row => row.Organisation).HasDatabaseName("ix_cases_organisation");
+        modelBuilder
+            .Entity<CaseEventRow>()
+            .HasIndex(row => row.At)
+            .HasMethod("brin")
+            .HasDatabaseName("ix_case_events_at");
     }
 
     protected override void ConfigureConventions(ModelConfigurationBuilder configurationBuilder)

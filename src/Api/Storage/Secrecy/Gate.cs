@@ -23,6 +23,14 @@ internal static class Gate
         // who sees the whole province is not asked for the way, so that lists are read in their own order and stop where the page does
         var open = scope.SeesEverywhere ? _ => true : WithinAny<CaseRow>(scope.UnitPaths, row => row.UnitPath);
         Expression<Func<CaseRow, bool>> notSecret = row => row.Class < NeedToKnow.From;
+        if (db is PostgresDb && !scope.SeesEverywhere)
+        {
+            // PostgreSQL answers "in my units or in my circle" by reading every case. Each half of a union has its index.
+            var ofUnits = Both(notSecret, open);
+            var circle = scope.IsOpenOnly ? work : work.Concat(known);
+            var others = cases.Where(Not(ofUnits)).Where(row => circle.Contains(row.Id));
+            return cases.Where(ofUnits).Concat(scope.IsOpenOnly ? others.Where(notSecret) : others);
+        }
         if (scope.IsOpenOnly)
             return cases.Where(notSecret).Where(Either(open, row => work.Contains(row.Id)));
         Expression<Func<CaseRow, bool>> inCircle = row => work.Contains(row.Id) || known.Contains(row.Id);
@@ -160,6 +168,9 @@ internal static class Gate
             Expression.AndAlso(a.Body, new Swap(b.Parameters[0], a.Parameters[0]).Visit(b.Body)),
             a.Parameters
         );
+
+    private static Expression<Func<T, bool>> Not<T>(Expression<Func<T, bool>> test) =>
+        Expression.Lambda<Func<T, bool>>(Expression.Not(test.Body), test.Parameters);
 
     private sealed class Swap(Expression from, Expression to) : ExpressionVisitor
     {

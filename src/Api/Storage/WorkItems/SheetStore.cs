@@ -84,8 +84,9 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache register)
 
     private static readonly Statement Progress = new(
         $"""
-        select count(distinct w.case_id), count(distinct case when w.state = 'open' then w.case_id end), min(w.opened_at) from sub_cases s join work_items w on w.case_id = s.case_id
-        where s.parent = $1 and s.unit_path >= $2 and s.unit_path < $3 and w.sheet_group = $4 and w.{ByClass.Open}
+        select count(distinct w.case_id), count(distinct case when w.state = 'open' then w.case_id end), min(w.opened_at), w.sheet_group
+        from sub_cases s join work_items w on w.case_id = s.case_id
+        where s.parent = $1 and s.unit_path >= $2 and s.unit_path < $3 and w.sheet_group like $4 and w.{ByClass.Open} group by w.sheet_group
         """,
         Case,
         Str,
@@ -304,22 +305,18 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache register)
         CancellationToken cancel = default
     )
     {
-        var found = new List<SheetProgress>();
         if (sheets.Count == 0)
-            return found;
-        await database.ReadAsync(
-            cancel,
-            [
-                .. sheets.Select(sheet => new Query(
-                    Progress.With(campaign, path, SubCaseStore.EndOf(path), sheet.ToString()),
-                    row =>
-                    {
-                        if (row.Int(0) is > 0 and var all)
-                            found.Add(new(sheet, all, row.Int(1), row.Instant(2)));
-                    }
-                )),
-            ]
+            return [];
+        var ofOrganisation = $"%.{sheets.First().Organisation}.%";
+        var counted = await database.ListAsync(
+            Progress.With(campaign, path, SubCaseStore.EndOf(path), ofOrganisation),
+            row => (All: row.Int(0), Open: row.Int(1), Since: row.Instant(2), Sheet: row.Text(3)),
+            cancel
         );
+        var found =
+            from sheet in sheets
+            join count in counted on sheet.ToString() equals count.Sheet
+            select new SheetProgress(sheet, count.All, count.Open, count.Since);
         return [.. found.OrderBy(part => part.Since.Milliseconds)];
     }
 }

@@ -37,7 +37,9 @@ internal sealed partial class Run
         return new Offer(
             outcomes,
             prefill,
-            isLike ? CaseJson.Empty : Example(look, asked, outcomes.FirstOrDefault()?.Outcome.Id, directory),
+            isLike || facts.SkipsExamples
+                ? CaseJson.Empty
+                : Example(look, asked, outcomes.FirstOrDefault()?.Outcome.Id, directory),
             Options(asked, values, directory, isLike ? step.Together?.Header ?? [] : []),
             late
         )

@@ -19,6 +19,12 @@ public static class Problems
         "Trang này mở đã lâu hoặc mở trước khi đăng nhập lại. Đề nghị tải lại trang rồi gửi lại.",
         "This page has been open too long, or since before you signed in again. Reload it and send again."
     );
+    public static readonly Refusal Busy = new(
+        "busy",
+        "Hệ thống đang bận nên chưa xử lý yêu cầu này. Đề nghị thử lại sau ít giây.",
+        "The system is busy and has not handled this request. Try again in a few seconds."
+    );
+
     public static readonly Refusal WrongMethod = new(
         "method-not-allowed",
         "Địa chỉ này không nhận cách gọi đó.",
@@ -85,6 +91,7 @@ public static class Problems
         ["too-many-requests"] = StatusCodes.Status429TooManyRequests,
         ["too-many-files"] = StatusCodes.Status429TooManyRequests,
         ["unexpected"] = StatusCodes.Status500InternalServerError,
+        ["busy"] = StatusCodes.Status503ServiceUnavailable,
         ["store-away"] = StatusCodes.Status503ServiceUnavailable,
     }.ToImmutableDictionary();
 
@@ -128,6 +135,7 @@ public static class Problems
             StatusCodes.Status413PayloadTooLarge => Refusals.TooLarge(BodyLimit.Of(http)),
             StatusCodes.Status415UnsupportedMediaType => WrongType,
             StatusCodes.Status429TooManyRequests => Allowances.TooManyRequests,
+            StatusCodes.Status503ServiceUnavailable => Busy,
             >= 500 => Refusals.Unexpected,
             _ => Refusals.NotFound,
         };

@@ -724,6 +724,11 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.HasKey("CaseId", "Number")
                         .HasName("pk_case_events");
 
+                    b.HasIndex("At")
+                        .HasDatabaseName("ix_case_events_at");
+
+                    NpgsqlIndexBuilderExtensions.HasMethod(b.HasIndex("At"), "brin");
+
                     b.ToTable("case_events", (string)null);
                 });
 
@@ -870,6 +875,9 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.HasIndex("Number")
                         .IsUnique()
                         .HasDatabaseName("ix_cases_number");
+
+                    b.HasIndex("Organisation")
+                        .HasDatabaseName("ix_cases_organisation");
 
                     b.HasIndex("Parent")
                         .HasDatabaseName("ix_cases_parent")

@@ -4,7 +4,7 @@ using Procedures.Api.Host.Demo;
 using Procedures.Benchmarks.Running;
 using Procedures.Organisations;
 
-namespace Procedures.Benchmarks.EveryPage;
+namespace Procedures.Benchmarks.Filling;
 
 /// <summary>Some pages exist only after an act that nobody in the demo has done.</summary>
 internal static class RareStates

@@ -1,15 +1,16 @@
+using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
 using Procedures.Organisations;
 using static Procedures.Api.Storage.Database.Column;
 
-namespace Procedures.Benchmarks.EveryPage;
+namespace Procedures.Benchmarks.Filling;
 
 /// <summary>
-/// Gives every cell twelve monthly meetings, four thematic ones and an admission, all finished.
+/// Gives every cell twelve monthly meetings, four thematic ones and an admission for each year, all finished.
 /// The engine would take too long for them, so each is a copy of the rows of one case of the demo.
 /// A copy has its own cell, people, number and days. Its entries are the original's, so it does not pass "verify".
 /// </summary>
-internal static class PastYear
+internal static class PastYears
 {
     /// <summary>Above every number that the engine gives in this year.</summary>
     private const int FirstNumber = 200_000;
@@ -82,7 +83,7 @@ internal static class PastYear
         "drop table holders",
     ];
 
-    public static async Task AddAsync(Host host)
+    public static async Task AddAsync(Host host, DemoProvince province, int years)
     {
         var tree = host.Register.Directory;
         var today = host.Clock.Today;
@@ -91,13 +92,13 @@ internal static class PastYear
             "copies",
             "id original procedure number organisation commune unit_path subject_name search period shift serial day".Split(),
             [Case, Case, Str, Str, Int, Int, Str, Str, Str, Str, Long, Int, Day],
-            await CopiesAsync(host, cells)
+            await CopiesAsync(host, cells, years)
         );
         var holders = new ImportTable(
             "holders",
             ["cell", "role", "person", "organisation"],
             [Int, Str, Int, Int],
-            Holders(cells, tree, today)
+            Holders(province, cells, tree, today)
         );
         await ExecuteAsync(host, Preparing);
         await host.Store.ImportAsync([copies, holders]);
@@ -105,7 +106,7 @@ internal static class PastYear
         await ExecuteAsync(host, Copying);
     }
 
-    private static async Task<List<object?[]>> CopiesAsync(Host host, Organisation[] cells)
+    private static async Task<List<object?[]>> CopiesAsync(Host host, Organisation[] cells, int years)
     {
         var monthly = await OriginalAsync(host, "cell-meeting", "held");
         var thematic = await OriginalAsync(host, "thematic-meeting", "held");
@@ -114,7 +115,7 @@ internal static class PastYear
         var today = host.Clock.Today;
         var rows = new List<object?[]>();
         var lastSerials = new Dictionary<OrganisationId, int>();
-        for (var monthsAgo = 12; monthsAgo >= 1; monthsAgo--)
+        for (var monthsAgo = 12 * years; monthsAgo >= 1; monthsAgo--)
         {
             var day = today.AddMonths(-monthsAgo);
             foreach (var cell in cells)
@@ -123,7 +124,7 @@ internal static class PastYear
                 if (monthsAgo % 3 == 0)
                     Add(thematic, cell, cell.Name, day, $"{day:yyyy}-Q{(day.Month + 2) / 3}");
                 // an admission takes up to three months, and it has ended
-                if (monthsAgo == 3 + (cell.Id.Value % 10))
+                if ((monthsAgo - 3) % 12 == cell.Id.Value % 10)
                     Add(admission, cell, $"Người xin vào Đảng {cell.Id.Value:00000}", day, period: null);
             }
         }
@@ -155,9 +156,14 @@ internal static class PastYear
     }
 
     /// <summary>For each cell and role, the nearest person who holds that role at the cell or above it.</summary>
-    private static IEnumerable<object?[]> Holders(Organisation[] cells, OrganisationDirectory tree, DateOnly today)
+    private static IEnumerable<object?[]> Holders(
+        DemoProvince province,
+        Organisation[] cells,
+        OrganisationDirectory tree,
+        DateOnly today
+    )
     {
-        var posts = Host.Province.Positions.ToLookup(post => post.Organisation);
+        var posts = province.Positions.ToLookup(post => post.Organisation);
         foreach (var cell in cells)
         {
             var upwards = tree.AncestorsAt(cell.Id, today).Prepend(cell.Id);

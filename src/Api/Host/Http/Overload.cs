@@ -1,0 +1,98 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
+using Microsoft.AspNetCore.Diagnostics;
+using Microsoft.AspNetCore.StaticAssets;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Host.Http;
+
+/// <summary>
+/// A host works on a few requests at a time, and the others wait for a place. A request that has waited too long
+/// is refused before it has done anything. So the queue stays short, and the host recovers as soon as the load falls.
+/// </summary>
+[SuppressMessage("Design", "CA1001", Justification = "A timer may give a place back after the host has stopped.")]
+internal sealed class Overload
+{
+    private const string PlacesSetting = "Load:AtOnce";
+    private const int SpareThreads = 8;
+
+    private static readonly TimeSpan WaitToRead = TimeSpan.FromSeconds(1);
+
+    /// <summary>Somebody has typed this, so readers are refused first.</summary>
+    private static readonly TimeSpan WaitToWrite = TimeSpan.FromSeconds(5);
+
+    /// <summary>A slow upload or a long export then goes on without its place.</summary>
+    private static readonly TimeSpan LongestStay = TimeSpan.FromSeconds(1);
+
+    private readonly SemaphoreSlim places;
+
+    public Overload(IConfiguration configuration)
+    {
+        var count = PlacesOf(configuration[PlacesSetting]);
+        places = new(count);
+
+        // SQLite blocks its thread. Without spare threads, requests would queue in the thread pool, where nobody can refuse them.
+        ThreadPool.GetMinThreads(out var workers, out var ports);
+        ThreadPool.SetMinThreads(Math.Max(workers, count + SpareThreads), ports);
+    }
+
+    public async Task InvokeAsync(HttpContext context, RequestDelegate next)
+    {
+        if (NeedsNoPlace(context))
+        {
+            await next(context);
+            return;
+        }
+        var longestWait = HttpMethods.IsGet(context.Request.Method) ? WaitToRead : WaitToWrite;
+        if (!await places.WaitAsync(longestWait, context.RequestAborted))
+        {
+            Refuse(context.Response);
+            return;
+        }
+
+        var hasPlace = true;
+        using var stay = new Timer(_ => Leave(), state: null, LongestStay, Timeout.InfiniteTimeSpan);
+        try
+        {
+            await next(context);
+        }
+        finally
+        {
+            Leave();
+        }
+
+        void Leave()
+        {
+            if (Interlocked.Exchange(ref hasPlace, false))
+                places.Release();
+        }
+    }
+
+    private static int PlacesOf(string? setting)
+    {
+        // one person never fills all places
+        if (string.IsNullOrEmpty(setting))
+            return Math.Max(2 * Allowances.MostAtOnce, 4 * Environment.ProcessorCount);
+        return int.TryParse(setting, CultureInfo.InvariantCulture, out var count) && count is >= 1 and <= 1_000
+            ? count
+            : throw new ConfigurationFaultException(
+                $"{PlacesSetting}: đề nghị ghi một số từ 1 đến 1000, hoặc bỏ trống.",
+                $"{PlacesSetting}: write a number from 1 to 1000, or leave it out."
+            );
+    }
+
+    private static bool NeedsNoPlace(HttpContext http) =>
+        Allowances.IsUncounted(http)
+        || http.Request.Path.StartsWithSegments("/metrics", StringComparison.Ordinal)
+        || http.Features.Get<IExceptionHandlerFeature>() is not null
+        || http.GetEndpoint()?.Metadata.GetMetadata<StaticAssetDescriptor>() is not null;
+
+    private static void Refuse(HttpResponse response)
+    {
+        // those who were refused together should not come back together
+        var seconds = Random.Shared.Next(2, 10);
+        response.StatusCode = StatusCodes.Status503ServiceUnavailable;
+        response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
+    }
+}

@@ -1,0 +1,22 @@
+using Procedures.Api.Storage.Backup;
+
+namespace Procedures.Api.Host.Operation;
+
+/// <summary>Tells the operator that a long command is alive, and how far it has come.</summary>
+internal static class ProgressLines
+{
+    /// <summary>Writes a line after each pause, until the timer is disposed of.</summary>
+    public static ITimer Start(CommandProgress progress, TextWriter output, TimeProvider time, TimeSpan pause)
+    {
+        var begun = time.GetTimestamp();
+        return time.CreateTimer(_ => Write(), state: null, pause, pause);
+
+        void Write()
+        {
+            if (progress.Stage is not { } stage)
+                return;
+            var count = progress.Done > 0 ? $": {progress.Done}" : " …";
+            output.WriteLine($@"[{time.GetElapsedTime(begun):hh\:mm\:ss}] {stage.Vi} / {stage.En}{count}");
+        }
+    }
+}

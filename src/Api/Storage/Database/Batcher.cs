@@ -1,0 +1,60 @@
+namespace Procedures.Api.Storage.Database;
+
+/// <summary>
+/// Joins work that would otherwise stand in a queue. An item that arrives alone runs at once.
+/// The items that arrive while a batch runs form the next batch.
+/// </summary>
+/// <param name="longestWait">after this time the next batch starts anyway, so a blocked batch holds nobody back</param>
+internal sealed class Batcher<TItem, TResult>(TimeSpan longestWait)
+{
+    private const int MostItems = 64;
+
+    private readonly Lock gate = new();
+    private Batch? gathering;
+    private Task latest = Task.CompletedTask;
+
+    /// <summary>Everybody in a batch gets its result or its exception.</summary>
+    /// <param name="run">runs the whole batch, if this item is its first</param>
+    public Task<TResult> RunAsync(TItem item, Func<IReadOnlyList<TItem>, Task<TResult>> run)
+    {
+        Batch batch;
+        Task previous;
+        lock (gate)
+        {
+            if (gathering is { Items.Count: < MostItems })
+            {
+                gathering.Items.Add(item);
+                return gathering.Done.Task;
+            }
+            batch = gathering = new Batch([item]);
+            previous = latest;
+            latest = batch.Done.Task;
+        }
+        return LeadAsync(batch, previous, run);
+    }
+
+    private async Task<TResult> LeadAsync(Batch batch, Task previous, Func<IReadOnlyList<TItem>, Task<TResult>> run)
+    {
+        await previous.WaitAsync(longestWait).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        lock (gate)
+            if (gathering == batch)
+                gathering = null;
+
+        try
+        {
+            var result = await run(batch.Items);
+            batch.Done.SetResult(result);
+            return result;
+        }
+        catch (Exception failure)
+        {
+            batch.Done.SetException(failure);
+            throw;
+        }
+    }
+
+    private sealed record Batch(List<TItem> Items)
+    {
+        public TaskCompletionSource<TResult> Done { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    }
+}

@@ -1,0 +1,101 @@
+using System.Collections.Concurrent;
+using Procedures.Api.Storage.Database;
+using Procedures.Running;
+
+namespace Procedures.Api.Storage.Running;
+
+/// <summary>
+/// An opening locks the numbers of its procedure until it commits. So people who open cases of one procedure at the same
+/// moment would stand in a queue. They share one transaction instead.
+/// </summary>
+public sealed partial class CaseRunner
+{
+    private readonly ConcurrentDictionary<
+        string,
+        Batcher<WaitingOpening, Dictionary<WaitingOpening, RunResult>>
+    > openings = [];
+
+    /// <param name="alone">opens this case in a transaction of its own. It has the last word on every refusal</param>
+    private async Task<RunResult> OpenBesideOthersAsync(
+        string procedure,
+        WaitingOpening opening,
+        Func<Task<RunResult>> alone
+    )
+    {
+        // a case that recurs, or that may be open twice, needs checks that a block does not make
+        if (register.Current.Definitions.Latest(procedure) is not { Start: { Single: true, Every: null } })
+            return await alone();
+
+        var batcher = openings.GetOrAdd(procedure, _ => new(longestWait: TimeSpan.FromMilliseconds(50)));
+        var results = await batcher.RunAsync(opening, async batch =>
+            batch.Count == 1 ? new() { [opening] = await alone() } : await TryOpenAllAsync(procedure, batch)
+        );
+        return results.GetValueOrDefault(opening) ?? await alone();
+    }
+
+    private async Task<Dictionary<WaitingOpening, RunResult>> TryOpenAllAsync(
+        string procedure,
+        IReadOnlyList<WaitingOpening> batch
+    )
+    {
+        // cases of one organisation may depend on each other
+        WaitingOpening[] unrelated = [.. batch.DistinctBy(opening => opening.Command.Organisation)];
+        try
+        {
+            return await database.RunAsync(transaction => OpenAllAsync(transaction, procedure, unrelated), alone: true);
+        }
+        catch (Exception failure) when (!database.IsPassing(failure))
+        {
+            // each tries alone, and the one that caused the failure meets it again
+            return [];
+        }
+    }
+
+    private async Task<Dictionary<WaitingOpening, RunResult>> OpenAllAsync(
+        ITransaction transaction,
+        string procedure,
+        WaitingOpening[] batch
+    )
+    {
+        var plan = new RememberedPlan([.. batch.Select(opening => opening.Command)]);
+        var block = await OpeningBlock.ReadAsync(
+            transaction.ReadAsync,
+            (prefix, year) => transaction.TakeNumbersAsync(prefix, year, 0),
+            plan,
+            settings.SubjectKey,
+            clock.Now,
+            Preceding.None
+        );
+
+        // Nobody asks who has an open case already: its key makes the commit fail.
+        var opened = new Dictionary<WaitingOpening, RunResult>();
+        var calls = new List<Call>();
+        foreach (var opening in batch)
+        {
+            var (result, rows) = await OpenAsync(
+                transaction.ReadAsync,
+                block.TakeNumberAsync,
+                procedure,
+                opening.Command,
+                opening.Idempotency,
+                block
+            );
+            if (rows is null)
+                continue;
+            block.Opened(opening.Command);
+            calls.AddRange(rows.Calls);
+            opened.Add(opening, result);
+        }
+        if (!block.Unwritten.IsOfCasesAlone)
+            return [];
+        await block.Decided(calls).WriteAsync(transaction.CommitAsync);
+        return opened;
+    }
+
+    private sealed class WaitingOpening(OpenCase command, Idempotency? idempotency)
+    {
+        public OpenCase Command => command;
+
+        public Idempotency? Idempotency => idempotency;
+    }
+}

@@ -1,0 +1,1 @@
+-- Only PostgreSQL gets new indexes. Both databases keep the same list of migrations.

@@ -1,0 +1,81 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Benchmarks.Filling;
+using Procedures.Benchmarks.Running;
+
+namespace Procedures.Benchmarks.Hour;
+
+/// <summary>The province at nine on a morning of the rating season. From then on ten reminders and ten mails fall due each second.</summary>
+internal static class BusyMorning
+{
+    public static readonly Instant Begins = Instant.StartOf(new DateOnly(2026, 3, 5)) + TimeSpan.FromHours(9);
+
+    /// <summary>From this morning on, the monthly meetings wait for their results.</summary>
+    public static readonly Instant MeetingDay = Begins + TimeSpan.FromDays(-2);
+
+    private const string MorningMails = "morning-digests";
+    private static readonly string[] NightJobs = ["rerouting", "daily-openings", "daily-anchor", "nightly-count"];
+
+    private static readonly Statement Schedule = new(
+        "insert into schedules (name, next_due) values ($1, $2) on conflict (name) do update set next_due = $2",
+        Column.Str,
+        Column.Long
+    );
+
+    private static readonly Statement IsDue = new(
+        "select 1 from schedules where name = $1 and next_due < $2",
+        Column.Str,
+        Column.Long
+    );
+
+    private static readonly Statement AnyDeadlineDue = new(
+        "select 1 from deadlines where next_at < $1 limit 1",
+        Column.Long
+    );
+
+    private static readonly Statement SpreadReminders = new(
+        """
+        update deadlines set next_at = $1 + 100 * spread.place
+        from (select case_id, deadline, row_number() over (order by case_id) as place from deadlines where next_at >= $2 and next_at < $1) spread
+        where deadlines.case_id = spread.case_id and deadlines.deadline = spread.deadline
+        """,
+        Column.Long,
+        Column.Long
+    );
+
+    private static readonly Statement SpreadMails = new(
+        """
+        update outbox set state = 'queued', due_at = $1 + 100 * spread.place
+        from (select id, row_number() over (order by id) as place from outbox where kind = 'morning' and address is not null and queued_at >= $2) spread
+        where outbox.id = spread.id
+        """,
+        Column.Long,
+        Column.Long
+    );
+
+    public static async Task<Database> CopyAsync(Databases databases) =>
+        await databases.CopyAsync(await databases.PreparedAsync("morning", () => MakeAsync(databases)));
+
+    private static async Task<Database> MakeAsync(Databases databases)
+    {
+        var database = await new Installations(databases).ProvinceAsync();
+        var early = Begins + TimeSpan.FromHours(-1);
+        await using var store = database.Open();
+        await store.WriteAsync([
+            .. NightJobs.Select(job => Schedule.With(job, Begins + TimeSpan.FromHours(12))),
+            Schedule.With(MorningMails, early),
+            SpreadReminders.With(Begins, Instant.StartOf(Begins.Day)),
+        ]);
+
+        Console.Error.WriteLine("The day of the cells' meetings comes.");
+        await using (await PublishedProgram.StartLiveAsync(database, MeetingDay))
+            while (await store.AnyAsync(AnyDeadlineDue.With(MeetingDay)))
+                await Task.Delay(500);
+
+        Console.Error.WriteLine("The province writes its morning mails.");
+        await using (await PublishedProgram.StartLiveAsync(database, early + TimeSpan.FromMinutes(1)))
+            while (await store.AnyAsync(IsDue.With(MorningMails, Begins)))
+                await Task.Delay(500);
+        await store.WriteAsync([SpreadMails.With(Begins, early)]);
+        return database;
+    }
+}

@@ -1,0 +1,141 @@
+using System.Diagnostics;
+using Procedures.Api.Storage.Database;
+using Procedures.Benchmarks.Running;
+using Procedures.Tests;
+
+namespace Procedures.Benchmarks.Hour;
+
+/// <summary>Finds the highest rate of visits that the published program answers with p99 under a second and no error.</summary>
+internal sealed class HourBenchmark(Crowd crowd, TimeSpan trial, Table table)
+{
+    private const int FirstRate = 20;
+    private const int MostTrials = 8;
+    private const int WarmUpVisits = 600;
+
+    /// <summary>The search ends when a rate that failed is so near to one that held.</summary>
+    private const double Precision = 1.15;
+
+    private static readonly Statement CountClockEntries = new(
+        "select count(*) from case_events where at >= $1 and person is null",
+        Column.Long
+    );
+
+    public static async Task RunAsync(Databases databases, Options options)
+    {
+        int[] sizes = databases is SqliteDatabases || options.Rate is not null ? [1] : [1, 2];
+        foreach (var hosts in sizes)
+        {
+            if (options.EarlierProgramFolder is { } earlier)
+                await RunAsync(databases, options, hosts, earlier);
+            await RunAsync(databases, options, hosts, earlierProgram: null);
+        }
+    }
+
+    private static async Task RunAsync(Databases databases, Options options, int hosts, string? earlierProgram)
+    {
+        var database = await BusyMorning.CopyAsync(databases);
+        await using var store = database.Open();
+        var crowd = await Crowd.PrepareAsync(store, Host.Province);
+        await using var smtp = await SmtpPeer.StartAsync("no-tls");
+        var title =
+            $"The busiest hour, {databases.Name}, {hosts} host(s), {(earlierProgram is null ? "this" : "the earlier")} build";
+        var table = new Table(
+            $"{title} (idle before: {Table.Percent(await Machine.IdleAsync())})",
+            "visits/s",
+            "answers/s",
+            "steps/s",
+            "p50 ms",
+            "p99 ms",
+            "refused",
+            "refusals' p50 ms",
+            "errors",
+            "holds"
+        );
+
+        var clock = Stopwatch.StartNew();
+        await using var first = await StartAsync();
+        await using var second = hosts > 1 ? await StartAsync() : null;
+        crowd.Hosts = second is null ? [first.Url] : [first.Url, second.Url];
+        await crowd.VisitInTurnAsync(WarmUpVisits, crowd.NewTally());
+        if (options.Rate is not null)
+            Console.Error.WriteLine("The host is warm.");
+
+        var hour = new HourBenchmark(crowd, TimeSpan.FromSeconds(Math.Max(10, options.Seconds)), table);
+        if (options.Rate is { } rate)
+            PrintRequests(await hour.TryAsync(rate));
+        else
+            await hour.MeasureAsync(overloads: earlierProgram is null);
+
+        var steps = await crowd.RequireNothingLostAsync(store);
+        var reminders = await store.SingleAsync(CountClockEntries.With(BusyMorning.Begins), row => row.Long(0));
+        Console.WriteLine(
+            $"\nAll {Table.Count(steps)} acknowledged steps are stored. In {clock.Elapsed.TotalSeconds:0} s, {Table.Count(reminders)} reminders were handled "
+                + $"and {Table.Count(smtp.Mails.Count)} mails arrived. A host has {Table.Size(first.Resident)}."
+        );
+
+        Task<PublishedProgram> StartAsync() =>
+            PublishedProgram.StartLiveAsync(
+                database,
+                BusyMorning.Begins + clock.Elapsed,
+                smtp.OpenSettings("None"),
+                earlierProgram
+            );
+    }
+
+    private async Task MeasureAsync(bool overloads)
+    {
+        var highest = await FindHighestRateAsync();
+        if (overloads && highest > 0)
+        {
+            await TryAsync(2 * highest, ", overload");
+            if (!(await TryAsync((highest + 1) / 2, ", afterwards")).Holds)
+                Environment.ExitCode = 1;
+        }
+        Console.WriteLine($"\nThe highest rate that held is **{highest}** visits a second.");
+    }
+
+    private async Task<int> FindHighestRateAsync()
+    {
+        var held = 0;
+        int? failed = null;
+        var rate = FirstRate;
+        for (var trials = 0; trials < MostTrials && rate > held && !(failed <= held * Precision); trials++)
+        {
+            if ((await TryAsync(rate)).Holds)
+                held = rate;
+            else
+                failed = rate;
+            rate = failed is null ? rate * 8 / 5 : (held + failed.Value) / 2;
+        }
+        return held;
+    }
+
+    private async Task<Tally> TryAsync(int rate, string remark = "")
+    {
+        var tally = await crowd.ArriveAsync(rate, trial);
+        table.Row(
+            $"{rate}{remark}",
+            Table.Count(tally.Answered.Count / trial.TotalSeconds),
+            Table.Count(tally.Completed.Count / trial.TotalSeconds),
+            Table.Ms(tally.Answered.Percentile(0.5)),
+            Table.Ms(tally.Answered.Percentile(0.99)),
+            Table.Count(tally.Refused.Count),
+            tally.Refused.Count == 0 ? "" : Table.Ms(tally.Refused.Percentile(0.5)),
+            $"{tally.Errors.Count} {tally.Errors.FirstOrDefault()}".Trim(),
+            tally.Holds ? "yes" : "no"
+        );
+        return tally;
+    }
+
+    private static void PrintRequests(Tally tally)
+    {
+        var requests = new Table("Its requests", "request", "how many", "p50 ms", "p99 ms");
+        foreach (var (name, times) in tally.ByName)
+            requests.Row(
+                name,
+                Table.Count(times.Count),
+                Table.Ms(times.Percentile(0.5)),
+                Table.Ms(times.Percentile(0.99))
+            );
+    }
+}
