@@ -1,4 +1,3 @@
-using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
@@ -11,13 +10,13 @@ namespace Procedures.Organisations;
 /// </summary>
 public sealed partial class OrganisationDirectory
 {
-    private readonly FrozenDictionary<OrganisationId, Organisation> organisations;
-    private readonly FrozenDictionary<OrganisationId, ImmutableArray<OrganisationId>> everChildren;
-    private readonly FrozenDictionary<(OrganisationId, string), ImmutableArray<Position>> posts;
-    private readonly FrozenDictionary<PersonId, ImmutableArray<Position>> postsOfPerson;
-    private readonly FrozenDictionary<PersonId, ImmutableArray<Absence>> absences;
-    private readonly FrozenDictionary<(OrganisationId, string), ImmutableArray<BodyMember>> bodies;
-    private readonly FrozenDictionary<PersonId, string> names;
+    private readonly Dictionary<OrganisationId, Organisation> organisations;
+    private readonly Dictionary<OrganisationId, ImmutableArray<OrganisationId>> everChildren;
+    private readonly Dictionary<(OrganisationId, string), ImmutableArray<Position>> posts;
+    private readonly Dictionary<PersonId, ImmutableArray<Position>> postsOfPerson;
+    private readonly Dictionary<PersonId, ImmutableArray<Absence>> absences;
+    private readonly Dictionary<(OrganisationId, string), ImmutableArray<BodyMember>> bodies;
+    private readonly Dictionary<PersonId, string> names;
     private readonly Lazy<ILookup<PersonId, BodyMember>> seatsOfPerson;
     private readonly Recent<(OrganisationId, DateOnly), string> paths;
 
@@ -36,21 +35,19 @@ public sealed partial class OrganisationDirectory
         Known = known ?? PostBook.Shipped;
         var all = organisations.ToArray();
         paths = new(Math.Max(256, 4 * all.Length), FindPath);
-        this.organisations = all.ToFrozenDictionary(o => o.Id);
+        this.organisations = all.ToDictionary(o => o.Id);
         everChildren = all.SelectMany(o =>
                 o.Parents.Where(p => p.Value is not null).Select(p => (Parent: p.Value!.Value, Child: o.Id)).Distinct()
             )
             .GroupBy(x => x.Parent, x => x.Child)
-            .ToFrozenDictionary(g => g.Key, g => g.Order().ToImmutableArray());
+            .ToDictionary(g => g.Key, g => g.Order().ToImmutableArray());
         var held = positions.OrderBy(p => p.Id).ToArray();
-        posts = held.GroupBy(p => (p.Organisation, p.Role)).ToFrozenDictionary(g => g.Key, g => g.ToImmutableArray());
-        postsOfPerson = held.GroupBy(p => p.Person).ToFrozenDictionary(g => g.Key, g => g.ToImmutableArray());
+        posts = held.GroupBy(p => (p.Organisation, p.Role)).ToDictionary(g => g.Key, g => g.ToImmutableArray());
+        postsOfPerson = held.GroupBy(p => p.Person).ToDictionary(g => g.Key, g => g.ToImmutableArray());
         var away = absences.OrderBy(a => a.From).ToArray();
-        this.absences = away.GroupBy(a => a.Person).ToFrozenDictionary(g => g.Key, g => g.ToImmutableArray());
+        this.absences = away.GroupBy(a => a.Person).ToDictionary(g => g.Key, g => g.ToImmutableArray());
         var sitting = bodyMembers.ToArray();
-        bodies = sitting
-            .GroupBy(m => (m.Organisation, m.Body))
-            .ToFrozenDictionary(g => g.Key, g => g.ToImmutableArray());
+        bodies = sitting.GroupBy(m => (m.Organisation, m.Body)).ToDictionary(g => g.Key, g => g.ToImmutableArray());
         seatsOfPerson = new(() => sitting.ToLookup(seat => seat.Person));
         var called = new Dictionary<PersonId, string>();
         foreach (var p in held)
@@ -60,7 +57,7 @@ public sealed partial class OrganisationDirectory
         foreach (var a in away)
             if (a is { Substitute: { } substitute, SubstituteName: { } name })
                 called.TryAdd(substitute, name);
-        names = called.ToFrozenDictionary();
+        names = called;
         Root = RootOf(all);
         RefuseCircles(all);
     }

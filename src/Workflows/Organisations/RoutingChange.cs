@@ -108,8 +108,10 @@ internal sealed class RoutingComparison(
         var has = Standing(after, then);
         foreach (var id in had.Select(group => group.Key).Union(has.Select(group => group.Key)).Order())
         {
-            Seat[] was = [.. had[id]],
-                now = [.. has[id]];
+            if (had[id].SequenceEqual(has[id]))
+                continue;
+            var was = InOrder(had[id]);
+            var now = InOrder(has[id]);
             if (was.SequenceEqual(now))
                 continue;
             var words = PostWords(was, now).ToArray();
@@ -124,11 +126,12 @@ internal sealed class RoutingComparison(
 
     private sealed record Seat(string Role, PersonId Person, bool OnPaper, bool Away, PersonId? Substitute);
 
+    private static Seat[] InOrder(IEnumerable<Seat> seats) =>
+        [.. seats.OrderBy(seat => seat.Role, StringComparer.Ordinal).ThenBy(seat => seat.Person)];
+
     private static ILookup<OrganisationId, Seat> Standing(OrganisationDirectory directory, DateOnly day) =>
         directory
             .AllPosts.Where(post => post.Covers(day))
-            .OrderBy(post => post.Role, StringComparer.Ordinal)
-            .ThenBy(post => post.Person)
             .ToLookup(
                 post => post.Organisation,
                 post => new Seat(

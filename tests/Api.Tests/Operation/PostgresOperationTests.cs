@@ -38,6 +38,15 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
     }
 
     [Fact]
+    public async Task No_query_is_compiled_also_on_a_connection_that_comes_back_from_the_pool()
+    {
+        await using var store = new PostgresStore($"{await postgres.NewDatabaseAsync()};Options=-c jit=on");
+
+        for (var use = 0; use < 2; use++)
+            (await store.SingleAsync(new Statement("show jit").With(), row => row.Text(0))).ShouldBe("off");
+    }
+
+    [Fact]
     public async Task Migrations_analyze_and_verify_outlast_the_timeout_of_statements()
     {
         var database = await postgres.NewDatabaseAsync();
@@ -66,7 +75,7 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
     }
 
     [Theory]
-    [InlineData("Host=localhost", 25, 120)]
+    [InlineData("Host=localhost", 25, 300)]
     [InlineData("Host=localhost;Maximum Pool Size=60;Max Auto Prepare=0;", 60, 0)]
     [InlineData("Host=localhost;maxpoolsize=60;MaxAutoPrepare=7", 60, 7)]
     public void The_operators_values_win_over_the_defaults(string written, int pool, int prepared)

@@ -18,7 +18,7 @@ public sealed class CampaignKeeper(
     private const int AtOnce = 500;
 
     // for what its case was asked last: once a day, and whenever that may be enough
-    private readonly ConcurrentDictionary<(CaseId, string), (DateOnly Day, int Open)> asked = [];
+    private readonly ConcurrentDictionary<(CaseId, string), (DateOnly Day, int? Open)> asked = [];
 
     /// <summary>How many campaigns the last run looked at.</summary>
     internal int Running { get; private set; }
@@ -39,9 +39,7 @@ public sealed class CampaignKeeper(
                 ?.Campaign;
             if (drawn is null)
                 continue;
-            var open = drawn.Waits == Campaign.None ? -1 : await campaigns.OpenAsync(campaign, cancel);
-            if (drawn.Waits == Campaign.All && open > 0)
-                open = -1;
+            var open = await OpenThatMatterAsync(campaign, drawn, cancel);
             if (asked.TryGetValue((campaign.Id, campaign.Step), out var last) && last == (today, open))
                 continue;
             var counts = Sum.Of(
@@ -69,6 +67,15 @@ public sealed class CampaignKeeper(
         }
         return ended;
     }
+
+    /// <summary>How many cases are open; null while their number cannot end the campaign.</summary>
+    private async Task<int?> OpenThatMatterAsync(StoredCampaign campaign, Campaign drawn, CancellationToken cancel) =>
+        drawn.Waits switch
+        {
+            Campaign.None => null,
+            Campaign.All => await campaigns.HasOpenAsync(campaign, cancel) ? null : 0,
+            _ => await campaigns.OpenAsync(campaign, cancel),
+        };
 
     /// <summary>Who has not answered before the answers were worked on, or the question was withdrawn, is not asked any more.</summary>
     private async Task EndAskingAsync(CancellationToken cancel)

@@ -48,12 +48,12 @@ internal static class OrganisationSearch
     }
 
     /// <summary>The viewer's own organisations and all below them.</summary>
-    public static IEnumerable<OrganisationId> InReach(ViewContext context) =>
-        context
-            .Viewer.Posts.Select(post => post.Organisation)
-            .Distinct()
-            .SelectMany(own => Subtrees.Get(context.Organisations, context.Today, own))
-            .Distinct();
+    public static IEnumerable<OrganisationId> InReach(ViewContext context)
+    {
+        OrganisationId[] own = [.. context.Viewer.Posts.Select(post => post.Organisation).Distinct()];
+        var below = own.SelectMany(top => Subtrees.Get(context.Organisations, context.Today, top));
+        return own.Length == 1 ? below : below.Distinct();
+    }
 
     /// <summary>The whole province, beginning with the neighbours of one organisation.</summary>
     public static IEnumerable<OrganisationId> Around(OrganisationId centre, ViewContext context) =>

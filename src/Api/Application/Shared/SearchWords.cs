@@ -33,8 +33,13 @@ public sealed partial class SearchWords(string? typed)
         return true;
     }
 
-    private static bool HasWord(string[] text, string beginning) =>
-        Array.Exists(text, word => word.StartsWith(beginning, StringComparison.Ordinal));
+    private static bool HasWord(string[] text, string beginning)
+    {
+        foreach (var word in text)
+            if (word.StartsWith(beginning, StringComparison.Ordinal))
+                return true;
+        return false;
+    }
 
     private static bool HasNumber(string[] text, string number, string? wordBefore)
     {

@@ -184,11 +184,11 @@ public sealed class CampaignStore(IDatabase database)
     );
 
     // of every procedure that is opened
-    private static readonly Statement ReadOpen = new(
-        "select coalesce(sum(n), 0) from sub_case_counts where parent = $1 and step = $2 and (counted in ('planned', 'open') or counted like '_:planned' or counted like '_:open')",
-        Case,
-        Str
-    );
+    private const string OpenCounts =
+        "from sub_case_counts where parent = $1 and step = $2 and (counted in ('planned', 'open') or counted like '_:planned' or counted like '_:open')";
+
+    private static readonly Statement ReadOpen = new($"select coalesce(sum(n), 0) {OpenCounts}", Case, Str);
+    private static readonly Statement ReadAnyOpen = new($"select 1 {OpenCounts} and n > 0 limit 1", Case, Str);
 
     private static readonly Statement[] ReadWaiting =
     [
@@ -654,6 +654,9 @@ public sealed class CampaignStore(IDatabase database)
         );
         return open;
     }
+
+    public Task<bool> HasOpenAsync(StoredCampaign campaign, CancellationToken cancel = default) =>
+        database.AnyAsync(ReadAnyOpen.With(campaign.Id, campaign.Step), cancel);
 
     private async Task<ImmutableArray<StoredCampaign>> ListAsync(Call call, CancellationToken cancel) =>
         [.. await database.ListAsync(call, Read, cancel)];

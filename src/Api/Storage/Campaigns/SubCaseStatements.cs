@@ -45,11 +45,12 @@ internal static class SubCaseStatements
 
     private static readonly string Numbers = NumbersTo(Single + Campaign.MostMilestones * 2 + 1);
 
-    private static string NumbersTo(int last) =>
-        string.Join(
-            " union all ",
-            Enumerable.Range(0, last + 1).Select(number => number == 0 ? "select 0 as i" : $"select {number}")
-        );
+    // a list of values, because PostgreSQL plans each branch of a union by itself
+    private static string NumbersTo(int last)
+    {
+        var rows = Enumerable.Range(0, last + 1).Select(number => $"({number})");
+        return $"select column1 as i from (values {string.Join(", ", rows)}) numbers";
+    }
 
     // whoever waits for his case has nothing but a state, and may have been added: at a launch that is most of all rows
     private static Statement Count(int sign, string which, params Column[] columns) =>

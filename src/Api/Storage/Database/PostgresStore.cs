@@ -1,4 +1,5 @@
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Npgsql;
 using NpgsqlTypes;
 using Procedures.Api.Storage.Encryption;
@@ -32,7 +33,7 @@ internal sealed class PostgresStore : IStore
 
     private readonly string connectionString;
     private readonly NpgsqlDataSource source;
-    private readonly DbContextOptions<PostgresDb> options;
+    private readonly Lazy<PooledDbContextFactory<PostgresDb>> contexts;
     private readonly ICommandWatch? watch;
     private readonly Batcher<IReadOnlyList<Call>, bool> commits = new(longestWait: TimeSpan.FromMilliseconds(20));
     private long steps;
@@ -45,12 +46,14 @@ internal sealed class PostgresStore : IStore
 #pragma warning disable NPG9001 // plug-ins are experimental in Npgsql, and the only way to send a list as it is
         builder.AddTypeInfoResolverFactory(new PostgresLists());
 #pragma warning restore NPG9001
+        builder.UsePhysicalConnectionInitializer(PostgresSettings.Initialise, PostgresSettings.InitialiseAsync);
         source = builder.Build();
-        options = new DbContextOptionsBuilder<PostgresDb>()
+        var options = new DbContextOptionsBuilder<PostgresDb>()
             .UseNpgsql(source)
             .AddInterceptors(new WithoutNul())
             .UseQueryTrackingBehavior(QueryTrackingBehavior.NoTracking)
             .Options;
+        contexts = new(() => new(options));
     }
 
     public DataCipher Cipher { get; } = new();
@@ -60,7 +63,7 @@ internal sealed class PostgresStore : IStore
     // nobody stands in a queue here: whoever commits a step shares processor and disk with the others
     public long Waited => Interlocked.Read(ref steps);
 
-    public ProceduresDb Open() => new PostgresDb(options);
+    public ProceduresDb Open() => contexts.Value.CreateDbContext();
 
     public Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone, CancellationToken cancel) =>
         RunAsync(step, Begin, cancel);

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Schema;
 
@@ -15,7 +16,7 @@ internal sealed class SqliteStore : IStore
     private readonly string connectionString,
         pooled;
     private readonly ICommandWatch? watch;
-    private readonly DbContextOptions<SqliteDb> options;
+    private readonly Lazy<PooledDbContextFactory<SqliteDb>> contexts;
     private readonly ConcurrentBag<SqliteSession> readers = [];
     private readonly Lazy<SqliteWriter> writer;
     private FileStream? owned;
@@ -39,10 +40,11 @@ internal sealed class SqliteStore : IStore
         };
         connectionString = builder.ConnectionString;
         pooled = new SqliteConnectionStringBuilder { DataSource = file, DefaultTimeout = 10 }.ConnectionString;
-        options = new DbContextOptionsBuilder<SqliteDb>()
+        var options = new DbContextOptionsBuilder<SqliteDb>()
             .UseSqlite(pooled)
             .UseQueryTrackingBehavior(QueryTrackingBehavior.NoTracking)
             .Options;
+        contexts = new(() => new(options));
         writer = new(() =>
             new SqliteWriter(
                 new SqliteSession(connectionString, cache: 16_000, watch) { Cipher = Cipher },
@@ -67,7 +69,7 @@ internal sealed class SqliteStore : IStore
 
     public long? FreeBytes => new DriveInfo(Path.GetDirectoryName(Path.GetFullPath(File))!).AvailableFreeSpace;
 
-    public ProceduresDb Open() => new SqliteDb(options);
+    public ProceduresDb Open() => contexts.Value.CreateDbContext();
 
     public async Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone, CancellationToken cancel)
     {

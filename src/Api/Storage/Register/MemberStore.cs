@@ -54,6 +54,11 @@ public sealed record FoundMember(MemberRecord Record, ImmutableArray<MemberRow> 
 /// <summary>The register's people, within the units of whoever asks.</summary>
 public sealed class MemberStore
 {
+    private static readonly ManyStatement ReadNames = new(
+        "select id, name, unit_path from persons where id in ($keys)",
+        Column.Int
+    );
+
     private static readonly Statement CountByCell = new(
         $"select cell, sum(case when state = '{MemberStates.Official}' then 1 else 0 end), sum(case when state = '{MemberStates.Probationary}' then 1 else 0 end) from persons where state in ('{MemberStates.Official}', '{MemberStates.Probationary}') group by cell"
     );
@@ -336,13 +341,10 @@ public sealed class MemberStore
     {
         if (people.Count == 0)
             return ImmutableDictionary<PersonId, string>.Empty;
-        await using var db = database.Open();
-        var names = await db
-            .Persons.Where(row => people.Contains(row.Id))
-            .Select(row => new { row.Id, row.Name })
-            .ToDictionaryAsync(row => row.Id, row => row.Name, cancel);
+        var names = await NamesWhereAsync(people, _ => true, cancel);
         if (knownAt is not { } then)
             return names;
+        await using var db = database.Open();
         var rows = await db
             .MemberRows.Where(row => people.Contains(row.Person))
             .OrderBy(row => row.Id)
@@ -367,19 +369,24 @@ public sealed class MemberStore
     {
         if (people.Count == 0)
             return ImmutableDictionary<PersonId, string>.Empty;
-        await using var db = database.Open();
-        var found = await db
-            .Persons.Where(row => people.Contains(row.Id))
-            .Select(row => new
-            {
-                row.Id,
-                row.Name,
-                row.UnitPath,
-            })
-            .ToListAsync(cancel);
-        return found
-            .Where(row => scope.IsHost || scope.Covers(row.UnitPath))
-            .ToDictionary(row => row.Id, row => row.Name);
+        return await NamesWhereAsync(people, path => scope.IsHost || scope.Covers(path), cancel);
+    }
+
+    private async Task<Dictionary<PersonId, string>> NamesWhereAsync(
+        IEnumerable<PersonId> people,
+        Func<string, bool> isWantedPath,
+        CancellationToken cancel
+    )
+    {
+        var names = new Dictionary<PersonId, string>();
+        await database.ReadAsync(cancel, [.. ReadNames.Of(people, Add)]);
+        return names;
+
+        void Add(Row row)
+        {
+            if (isWantedPath(row.Text(2)))
+                names[row.Person(0)] = row.Text(1);
+        }
     }
 
     private async Task<List<MemberRow>> HistoryAsync(PersonId person, CancellationToken cancel) =>

@@ -35,11 +35,14 @@ internal static class FactQueries
     {
         var (lives, accounts) = (histories ?? [], new HashSet<PersonId>());
         PersonId[] unread = [.. keys.Select(WhoseHistory).OfType<PersonId>().Where(person => lives.TryAdd(person, []))];
-        var asked = keys.Where(key => WhoseHistory(key) is null && key is not AccountFact)
+        var asked = keys.Where(key =>
+                WhoseHistory(key) is null && key is not (AccountFact or RecordsFact { Person: not null })
+            )
             .Select(key => (Key: key, Ask: Of(key, now)))
             .Where(one => one.Ask is not null)
             .Select(one => (one.Key, one.Ask!.Value.Query, one.Ask.Value.Answer))
             .ToArray();
+        var records = new PeoplesRecords(keys);
         var related = keys.OfType<RelatedFact>().ToArray();
         Query[] queries =
         [
@@ -47,6 +50,7 @@ internal static class FactQueries
             .. StepStatements.ReadAccounts.Of(keys.OfType<AccountFact>().Select(account => account.Person), row =>
                 accounts.Add(row.Person(0))
             ),
+            .. records.Queries(),
             .. asked.Select(one => one.Query),
         ];
         if (queries.Length > 0)
@@ -55,6 +59,8 @@ internal static class FactQueries
         foreach (var key in keys)
             if (key is AccountFact account)
                 found[key] = accounts.Contains(account.Person);
+            else if (key is RecordsFact { Person: not null } ofPerson)
+                found[key] = records.Answer(ofPerson);
             else if (WhoseHistory(key) is { } person)
                 found[key] = FromHistory(key, lives[person], now);
         if (related.Length > 0)
@@ -124,20 +130,32 @@ internal static class FactQueries
         var call = fact.Person is { } person
             ? StepStatements.ReadRecordsOfPerson.With(person, fact.Kind)
             : StepStatements.ReadRecordsOfPlace.With(fact.Organisation, fact.Kind);
-        return (
-            new(call, row =>
-                records.Add(
-                    new(
-                        row.Long(0),
-                        fact.Kind,
-                        row.Day(1),
-                        row.DayOrNull(2),
-                        JsonElement.Parse(row.Text(3)),
-                        row.TextOrNull(4)
-                    )
-                )
-            ),
-            () => records.ToImmutable()
-        );
+        return (new(call, row => records.Add(RecordOf(row, fact.Kind))), () => records.ToImmutable());
+    }
+
+    private static RegisterRecord RecordOf(Row row, string kind) =>
+        new(row.Long(0), kind, row.Day(1), row.DayOrNull(2), JsonElement.Parse(row.Text(3)), row.TextOrNull(4));
+
+    /// <summary>Reads the records of many people, with one query for each kind.</summary>
+    private sealed class PeoplesRecords(IEnumerable<FactKey> keys)
+    {
+        private readonly Dictionary<(PersonId Person, string Kind), List<RegisterRecord>> found =
+            keys.OfType<RecordsFact>()
+                .Where(fact => fact.Person is not null)
+                .Select(fact => (fact.Person!.Value, fact.Kind))
+                .Distinct()
+                .ToDictionary(key => key, _ => new List<RegisterRecord>());
+
+        public IEnumerable<Query> Queries() =>
+            found.Keys.GroupBy(key => key.Kind, key => key.Person).SelectMany(people => QueriesOf(people.Key, people));
+
+        public ImmutableArray<RegisterRecord> Answer(RecordsFact fact) => [.. found[(fact.Person!.Value, fact.Kind)]];
+
+        private IEnumerable<Query> QueriesOf(string kind, IEnumerable<PersonId> people) =>
+            StepStatements.ReadRecordsOfPeople.Of(
+                people,
+                row => found[(row.Person(5), kind)].Add(RecordOf(row, kind)),
+                kind
+            );
     }
 }

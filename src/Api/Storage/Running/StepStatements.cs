@@ -502,6 +502,17 @@ internal static class StepStatements
         and r.kind = $2 and (r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.{0} = $1 and n.kind = $2 and n.replaces = r.id) order by r.valid_from, r.id
         """;
 
+    public static readonly ManyStatement ReadRecordsOfPeople = new(
+        """
+        select r.id, r.valid_from, r.valid_to, r.data, r.state, r.person from records r
+        where r.person in ($keys) and r.kind = $1 and (r.state is null or r.state = 'under-review')
+        and not exists (select 1 from records n where n.person = r.person and n.kind = $1 and n.replaces = r.id)
+        order by r.person, r.valid_from, r.id
+        """,
+        Int,
+        Str
+    );
+
     public static readonly Statement ReadRecordsOfPerson = new(
         $"select r.id, r.valid_from, r.valid_to, r.data, r.state from records r where r.person = $1 {Noted.Replace("{0}", "person", StringComparison.Ordinal)}",
         Int,
