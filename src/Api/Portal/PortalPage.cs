@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Portal.Shared.Forms;
@@ -6,7 +7,7 @@ using Procedures.Api.Portal.Shared.Lists;
 namespace Procedures.Api.Portal;
 
 /// <summary>A page of somebody signed in. It loads one view when it opens; its forms answer a post with a redirect, also to the same page with what is wrong.</summary>
-public abstract class PortalPage : PortalComponent
+public abstract class PortalPage : PortalComponent, IHandleEvent
 {
     [CascadingParameter]
     internal HttpContext Http { get; set; } = default!;
@@ -24,6 +25,7 @@ public abstract class PortalPage : PortalComponent
 
     private const string Again = "again";
     private IFormCollection? refusedForm;
+    private bool hasHandledPost;
     private bool begun,
         isThere = true;
 
@@ -62,6 +64,22 @@ public abstract class PortalPage : PortalComponent
     }
 
     protected abstract Task LoadAsync();
+
+    /// <summary>Renders after the handler only. Most handlers redirect, and then nothing is rendered again.</summary>
+    [SuppressMessage("Design", "CA1033", Justification = "Only the renderer calls it.")]
+    async Task IHandleEvent.HandleEventAsync(EventCallbackWorkItem item, object? arg)
+    {
+        await item.InvokeAsync(arg);
+        hasHandledPost = true;
+        StateHasChanged();
+    }
+
+    /// <summary>
+    /// Blazor renders a page once before it handles a post, only to find the form.
+    /// Nobody sees that rendering, so a page can leave its costly parts out of it.
+    /// </summary>
+    private protected bool IsAboutToHandle(string formName) =>
+        IsPost && !hasHandledPost && Posted["_handler"] == formName;
 
     /// <summary>Redirects after a post: reloading a page never sends a form twice.</summary>
     protected void Go(string address)
