@@ -65,9 +65,8 @@ internal sealed class Crowd
     }
 
     /// <summary>Visits begin at this rate, whether or not earlier ones have ended.</summary>
-    public async Task<Tally> ArriveAsync(int perSecond, TimeSpan time)
+    public async Task<Tally> ArriveAsync(Visit[] visits, int perSecond)
     {
-        var visits = await PlanAsync((int)(perSecond * time.TotalSeconds));
         var tally = NewTally();
         var begun = Stopwatch.GetTimestamp();
         var running = new List<Task>();
@@ -116,7 +115,8 @@ internal sealed class Crowd
             );
     }
 
-    private async Task<Visit[]> PlanAsync(int count)
+    /// <summary>Chooses the next visits and signs their people in.</summary>
+    public async Task<Visit[]> PlanAsync(int count)
     {
         Visit[] visits = [.. Enumerable.Range(0, count).Select(_ => NextVisit())];
         foreach (var visit in visits.Where(visit => !cookies.ContainsKey(visit.UserName)))
@@ -169,5 +169,5 @@ internal sealed class Crowd
 
     private Uri NextHost() => Hosts[Interlocked.Increment(ref requests) % Hosts.Length];
 
-    private sealed record Visit(string UserName, Func<Tab, Task> RunAsync);
+    public sealed record Visit(string UserName, Func<Tab, Task> RunAsync);
 }

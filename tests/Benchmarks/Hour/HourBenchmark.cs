@@ -6,11 +6,16 @@ using Procedures.Tests;
 namespace Procedures.Benchmarks.Hour;
 
 /// <summary>Finds the highest rate of visits that the published program answers with p99 under a second and no error.</summary>
-internal sealed class HourBenchmark(Crowd crowd, TimeSpan trial, Table table)
+internal sealed class HourBenchmark(
+    Crowd crowd,
+    TimeSpan trial,
+    Table table,
+    Func<(TimeSpan Hosts, TimeSpan Database)> readCpu
+)
 {
     private const int FirstRate = 20;
     private const int MostTrials = 8;
-    private const int WarmUpVisits = 600;
+    private const int WarmUpVisits = 800;
 
     /// <summary>The search ends when a rate that failed is so near to one that held.</summary>
     private const double Precision = 1.15;
@@ -46,6 +51,7 @@ internal sealed class HourBenchmark(Crowd crowd, TimeSpan trial, Table table)
             "steps/s",
             "p50 ms",
             "p99 ms",
+            "CPU ms a visit, hosts / database",
             "refused",
             "refusals' p50 ms",
             "errors",
@@ -56,11 +62,12 @@ internal sealed class HourBenchmark(Crowd crowd, TimeSpan trial, Table table)
         await using var first = await StartAsync();
         await using var second = hosts > 1 ? await StartAsync() : null;
         crowd.Hosts = second is null ? [first.Url] : [first.Url, second.Url];
-        await crowd.VisitInTurnAsync(WarmUpVisits, crowd.NewTally());
+        // in turn, so that the runtime has a core on which to optimise the code
+        await crowd.VisitInTurnAsync(WarmUpVisits * hosts, crowd.NewTally());
         if (options.Rate is not null)
             Console.Error.WriteLine("The host is warm.");
 
-        var hour = new HourBenchmark(crowd, TimeSpan.FromSeconds(Math.Max(10, options.Seconds)), table);
+        var hour = new HourBenchmark(crowd, TimeSpan.FromSeconds(Math.Max(10, options.Seconds)), table, ReadCpu);
         if (options.Rate is { } rate)
             PrintRequests(await hour.TryAsync(rate));
         else
@@ -73,6 +80,8 @@ internal sealed class HourBenchmark(Crowd crowd, TimeSpan trial, Table table)
                 + $"and {Table.Count(smtp.Mails.Count)} mails arrived. A host has {Table.Size(first.Resident)}."
         );
 
+        (TimeSpan, TimeSpan) ReadCpu() => (first.Cpu + (second?.Cpu ?? TimeSpan.Zero), databases.Cpu());
+
         Task<PublishedProgram> StartAsync() =>
             PublishedProgram.StartLiveAsync(
                 database,
@@ -84,6 +93,8 @@ internal sealed class HourBenchmark(Crowd crowd, TimeSpan trial, Table table)
 
     private async Task MeasureAsync(bool overloads)
     {
+        // the first visits that overlap open the connections to the database
+        await TryAsync(FirstRate, ", not counted");
         var highest = await FindHighestRateAsync();
         if (overloads && highest > 0)
         {
@@ -112,13 +123,19 @@ internal sealed class HourBenchmark(Crowd crowd, TimeSpan trial, Table table)
 
     private async Task<Tally> TryAsync(int rate, string remark = "")
     {
-        var tally = await crowd.ArriveAsync(rate, trial);
+        var visits = await crowd.PlanAsync((int)(rate * trial.TotalSeconds));
+        var before = readCpu();
+        var tally = await crowd.ArriveAsync(visits, rate);
+        var after = readCpu();
+        var hostsCpu = (after.Hosts - before.Hosts) / visits.Length;
+        var databaseCpu = (after.Database - before.Database) / visits.Length;
         table.Row(
             $"{rate}{remark}",
             Table.Count(tally.Answered.Count / trial.TotalSeconds),
             Table.Count(tally.Completed.Count / trial.TotalSeconds),
             Table.Ms(tally.Answered.Percentile(0.5)),
             Table.Ms(tally.Answered.Percentile(0.99)),
+            $"{hostsCpu.TotalMilliseconds:0.0} / {databaseCpu.TotalMilliseconds:0.0}",
             Table.Count(tally.Refused.Count),
             tally.Refused.Count == 0 ? "" : Table.Ms(tally.Refused.Percentile(0.5)),
             $"{tally.Errors.Count} {tally.Errors.FirstOrDefault()}".Trim(),

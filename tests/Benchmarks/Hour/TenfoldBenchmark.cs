@@ -9,7 +9,7 @@ namespace Procedures.Benchmarks.Hour;
 internal static class TenfoldBenchmark
 {
     private const int WarmUpVisits = 500;
-    private const int Rounds = 100;
+    private const int Rounds = 50;
     private const int VisitsInRound = 10;
 
     public static async Task RunAsync(Databases databases, Options options)

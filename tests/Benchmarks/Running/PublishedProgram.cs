@@ -20,6 +20,8 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
 
     public long Resident => Machine.Resident(Machine.ChildOf(process.Id));
 
+    public TimeSpan Cpu => Machine.CpuOfTree(process.Id);
+
     public static void PublishOnce() => _ = published.Value;
 
     /// <summary>Takes a build that is there already.</summary>

@@ -32,9 +32,8 @@ internal sealed class Overload
         var count = PlacesOf(configuration[PlacesSetting]);
         places = new(count);
 
-        // SQLite blocks its thread. Without spare threads, requests would queue in the thread pool, where nobody can refuse them.
-        ThreadPool.GetMinThreads(out var workers, out var ports);
-        ThreadPool.SetMinThreads(Math.Max(workers, count + SpareThreads), ports);
+        if (string.IsNullOrEmpty(configuration["Database:Postgres"]))
+            KeepThreadsFor(count);
     }
 
     public async Task InvokeAsync(HttpContext context, RequestDelegate next)
@@ -67,6 +66,13 @@ internal sealed class Overload
             if (Interlocked.Exchange(ref hasPlace, false))
                 places.Release();
         }
+    }
+
+    /// <summary>SQLite blocks its thread. Without spare threads, requests would queue in the thread pool, where nobody can refuse them.</summary>
+    private static void KeepThreadsFor(int requests)
+    {
+        ThreadPool.GetMinThreads(out var workers, out var ports);
+        ThreadPool.SetMinThreads(Math.Max(workers, requests + SpareThreads), ports);
     }
 
     private static int PlacesOf(string? setting)
