@@ -1,4 +1,5 @@
 using Npgsql;
+using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema;
@@ -47,7 +48,7 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
     }
 
     [Fact]
-    public async Task Migrations_analyze_and_verify_outlast_the_timeout_of_statements()
+    public async Task Migrations_analyze_verify_and_the_seal_outlast_the_timeout_of_statements()
     {
         var database = await postgres.NewDatabaseAsync();
         await (await TimersHost.StartAsync(postgres: database)).DisposeAsync();
@@ -57,20 +58,21 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
         await using var blocker = new NpgsqlConnection(database);
         await blocker.OpenAsync();
         await using var locks = await blocker.BeginTransactionAsync();
-        await using (var take = new NpgsqlCommand("""lock "__EFMigrationsHistory" """, blocker))
+        await using (var take = new NpgsqlCommand("""lock "__EFMigrationsHistory", case_events""", blocker))
             await take.ExecuteNonQueryAsync();
 
         var migration = SqlMigrations.Postgres.ApplyAsync(migrating);
         var analysis = store.MeasureAsync(default);
+        var sealing = new AnchorStore(store).TakeAsync(Instant.StartOf(new DateOnly(2100, 1, 1)));
         var verification = InProcess.RunAsync("verify", "--postgres", database + ShortTimeout);
         const string waitingLonger = """
             select count(*) from pg_stat_activity
             where datname = current_database() and wait_event_type = 'Lock' and query_start < now() - interval '4 seconds'
             """;
-        await Eventually.TrueAsync(async () => await AskAsync(database, waitingLonger) is 3L);
+        await Eventually.TrueAsync(async () => await AskAsync(database, waitingLonger) is 4L);
         await locks.CommitAsync();
 
-        await Task.WhenAll(migration, analysis);
+        await Task.WhenAll(migration, analysis, sealing);
         (await verification).Code.ShouldBe(0);
     }
 

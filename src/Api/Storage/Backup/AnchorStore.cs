@@ -57,11 +57,17 @@ public sealed class AnchorStore(IDatabase database)
         "select case_id, number, hash from case_events where at >= $1 and at < $2 order by case_id, number",
         Long,
         Long
-    );
+    )
+    {
+        IsLong = true,
+    };
     private static readonly Statement ReadSealed = new(
         "select case_id, number, hash, at from case_events where at < $1 order by case_id, number",
         Long
-    );
+    )
+    {
+        IsLong = true,
+    };
 
     private static readonly Statement ReadPapers = new(
         "select seal, at from frozen_papers where at >= $1 and at < $2 order by seal",

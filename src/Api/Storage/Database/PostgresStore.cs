@@ -251,6 +251,8 @@ internal sealed class PostgresStore : IStore
         var batch = new NpgsqlBatch(connection);
         foreach (var call in calls)
         {
+            if (call.Statement.IsLong)
+                batch.Timeout = 0;
             var command = new NpgsqlBatchCommand(call.Statement.Sql);
             for (var i = 0; i < call.Values.Length; i++)
             {

@@ -35,6 +35,9 @@ internal sealed class Statement(string sql, params Column[] columns)
     /// <summary>Puts one row and asks for no other, and could put several: nothing but the list of values speaks of parameters.</summary>
     public bool PutsRow { get; init; }
 
+    /// <summary>A job's query whose time grows with the installation. It has no time limit, or the job would fail every night.</summary>
+    public bool IsLong { get; init; }
+
     /// <summary>Puts any number of that statement's rows: each parameter is the <see cref="ValueList"/> of its column. The words are PostgreSQL's; SQLite is given the rows.</summary>
     public Statement? ListsOf { get; private init; }
 

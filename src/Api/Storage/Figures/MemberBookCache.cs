@@ -27,7 +27,10 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
     );
     private static readonly Statement ReadAll = new(
         "select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows order by person, id"
-    );
+    )
+    {
+        IsLong = true,
+    };
     private static readonly Statement ReadSince = new(
         "select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows where person in (select person from member_rows where id > $1) order by person, id",
         Long

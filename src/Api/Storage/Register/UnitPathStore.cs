@@ -11,12 +11,12 @@ namespace Procedures.Api.Storage.Register;
 public sealed class UnitPathStore(IDatabase database, ReferenceDataCache register)
 {
     // a way ends with the organisation itself: only whose way does not lead there as it did has to be looked for
-    private static readonly Statement OfCases = new($"select distinct unit_path from {CaseRows.ForSystem}");
+    private static readonly Statement OfCases = PathsIn(CaseRows.ForSystem);
     private static readonly Statement OfCasesOn = new(
         $"select distinct organisation from {CaseRows.ForSystem} where unit_path = $1",
         Str
     );
-    private static readonly Statement OfPersons = new("select distinct unit_path from persons");
+    private static readonly Statement OfPersons = PathsIn("persons");
     private static readonly Statement OfPersonsOn = new("select distinct cell from persons where unit_path = $1", Str);
     private static readonly Statement MoveCases = new(
         "update cases set unit_path = $2 where organisation = $1 and unit_path <> $2",
@@ -39,7 +39,10 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache registe
         Str
     );
 
-    private static readonly Statement OfSubCases = new("select distinct parent, unit_path from sub_cases");
+    private static readonly Statement OfSubCases = new("select distinct parent, unit_path from sub_cases")
+    {
+        IsLong = true,
+    };
 
     private static readonly Statement MoveRecords = new(
         "update records set unit_path = $2 where unit_path <> $2 and id in (select id from records where organisation = $1 union all select r.id from persons p join records r on r.person = p.id where p.cell = $1)",
@@ -88,6 +91,17 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache registe
         bool Leads(string way) =>
             EndOf(way) is { } id && directory.Find(id) is not null && directory.PathAt(id, today) == way;
     }
+
+    /// <summary>Jumps through the index from one path to the next. "select distinct" would read the rows of all years.</summary>
+    private static Statement PathsIn(string table) =>
+        new(
+            $"""
+            with recursive paths (path) as (
+            select min(unit_path) from {table}
+            union all select (select min(unit_path) from {table} where unit_path > path) from paths where path is not null)
+            select path from paths where path is not null
+            """
+        );
 
     /// <summary>The organisation to which a way leads.</summary>
     private static OrganisationId? EndOf(string path) =>
