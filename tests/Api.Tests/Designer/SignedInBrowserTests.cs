@@ -62,10 +62,11 @@ public sealed class SignedInBrowserTests(AHost host) : IClassFixture<AHost>
         (await HearAsync(socket, "{}", patience.Token)).ShouldContain("{}");
         await SayAsync(
             socket,
-            $$"""{"type":1,"invocationId":"1","target":"ObserveInstanceAsync","arguments":["{{@case.Text("id")}}"]}""",
+            $$"""{"type":1,"target":"ObserveInstanceAsync","arguments":["{{@case.Text("id")}}"]}""",
             patience.Token
         );
-        await HearAsync(socket, "\"invocationId\":\"1\"", patience.Token);
+        // first of what he may have missed while he connected
+        await HearAsync(socket, "ActivityExecutionLogUpdatedAsync", patience.Token);
 
         var secretary = await host.AsAsync(host.Secretary);
         await secretary

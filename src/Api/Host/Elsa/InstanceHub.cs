@@ -24,7 +24,7 @@ internal sealed class InstanceHub(InstanceWatch watch, InstanceFinder look, Curr
         )
             return;
         await Groups.AddToGroupAsync(Context.ConnectionId, instanceId);
-        await watch.AddAsync(Context.ConnectionId, viewer.Person, new CaseId(Guid.Parse(instanceId)));
+        watch.Add(Context.ConnectionId, viewer.Person, new CaseId(Guid.Parse(instanceId)));
     }
 
     public override Task OnDisconnectedAsync(Exception? exception)
@@ -58,13 +58,12 @@ internal sealed class InstanceWatch(
     /// <summary>How much the watchers of a case were told of: what an outsider does not see is no news.</summary>
     private readonly ConcurrentDictionary<CaseId, int> told = [];
 
-    public async Task AddAsync(string connection, PersonId person, CaseId @case)
+    /// <summary>A page reads its case before it connects, and a step may come in between. So every new watcher is told once.</summary>
+    public void Add(string connection, PersonId person, CaseId @case)
     {
-        foreach (var (id, version) in await reads.VersionsAsync([@case]))
-            seen.TryAdd(id, version);
-        if (await look.FindAsync(@case.ToString(), Outsider) is { } instance)
-            told.TryAdd(@case, instance.Entries);
         watching[connection] = (person, @case);
+        told[@case] = 0;
+        seen[@case] = 0;
     }
 
     public void Remove(string connection)
