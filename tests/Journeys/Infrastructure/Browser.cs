@@ -49,6 +49,7 @@ public sealed class Browser : IAsyncDisposable
             }
         );
         context.SetDefaultTimeout(Patience);
+        await context.AddInitScriptAsync(PageWaits.MarkSentForms);
         Here.GetOrAdd(TestContext.Current.Test!.UniqueID, _ => []).Add(context);
         return await context.NewPageAsync();
     }

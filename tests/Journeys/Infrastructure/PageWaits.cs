@@ -8,18 +8,27 @@ internal static class PageWaits
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
-    /// <summary>Until the page has loaded.</summary>
-    public static Task LoadedAsync(this IPage page) => UntilAsync(page, "() => document.readyState === 'complete'");
+    /// <summary>For every page of a browser. A form waits for a draft that is on its way, so its page may stay a while after the click.</summary>
+    public const string MarkSentForms = """
+        addEventListener('submit', event => {
+          if (event.target.matches('form[data-save]') && !event.submitter?.hasAttribute('formaction'))
+            document.documentElement.dataset.left = '';
+        });
+        """;
+
+    /// <summary>Until the page has loaded. After a form with a draft was sent, that is the next page.</summary>
+    public static Task LoadedAsync(this IPage page) =>
+        UntilAsync(
+            page,
+            "() => document.documentElement.dataset.left === undefined && document.readyState === 'complete'"
+        );
 
     /// <summary>Does what leads to another page, or to the same one anew, and waits until that has loaded.</summary>
     public static async Task LeaveAsync(this IPage page, Func<Task> act)
     {
         await page.EvaluateAsync("() => { document.documentElement.dataset.left = ''; }");
         await act();
-        await UntilAsync(
-            page,
-            "() => document.documentElement.dataset.left === undefined && document.readyState === 'complete'"
-        );
+        await page.LoadedAsync();
     }
 
     private static async Task UntilAsync(IPage page, string holds)

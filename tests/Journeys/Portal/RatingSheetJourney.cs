@@ -79,8 +79,7 @@ public sealed class RatingSheetJourney(Browser browser)
         await page.Locator("[name='f.listFor']").FillAsync("17");
         await Box(0, "tieFor").FillAsync("12");
         await Box(2, "tieFor").FillAsync("5");
-        // the form is sent only after a draft that is on its way
-        await page.LeaveAsync(() => official.PressAsync("Ghi kết quả"));
+        await official.PressAsync("Ghi kết quả");
         await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync("đồng chí đưa 1 đồng chí xuống mức dưới");
         await page.LeaveAsync(() =>
             page.GetByRole(AriaRole.Button, new() { Name = "Đưa 1 đồng chí xuống mức dưới" }).ClickAsync()
