@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Tests.Faults;
@@ -10,9 +9,11 @@ namespace Procedures.Api.Tests.Faults;
 /// </summary>
 internal sealed class ImageAtEveryCommand(string database) : ICommandWatch
 {
+    private const int BlockSize = 64 * 1024;
+
     private readonly Lock one = new();
     private string? folder;
-    private string last = "";
+    private string? lastImage;
 
     /// <summary>The commands of the request so far, the answer last.</summary>
     public List<string> Commands { get; } = [];
@@ -22,7 +23,7 @@ internal sealed class ImageAtEveryCommand(string database) : ICommandWatch
         lock (one)
         {
             Commands.Clear();
-            last = "";
+            lastImage = null;
             folder = into;
         }
     }
@@ -50,30 +51,34 @@ internal sealed class ImageAtEveryCommand(string database) : ICommandWatch
             if (folder is null)
                 return;
             Commands.Add(sql);
-            var now =
-                Convert.ToHexString(SHA256.HashData(Octets(database)))
-                + (
-                    System.IO.File.Exists(database + "-wal")
-                        ? Convert.ToHexString(SHA256.HashData(Octets(database + "-wal")))
-                        : ""
-                );
-            if (now == last)
+            if (lastImage is not null && AreSame(database, lastImage) && AreSame(database + "-wal", lastImage + "-wal"))
                 return;
-            last = now;
-            var file = File(folder, Commands.Count);
-            Directory.CreateDirectory(Path.GetDirectoryName(file)!);
-            System.IO.File.Copy(database, file);
+            lastImage = File(folder, Commands.Count);
+            Directory.CreateDirectory(Path.GetDirectoryName(lastImage)!);
+            System.IO.File.Copy(database, lastImage);
             if (System.IO.File.Exists(database + "-wal"))
-                System.IO.File.Copy(database + "-wal", file + "-wal");
+                System.IO.File.Copy(database + "-wal", lastImage + "-wal");
         }
     }
 
-    private static byte[] Octets(string file)
+    /// <summary>One request has hundreds of commands, so this must be quick. A hash of the files takes five times as long.</summary>
+    private static bool AreSame(string first, string second)
     {
-        using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-        var octets = new byte[stream.Length];
-        stream.ReadExactly(octets);
-        return octets;
+        if (!System.IO.File.Exists(first) || !System.IO.File.Exists(second))
+            return System.IO.File.Exists(first) == System.IO.File.Exists(second);
+        using var left = System.IO.File.OpenHandle(first, share: FileShare.ReadWrite);
+        using var right = System.IO.File.OpenHandle(second, share: FileShare.ReadWrite);
+        Span<byte> leftBlock = stackalloc byte[BlockSize];
+        Span<byte> rightBlock = stackalloc byte[BlockSize];
+        for (var offset = 0L; ; offset += BlockSize)
+        {
+            var leftLength = RandomAccess.Read(left, leftBlock, offset);
+            var rightLength = RandomAccess.Read(right, rightBlock, offset);
+            if (!leftBlock[..leftLength].SequenceEqual(rightBlock[..rightLength]))
+                return false;
+            if (leftLength == 0)
+                return true;
+        }
     }
 
     private static string File(string folder, int n) => Path.Combine(folder, n.ToString(), "procedures.db");
