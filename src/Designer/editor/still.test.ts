@@ -1,3 +1,5 @@
+import { renderHook } from '@testing-library/react';
+import { useState } from 'react';
 import { describe, expect, it, vi } from 'vitest';
 import { whenStill } from './still';
 
@@ -9,6 +11,15 @@ describe('what comes from elsewhere', () => {
     const show = vi.fn();
     whenStill(show);
     expect(show).toHaveBeenCalledOnce();
+  });
+
+  it('is drawn before the next press can begin', () => {
+    const { result } = renderHook(() => {
+      const [said, say] = useState('nothing');
+      return { said, say };
+    });
+    whenStill(() => result.current.say('a finding'));
+    expect(result.current.said).toBe('a finding');
   });
 
   it('waits while the mouse is down, so that what is pressed does not slip away, and comes in its order after the click', async () => {

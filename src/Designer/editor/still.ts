@@ -1,3 +1,5 @@
+import { flushSync } from 'react-dom';
+
 let pressed = false;
 let waiting: (() => void)[] = [];
 
@@ -8,7 +10,7 @@ function letGo() {
     if (pressed) return;
     const due = waiting;
     waiting = [];
-    for (const act of due) act();
+    for (const act of due) flushSync(act);
   });
 }
 
@@ -33,8 +35,9 @@ addEventListener(
 /**
  * Runs what comes from elsewhere (an answer, a finding) and moves things on the page: at once, or while a button of the mouse is down as soon as it is up.
  * Otherwise what is pressed would slip away from under the mouse, and the click be lost.
+ * The page is drawn in the same moment: React alone would draw it later, when the button may be down.
  */
 export function whenStill(act: () => void): void {
-  if (!pressed) act();
+  if (!pressed) flushSync(act);
   else waiting.push(act);
 }
