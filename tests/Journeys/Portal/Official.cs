@@ -13,6 +13,9 @@ internal sealed class Official(IPage page, string url)
     public string Watcher { get; set; } = Accounts.CellSecretary;
     private string? _user;
 
+    /// <summary>The refusal of a paper's number that somebody else has taken meanwhile.</summary>
+    public ILocator TakenNumber => page.Locator(".errors a", new() { HasText = Onlooker.NumberIsTaken });
+
     /// <summary>Sessions of who has signed in at an address: a case goes from hand to hand without the form each time.</summary>
     private static readonly ConcurrentDictionary<(string Url, string User), Cookie[]> Sessions = [];
 
@@ -146,7 +149,19 @@ internal sealed class Official(IPage page, string url)
         if (await page.Locator("input[name=outcome]").CountAsync() > 0)
             await ChooseFirstOutcomeAsync();
         await SendAsync();
+        // journeys that run side by side share the books of paper numbers
+        if (await TakenNumber.CountAsync() > 0)
+            await SendWithNextNumberAsync();
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty(await page.TitleAsync());
+    }
+
+    /// <summary>Follows the refusal to its field and empties it: an empty number is the next one of the book.</summary>
+    public async Task SendWithNextNumberAsync()
+    {
+        var field = (await TakenNumber.GetAttributeAsync("href"))!.Split('#')[1];
+        await TakenNumber.ClickAsync();
+        await page.Locator($"#{field}").ClearAsync();
+        await SendAsync();
     }
 
     /// <summary>Presses the step's main button, and the one that names the act on the check-answers page.</summary>

@@ -9,6 +9,8 @@ namespace Procedures.Journeys.Portal;
 /// <param name="watcher">with whose eyes cases are read</param>
 internal sealed class Onlooker(string url, string watcher = Accounts.CellSecretary) : IDisposable
 {
+    public const string NumberIsTaken = "đã cấp cho văn bản khác";
+
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     private readonly HttpClient _http = new() { BaseAddress = new Uri(url) };
@@ -194,7 +196,7 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
 
     /// <summary>Completes a work item with the demo's examples, all papers checked, the straight way.</summary>
     /// <param name="typed">what is typed in place of examples</param>
-    public async Task<JsonElement> DoAsync(string item, string user, object? typed = null)
+    public async Task<JsonElement> DoAsync(string item, string user, object? typed = null, int attempts = 3)
     {
         var form = await AskAsync(user, HttpMethod.Get, $"/api/work-items/{item}");
         var today = (await AskAsync(user, HttpMethod.Get, "/api/me")).GetProperty("now").GetString()![..10];
@@ -214,10 +216,11 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
         );
         foreach (var one in JsonSerializer.SerializeToElement(typed ?? new { }).EnumerateObject())
             data[one.Name] = one.Value;
-        return await AskAsync(
+        var path = $"/api/work-items/{item}/complete";
+        using var answer = await SendAsync(
             user,
             HttpMethod.Post,
-            $"/api/work-items/{item}/complete",
+            path,
             new
             {
                 outcome = outcome.ValueKind == JsonValueKind.Object ? outcome.GetProperty("id").GetString() : null,
@@ -231,6 +234,12 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
                 version = form.GetProperty("version").GetInt32(),
             }
         );
+        // journeys that run side by side share the books of paper numbers: the next example has a free number
+        var said = await answer.Content.ReadAsStringAsync();
+        if (attempts > 1 && !answer.IsSuccessStatusCode && said.Contains(NumberIsTaken, StringComparison.Ordinal))
+            return await DoAsync(item, user, typed, attempts - 1);
+        answer.IsSuccessStatusCode.ShouldBeTrue($"{path}: {said}");
+        return JsonElement.Parse(said);
     }
 
     /// <summary>The administrator asks for an act, and the province's secretary approves it.</summary>

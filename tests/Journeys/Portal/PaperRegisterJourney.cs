@@ -28,4 +28,30 @@ public sealed class PaperRegisterJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.GetByText("Chưa rõ:")).ToBeHiddenAsync();
         await page.ShouldSuitBothWidthsAsync();
     }
+
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    public async Task A_number_that_somebody_took_meanwhile_is_refused_and_put_right(int width)
+    {
+        var url = await app.UrlAsync();
+        var official = await Official.AtAsync(browser, url, width);
+        await official.SignInAsync(Accounts.CellSecretary);
+        var slow = await official.StartAdmissionAsync($"Người xin vào Đảng {width}1");
+        var quick = await official.StartAdmissionAsync($"Người xin vào Đảng {width}2");
+        await official.BringAsync(slow, until: "verification-letters");
+        await official.BringAsync(quick, until: "verification-letters");
+        var item = await official.ItemAsync(slow);
+        await official.OpenAsync(item);
+        await official.ToLastPartAsync();
+        await official.PressAsync("Điền mẫu");
+
+        using var colleague = new Onlooker(url);
+        var letters = (await colleague.NextAsync(quick)).ShouldNotBeNull();
+        await colleague.DoAsync(letters.Item, letters.User);
+        await official.SendAsync();
+        await Assertions.Expect(official.TakenNumber).ToContainTextAsync("Số kế tiếp là");
+
+        await official.SendWithNextNumberAsync();
+        (await official.Page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
+        (await colleague.NextAsync(slow)).ShouldNotBeNull().Item.ShouldNotBe(item);
+    }
 }
