@@ -7,9 +7,20 @@ namespace Procedures.Journeys.Portal;
 /// <summary>The demo, started once for all journeys that do not move its clock. It starts with the first page.</summary>
 public sealed class DemoApp : IAsyncDisposable
 {
-    private readonly Lazy<Task<AppHost>> _running = new(StartAsync);
+    private static string? _sharedUrl;
+    private readonly Lazy<Task<AppHost>> _running = new(StartSharedAsync);
 
     public async Task<string> UrlAsync() => (await _running.Value).Url;
+
+    /// <summary>Only there can another journey take a paper's number. On a demo of one's own, that refusal is a fault.</summary>
+    public static bool IsShared(string url) => url == _sharedUrl;
+
+    private static async Task<AppHost> StartSharedAsync()
+    {
+        var host = await StartAsync();
+        _sharedUrl = host.Url;
+        return host;
+    }
 
     /// <summary>A demo of one's own, for who moves the clock.</summary>
     public static Task<AppHost> StartAsync() =>

@@ -149,8 +149,7 @@ internal sealed class Official(IPage page, string url)
         if (await page.Locator("input[name=outcome]").CountAsync() > 0)
             await ChooseFirstOutcomeAsync();
         await SendAsync();
-        // journeys that run side by side share the books of paper numbers
-        if (await TakenNumber.CountAsync() > 0)
+        if (DemoApp.IsShared(url) && await TakenNumber.CountAsync() > 0)
             await SendWithNextNumberAsync();
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty(await page.TitleAsync());
     }

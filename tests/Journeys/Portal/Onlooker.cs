@@ -234,9 +234,10 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
                 version = form.GetProperty("version").GetInt32(),
             }
         );
-        // journeys that run side by side share the books of paper numbers: the next example has a free number
         var said = await answer.Content.ReadAsStringAsync();
-        if (attempts > 1 && !answer.IsSuccessStatusCode && said.Contains(NumberIsTaken, StringComparison.Ordinal))
+        var isTaken = !answer.IsSuccessStatusCode && said.Contains(NumberIsTaken, StringComparison.Ordinal);
+        // the form's next example has a free number
+        if (isTaken && DemoApp.IsShared(url) && attempts > 1)
             return await DoAsync(item, user, typed, attempts - 1);
         answer.IsSuccessStatusCode.ShouldBeTrue($"{path}: {said}");
         return JsonElement.Parse(said);
