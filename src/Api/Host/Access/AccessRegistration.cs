@@ -24,7 +24,7 @@ internal static class AccessRegistration
         CheckTokenKey(configuration[TokenKeyName]);
         services.AddHttpContextAccessor();
         services.AddScoped<CurrentViewer>();
-        services.AddAllowances();
+        services.AddSingleton<Allowances>();
         services.AddSingleton<Guesses>();
         services.AddSingleton<KnownBrowsers>();
         services.AddSingleton<PasswordProofs>();

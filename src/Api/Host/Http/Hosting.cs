@@ -8,6 +8,7 @@ using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Host.Access;
 using Procedures.Api.Host.Operation;
+using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Backup;
 
@@ -65,7 +66,7 @@ internal static class Hosting
         app.UseProblems("/status/500");
         app.UseAuthentication();
         app.UseOpenSignIn();
-        app.UseRateLimiter();
+        app.UseMiddleware<Allowances>();
         app.UseAuthorization();
         app.UseLargeBodies();
         app.Use(new Overload(app.Configuration).InvokeAsync);

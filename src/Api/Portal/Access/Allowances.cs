@@ -10,7 +10,8 @@ namespace Procedures.Api.Portal.Access;
 /// What one person may take of the machine, so that the others go on working: so many requests are answered at the same time, his further ones wait for these.
 /// Whoever is not signed in is known by his address.
 /// </summary>
-public static class Allowances
+/// <remarks>The framework's rate limiting middleware never stops its timer, which keeps an ended host in memory.</remarks>
+public sealed class Allowances : IMiddleware, IDisposable
 {
     public const int MostAtOnce = 8;
     private const int MostWaiting = 1000;
@@ -21,20 +22,33 @@ public static class Allowances
         $"More than {MostWaiting} requests of yours are waiting. Wait a moment and try again."
     );
 
-    public static IServiceCollection AddAllowances(this IServiceCollection services) =>
-        services.AddRateLimiter(options =>
+    private static readonly ConcurrencyLimiterOptions OfOnePerson = new()
+    {
+        PermitLimit = MostAtOnce,
+        QueueLimit = MostWaiting,
+    };
+
+    private readonly PartitionedRateLimiter<string> people = PartitionedRateLimiter.Create<string, string>(person =>
+        RateLimitPartition.GetConcurrencyLimiter(person, _ => OfOnePerson)
+    );
+
+    public async Task InvokeAsync(HttpContext context, RequestDelegate next)
+    {
+        if (IsUncounted(context))
         {
-            options.RejectionStatusCode = StatusCodes.Status429TooManyRequests;
-            options.GlobalLimiter = PartitionedRateLimiter.Create<HttpContext, string>(http =>
-                IsUncounted(http)
-                    ? RateLimitPartition.GetNoLimiter("")
-                    : RateLimitPartition.GetConcurrencyLimiter(
-                        http.User.FindFirstValue(AccountClaims.Account)
-                            ?? "from " + KnownBrowsers.NetworkOf(http.Connection.RemoteIpAddress),
-                        _ => new ConcurrencyLimiterOptions { PermitLimit = MostAtOnce, QueueLimit = MostWaiting }
-                    )
-            );
-        });
+            await next(context);
+            return;
+        }
+        var person = context.User.FindFirstValue(AccountClaims.Account)
+            ?? "from " + KnownBrowsers.NetworkOf(context.Connection.RemoteIpAddress);
+        using var turn = await people.AcquireAsync(person, cancellationToken: context.RequestAborted);
+        if (turn.IsAcquired)
+            await next(context);
+        else
+            context.Response.StatusCode = StatusCodes.Status429TooManyRequests;
+    }
+
+    public void Dispose() => people.Dispose();
 
     /// <summary>A hub's connection stays open and costs nothing; whoever watches the host must not wait behind others; the page that says no is one.</summary>
     public static bool IsUncounted(HttpContext http) =>
