@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using Procedures.Definitions;
 using Procedures.Own;
 using Procedures.Papers;
@@ -17,6 +18,9 @@ public sealed class PaperPress
     /// <summary>Each is some hundred kilobytes once papers were printed by it.</summary>
     private const int MostKept = 12;
 
+    /// <summary>Compiling templates is slow, so all presses of the same files share it.</summary>
+    private static readonly ConditionalWeakTable<Shipped, PaperType> Delivered = [];
+
     private readonly Shipped shipped;
     private readonly PaperType delivered;
     private readonly ConcurrentDictionary<string, PaperType> own = [];
@@ -24,7 +28,7 @@ public sealed class PaperPress
     public PaperPress(Shipped shipped)
     {
         this.shipped = shipped;
-        delivered = new PaperType(TemplateTexts.On(shipped, OwnLayer.Empty, default), null);
+        delivered = Delivered.GetValue(shipped, _ => new(TemplateTexts.On(shipped, OwnLayer.Empty, default), null));
         Citations = new Citations(shipped);
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text;
 using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -119,16 +120,26 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
         )
         {
             var json = await File.ReadAllTextAsync(path, cancel);
-            using var plain = JsonDocument.Parse(json);
-            if (
-                plain.RootElement.TryGetProperty("id", out var id)
-                && register.Current.Definitions.Has(id.GetString() ?? "")
-            )
+            if (IdOf(json) is { } id && register.Current.Definitions.Has(id))
                 continue;
             var document = WorkflowDocument.Parse(json);
             files.Add(new(path, json, document, document.ToDefinition()));
         }
         return files;
+    }
+
+    /// <summary>Reads a drawing only as far as its id. Null: it has none.</summary>
+    private static string? IdOf(string json)
+    {
+        var reader = new Utf8JsonReader(Encoding.UTF8.GetBytes(json));
+        reader.Read();
+        while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
+        {
+            if (reader.ValueTextEquals("id"u8) && reader.Read())
+                return reader.GetString();
+            reader.Skip();
+        }
+        return null;
     }
 
     /// <summary>The first call inserts the version, and touches no row when it is here already.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
@@ -48,6 +49,9 @@ internal static class ReferenceDataLoader
         "select version_id, json from definitions where version_id in ($keys)",
         Column.Str
     );
+
+    /// <summary>By their JSON. All hosts of a process share them, because parsing is much of a start.</summary>
+    private static readonly ConcurrentDictionary<string, Lazy<Definition>> Parsed = [];
 
     public static async Task<ReferenceData> LoadAsync(
         ShippedFiles files,
@@ -222,5 +226,6 @@ internal static class ReferenceDataLoader
                 )
         );
 
-    private static Lazy<Definition> Lazily(string json) => new(() => WorkflowDocument.Parse(json).ToDefinition());
+    private static Lazy<Definition> Lazily(string json) =>
+        Parsed.GetOrAdd(json, _ => new(() => WorkflowDocument.Parse(json).ToDefinition()));
 }
