@@ -42,7 +42,7 @@ internal sealed class ClockAdvance(
                 while (await NextAsync(to, cancel) is { } next)
                 {
                     await MoveAsync(next, cancel);
-                    run += await work.RunDueAsync(clock.Now, cancel);
+                    run += await work.RunDueAsync(clock.Now, to.Day, cancel);
                     await LetPassAsync(cancel);
                     // what is written on a day leaves on that day
                     sent += await outbox.SendDueAsync(cancel);

@@ -39,7 +39,10 @@ public sealed class DailyOpenings(
     public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
 
     /// <summary>How many were opened; 0 when it is not yet time.</summary>
-    public async Task<int> RunDueAsync(Instant now, CancellationToken cancel = default)
+    public Task<int> RunDueAsync(Instant now, CancellationToken cancel = default) => RunDueAsync(now, now.Day, cancel);
+
+    /// <summary>The same for a clock that is being moved on to the day <paramref name="goal"/>.</summary>
+    public async Task<int> RunDueAsync(Instant now, DateOnly goal, CancellationToken cancel)
     {
         var due = await NextAsync(cancel);
         if (due > now)
@@ -55,13 +58,8 @@ public sealed class DailyOpenings(
             if (definition.Start.Openings.Any(opening => opening.Suggest is null))
                 opened += await OpenPeriodsAsync(definition, begun[definition.Id], now, cancel);
         }
-        // nobody is surprised by what he may leave undone: these need no first day
-        foreach (
-            var definition in register.Definitions.Published.Where(one =>
-                one.Start.Openings.Any(opening => opening.Suggest is not null)
-            )
-        )
-            await suggesting.RunAsync(definition, now, cancel);
+        if (LooksForSuggestions(now.Day, goal))
+            await SuggestAsync(register, now, cancel);
         if (opened >= Block)
             await database.MeasureAsync(cancel);
         // Only now: a host that dies before does it again, and the keys in the database keep it from opening anything twice.
@@ -72,6 +70,21 @@ public sealed class DailyOpenings(
         else
             await schedules.AddAsync(Schedule, next, cancel);
         return opened;
+    }
+
+    /// <summary>
+    /// Suggestions read the whole register, and nobody sees them before a moved clock has stopped.
+    /// So a clock that is more than a week from its goal looks for them on Mondays only.
+    /// </summary>
+    private static bool LooksForSuggestions(DateOnly today, DateOnly goal) =>
+        today.DayOfWeek == DayOfWeek.Monday || goal <= today.AddDays(7);
+
+    /// <summary>Nobody is surprised by what he may leave undone, so suggestions need no first day.</summary>
+    private async Task SuggestAsync(ReferenceData register, Instant now, CancellationToken cancel)
+    {
+        foreach (var definition in register.Definitions.Published)
+            if (definition.Start.Openings.Any(opening => opening.Suggest is not null))
+                await suggesting.RunAsync(definition, now, cancel);
     }
 
     /// <summary>How many cases a procedure would open on the morning of a day, as the register stands now.</summary>

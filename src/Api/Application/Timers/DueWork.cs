@@ -37,13 +37,17 @@ public sealed class DueWork(
     private const int AtOnce = 8;
 
     /// <summary>Runs all that is due by <paramref name="now"/> (case time) in the order of a day, until nothing is left: for a clock that is moved.</summary>
-    public async Task<DueRun> RunDueAsync(Instant now, CancellationToken cancel = default)
+    public Task<DueRun> RunDueAsync(Instant now, CancellationToken cancel = default) =>
+        RunDueAsync(now, now.Day, cancel);
+
+    /// <summary>The same for a clock that is being moved on to the day <paramref name="goal"/>.</summary>
+    public async Task<DueRun> RunDueAsync(Instant now, DateOnly goal, CancellationToken cancel)
     {
         await anchor.RunDueAsync(now, cancel);
         await count.RunDueAsync(now, cancel);
         // before all else the day's people: what opens, and whoever is reminded, is routed by the day
         var rerouted = await rerouting.RunDueAsync(now, cancel);
-        var opened = await openings.RunDueAsync(now, cancel);
+        var opened = await openings.RunDueAsync(now, goal, cancel);
         return new DueRun(0, 0, opened, rerouted) + await PassAllAsync(now, cancel);
     }
 

@@ -83,7 +83,7 @@ internal sealed class DemoPast(
             // a day that was begun before is gone through again, after all that was done on it
             clock.LiveAt(Instant.StartOf(day) + (begun && day == last ? Evening : Morning));
             await settings.SetAsync(Setting, day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture), cancel);
-            await due.RunDueAsync(clock.Now, cancel);
+            await due.RunDueAsync(clock.Now, first, cancel);
             foreach (var other in others)
                 await other.RunDueAsync(clock.Now, cancel);
             if (register.Current.Calendars.Province.IsWorkingDay(day))
