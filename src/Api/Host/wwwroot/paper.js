@@ -106,6 +106,16 @@ function write(area) {
     take();
   }
 
+  // A click on a field leaves the caret inside it, where the browser drops what is typed.
+  function leaveField() {
+    const selection = getSelection();
+    const field = selection.anchorNode?.parentElement?.closest("[data-mark]");
+    if (!field || !paper.contains(field) || !field.contains(selection.focusNode)) return;
+    selection.collapse(field.parentNode, [...field.parentNode.childNodes].indexOf(field) + 1);
+  }
+
+  document.addEventListener("selectionchange", leaveField);
+  paper.addEventListener("keydown", leaveField);
   document.addEventListener("selectionchange", () => { const now = getSelection(); if (now.rangeCount > 0 && paper.contains(now.anchorNode)) last = now.getRangeAt(0).cloneRange(); });
   paper.addEventListener("focus", () => document.execCommand("defaultParagraphSeparator", false, "p"));
   paper.addEventListener("input", take);
