@@ -6,7 +6,7 @@ namespace Procedures.Benchmarks;
 
 internal sealed class SqliteDatabases(string? keptFolder) : Databases
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder folder = TemporaryFolder.OnDisk();
     private int made;
 
     public override string Name => "SQLite";

@@ -44,6 +44,7 @@ public sealed class ChildProcess : IAsyncDisposable
         IReadOnlyDictionary<string, string?>? environment = null
     )
     {
+        Costs.Count(arguments.Prepend(program).Contains("dotnet") ? Costs.Programs : Costs.Peers);
         var start = new ProcessStartInfo(program, arguments)
         {
             RedirectStandardInput = true,
@@ -121,6 +122,17 @@ public sealed class ChildProcess : IAsyncDisposable
         catch (OperationCanceledException)
         {
             throw Failed("keeps us waiting");
+        }
+    }
+
+    /// <summary>Returns what it has written so far, and forgets it.</summary>
+    public IReadOnlyList<string> TakeLines()
+    {
+        lock (_lines)
+        {
+            string[] taken = [.. _lines];
+            _lines.Clear();
+            return taken;
         }
     }
 

@@ -10,6 +10,17 @@ namespace Procedures.Tests;
 public sealed class PostgresServer : IAsyncDisposable
 {
     private static readonly bool IsRoot = Environment.UserName == "root";
+
+    /// <summary>Hundreds of short-lived databases need neither durability nor a vacuum.</summary>
+    private static readonly string[] Hasty =
+    [
+        "fsync=off",
+        "synchronous_commit=off",
+        "full_page_writes=off",
+        "autovacuum=off",
+        "shared_buffers=64MB",
+    ];
+
     private readonly Lazy<Task<Running>> _running;
     private int _databases;
 
@@ -91,7 +102,7 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private async Task<Running> StartAsync()
     {
-        var folder = new TemporaryFolder();
+        var folder = TemporaryFolder.OnDisk();
         if (IsRoot)
             Run("chown", "postgres:postgres", folder.Path);
         var data = folder.File("data");
@@ -135,7 +146,7 @@ public sealed class PostgresServer : IAsyncDisposable
             $"unix_socket_directories={folder.Path}",
             "max_connections=400",
             "log_min_messages=warning",
-            .. IsDurable ? Array.Empty<string>() : ["fsync=off", "synchronous_commit=off", "full_page_writes=off"],
+            .. IsDurable ? Array.Empty<string>() : Hasty,
         ];
         var command = AsPostgres(
             "postgres",

@@ -1,18 +1,13 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Text.Json;
-using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Identity;
-using Microsoft.AspNetCore.Mvc.Testing;
-using Microsoft.AspNetCore.TestHost;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
 using Npgsql;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Running;
 
@@ -118,7 +113,7 @@ public static class PreparedDatabases
     {
         var isDemo = settings.GetValueOrDefault("Demo:Enabled") == "true";
         var recipe = (isDemo ? Deciding : Deciding[..1]).ToDictionary(name => name, settings.GetValueOrDefault);
-        recipe["Workflows"] ??= Path.Combine(Repository.Root, "workflows");
+        recipe["Workflows"] ??= Repository.Workflows;
         if (isDemo)
             recipe["Clock:Start"] ??= DemoMode.Begins;
         return recipe.Where(setting => setting.Value is not null).ToDictionary();
@@ -139,7 +134,8 @@ public static class PreparedDatabases
     {
         if (settings.ContainsKey("Demo:Enabled"))
         {
-            await using var demo = new ProgramAtRest(settings);
+            // without background work it always leaves the same database
+            await using var demo = new ProgramFactory(settings, TestServices.RemoveBackgroundWork);
             demo.StartServer();
             return;
         }
@@ -162,28 +158,6 @@ public static class PreparedDatabases
             await using var command = connection.CreateCommand();
             command.CommandText = sql;
             return await command.ExecuteScalarAsync();
-        }
-    }
-
-    /// <summary>The program without its background work, so that it always leaves the same database.</summary>
-    private sealed class ProgramAtRest(Dictionary<string, string?> settings) : WebApplicationFactory<Program>
-    {
-        protected override void ConfigureWebHost(IWebHostBuilder builder)
-        {
-            foreach (var (name, value) in settings)
-                builder.UseSetting(name, value);
-            builder.ConfigureTestServices(services =>
-            {
-                var ownWork = services.Where(service =>
-                    service.ServiceType == typeof(IHostedService)
-                    && (
-                        service.ImplementationFactory is not null
-                        || typeof(WorkBeside).IsAssignableFrom(service.ImplementationType)
-                    )
-                );
-                foreach (var service in ownWork.ToArray())
-                    services.Remove(service);
-            });
         }
     }
 }

@@ -13,6 +13,7 @@ public static class Repository
     private static int lastPort = Environment.ProcessId % 24 * 500;
 
     public static string Root { get; } = FindRoot();
+    public static string Workflows => Path.Combine(Root, "workflows");
     public static string Peers => Path.Combine(Root, "tests", "peers");
 
     /// <summary>Debug or Release, whichever the tests were built as.</summary>
@@ -55,14 +56,4 @@ public static class Repository
         var below = Directory.EnumerateDirectories(path).Where(child => !generated.Contains(Path.GetFileName(child)));
         return Directory.EnumerateFiles(path, pattern).Concat(below.SelectMany(child => SourceFiles(child, pattern)));
     }
-}
-
-/// <summary>A new folder that goes away with its owner.</summary>
-public sealed class TemporaryFolder : IDisposable
-{
-    public string Path { get; } = Directory.CreateTempSubdirectory("procedures-").FullName;
-
-    public string File(string name) => System.IO.Path.Combine(Path, name);
-
-    public void Dispose() => Directory.Delete(Path, recursive: true);
 }

@@ -8,7 +8,7 @@ public static class SmallRating
     /// <summary>The shipped procedures and rules with this one beside them, in a folder of one's own.</summary>
     public static async Task AddToAsync(TemporaryFolder folder)
     {
-        var shipped = Path.Combine(Repository.Root, "workflows");
+        var shipped = Repository.Workflows;
         foreach (var file in Directory.EnumerateFiles(shipped, "*", SearchOption.AllDirectories))
         {
             var copy = folder.File(Path.GetRelativePath(shipped, file));

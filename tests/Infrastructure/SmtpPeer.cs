@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 
 namespace Procedures.Tests;
@@ -13,9 +14,13 @@ public sealed class SmtpPeer : IAsyncDisposable
         ConnectMark = "{\"connect\"";
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web);
 
+    /// <summary>Processes whose server has stopped. Starting one costs more than most tests of mail do.</summary>
+    private static readonly ConcurrentBag<ChildProcess> Idle = [];
+
     private readonly ChildProcess _process;
     private readonly TestCertificates _certificates;
     private readonly string? _tokens;
+    private IReadOnlyList<string>? _linesAtStop;
 
     private SmtpPeer(ChildProcess process, TestCertificates certificates, int port, string? tokens) =>
         (_process, _certificates, Port, _tokens) = (process, certificates, port, tokens);
@@ -28,26 +33,28 @@ public sealed class SmtpPeer : IAsyncDisposable
     /// <summary>The PEM file of the authority that issued the server's certificate.</summary>
     public string Authority => _certificates.AuthorityFile;
 
-    public int Connections => _process.Lines.Count(line => line.StartsWith(ConnectMark, StringComparison.Ordinal));
+    private IReadOnlyList<string> Lines => _linesAtStop ?? _process.Lines;
 
-    public IReadOnlyList<ReceivedMail> Mails => [.. _process.Lines.Where(IsMail).Select(Read)];
+    public int Connections => Lines.Count(line => line.StartsWith(ConnectMark, StringComparison.Ordinal));
+
+    public IReadOnlyList<ReceivedMail> Mails => [.. Lines.Where(IsMail).Select(Read)];
 
     /// <param name="mode">starttls, implicit, plain-only, login-only, no-tls, no-utf8, no-pipelining, tokens, "starttls open", "implicit open".</param>
     /// <param name="port">For a server that comes back where it was; otherwise any free one.</param>
     public static async Task<SmtpPeer> StartAsync(string mode = "starttls", int port = 0)
     {
         var certificates = new TestCertificates(Host);
-        var process = ChildProcess.Start(
-            "node",
-            [
-                Path.Combine(Repository.Peers, "smtp.mjs"),
-                mode,
-                port.ToString(System.Globalization.CultureInfo.InvariantCulture),
-                certificates.KeyFile,
-                certificates.CertificateFile,
-            ]
-        );
-        var ready = (await process.LinesAsync(line => line.StartsWith(ReadyMark, StringComparison.Ordinal)))[0];
+        if (!Idle.TryTake(out var process))
+            process = ChildProcess.Start("node", [Path.Combine(Repository.Peers, "smtp.mjs")]);
+        var start = new
+        {
+            mode,
+            port,
+            keyFile = certificates.KeyFile,
+            certificateFile = certificates.CertificateFile,
+        };
+        await TellAsync(process, new { start });
+        var ready = process.Lines.Single(line => line.StartsWith(ReadyMark, StringComparison.Ordinal));
         var says = JsonDocument.Parse(ready).RootElement;
         return new(
             process,
@@ -63,8 +70,8 @@ public sealed class SmtpPeer : IAsyncDisposable
 
     /// <summary>The most connections that were open at the same time.</summary>
     public int MostOpen =>
-        _process
-            .Lines.Where(line => line.StartsWith(ConnectMark, StringComparison.Ordinal))
+        Lines
+            .Where(line => line.StartsWith(ConnectMark, StringComparison.Ordinal))
             .Max(line => JsonDocument.Parse(line).RootElement.GetProperty("open").GetInt32());
 
     /// <summary>From now on it takes so many mails in any such time of its own clock, and gives the reply to more.</summary>
@@ -90,12 +97,14 @@ public sealed class SmtpPeer : IAsyncDisposable
     /// <summary>Moves its clock, which stands still otherwise.</summary>
     public Task PassAsync(TimeSpan time) => TellAsync(new { pass = time.TotalMilliseconds });
 
-    private async Task TellAsync(object change)
+    private Task TellAsync(object change) => TellAsync(_process, change);
+
+    private static async Task TellAsync(ChildProcess process, object change)
     {
         const string heard = """{"heard":true}""";
-        var before = _process.Lines.Count(line => line == heard);
-        await _process.TellAsync(JsonSerializer.Serialize(change));
-        await _process.LinesAsync(line => line == heard, before + 1);
+        var before = process.Lines.Count(line => line == heard);
+        await process.TellAsync(JsonSerializer.Serialize(change));
+        await process.LinesAsync(line => line == heard, before + 1);
     }
 
     /// <summary>The settings with which the host sends through this server.</summary>
@@ -128,7 +137,15 @@ public sealed class SmtpPeer : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _process.DisposeAsync();
+        if (_linesAtStop is not null)
+            return;
+        await TellAsync(new { stop = true });
+        _linesAtStop = _process.TakeLines();
+        // the provider of tokens keeps its state as long as its process lives
+        if (_tokens is null)
+            Idle.Add(_process);
+        else
+            await _process.DisposeAsync();
         _certificates.Dispose();
     }
 

@@ -1,5 +1,3 @@
-using Procedures.Tests;
-
 namespace Procedures.Journeys;
 
 [Trait("needs", "browser")]

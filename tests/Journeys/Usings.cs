@@ -1,2 +1,3 @@
+global using Procedures.Tests;
 global using Shouldly;
 global using Xunit;

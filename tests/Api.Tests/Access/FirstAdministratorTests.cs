@@ -93,7 +93,7 @@ public abstract class FirstAdministratorTests
             .AddInMemoryCollection(
                 new Dictionary<string, string?>
                 {
-                    ["Workflows"] = Path.Combine(Repository.Root, "workflows"),
+                    ["Workflows"] = Repository.Workflows,
                     ["Clock:Start"] = "2026-01-05T08:00",
                 }
             )

@@ -1,5 +1,4 @@
 using System.Net.Http.Headers;
-using Microsoft.AspNetCore.Mvc.Testing;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;
@@ -10,7 +9,7 @@ namespace Procedures.Api.Tests.Begin;
 public class AnOffice : IAsyncLifetime
 {
     private readonly TemporaryFolder folder = new();
-    private WebApplicationFactory<Program>? factory;
+    private ProgramFactory? factory;
 
     protected virtual IReadOnlyDictionary<string, string?> Settings => new Dictionary<string, string?>();
 
@@ -24,11 +23,7 @@ public class AnOffice : IAsyncLifetime
         settings.TryAdd("Database:Sqlite", folder.File("procedures.db"));
         settings.TryAdd("Demo:Enabled", "false");
         await PreparedDatabases.FillAsync(settings);
-        factory = new WebApplicationFactory<Program>().WithWebHostBuilder(host =>
-        {
-            foreach (var (name, value) in settings)
-                host.UseSetting(name, value);
-        });
+        factory = new ProgramFactory(settings, TestServices.RemoveTickingWork);
         Anonymous = Client();
         await SeedAsync();
     }
@@ -40,8 +35,7 @@ public class AnOffice : IAsyncLifetime
         Administrator = await SignedInAsync(SampleRegister.Administrator, SampleRegister.Password);
     }
 
-    public HttpClient Client() =>
-        factory!.CreateClient(new WebApplicationFactoryClientOptions { AllowAutoRedirect = false });
+    public HttpClient Client() => factory!.NewClient();
 
     public async Task<HttpClient> SignedInAsync(string userName, string password)
     {

@@ -781,6 +781,7 @@ public sealed class SqliteCampaignTests : CampaignTests, IDisposable
 }
 
 [Trait("needs", "postgres")]
+[Trait("part", "storage")]
 public sealed class PostgresCampaignTests(PostgresServer server) : CampaignTests
 {
     private string? database;

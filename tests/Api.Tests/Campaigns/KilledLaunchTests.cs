@@ -21,7 +21,7 @@ public abstract class KilledLaunchTests
     /// <summary>How often cases were written when some blocks of them are in the database and others are not.</summary>
     private protected abstract int Middle { get; }
 
-    [Fact]
+    [Fact, Trait("part", "faults")]
     public async Task A_program_killed_again_and_again_while_it_launches_opens_each_case_once()
     {
         await using var last = await KilledAsync(
@@ -37,7 +37,7 @@ public abstract class KilledLaunchTests
         await last.VerifyAsync("after the last launch");
     }
 
-    [Fact]
+    [Fact, Trait("part", "faults")]
     public async Task Scenario_18_of_the_rating_a_launch_that_was_killed_goes_on_rates_everybody_once_and_is_not_launched_again()
     {
         await using var last = await KilledAsync(RatingProcedures.Campaign, steps: 3);
@@ -156,7 +156,7 @@ public abstract class KilledLaunchTests
 
 public sealed class SqliteKilledLaunchTests : KilledLaunchTests, IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder folder = TemporaryFolder.OnDisk();
 
     /// <summary>The second case of the second block: each is put by itself.</summary>
     private protected override int Middle => SmallBlocks.Size + 2;

@@ -39,7 +39,25 @@ public sealed class ShippedTemplateTests
     public static TheoryData<string> Templates =>
         [.. Texts.Keys.Where(name => !name.StartsWith('_') && name != HalfYearPapers.Template)];
 
-    [Theory, MemberData(nameof(Templates))]
+    [
+        Theory,
+        InlineData("admission"),
+        InlineData("branch-congress"),
+        InlineData("member-rating"),
+        InlineData("member-discipline")
+    ]
+    public void A_clerk_finds_no_fault_in_the_papers_of_a_procedures_first_scenario(string procedure)
+    {
+        var scenario = Directory.GetFiles(Path.Combine(ToldPapers.Folder, procedure, "scenarios")).Order().First();
+        var papers = ToldPapers.ToTheEnd(scenario).ToList();
+        papers.ShouldNotBeEmpty();
+
+        var faults = papers.SelectMany(paper => FaultsIn(Proofs.Print(paper.Template, paper.Writer.Write())));
+
+        faults.Distinct().ShouldBeEmpty();
+    }
+
+    [Theory, MemberData(nameof(Templates)), Trait("part", "ways")]
     public void A_clerk_finds_no_fault_in_its_papers(string template)
     {
         var papers = Printed.Value[template].ToList();
@@ -63,7 +81,7 @@ public sealed class ShippedTemplateTests
     public void The_proofreader_sees(string html, string fault) =>
         FaultsIn(html).ShouldHaveSingleItem().ShouldStartWith(fault);
 
-    [Fact]
+    [Fact, Trait("part", "ways")]
     public async Task No_page_begins_with_a_signature()
     {
         var longest = Printed

@@ -14,7 +14,7 @@ namespace Procedures.Api.Tests.Documents;
 /// <summary>Papers of cases told as scenarios: run by the real engine over the shipped drawings, printed by the real press.</summary>
 internal static class ToldPapers
 {
-    public static readonly string Folder = Path.Combine(Repository.Root, "workflows");
+    public static readonly string Folder = Repository.Workflows;
     public static readonly ShippedFiles Files = new(Folder, null);
     public static readonly Citations Citations = new(Files.Shipped);
     public static readonly PaperType Press = new PaperPress(Files.Shipped).On(OwnLayer.Empty, default);

@@ -73,10 +73,10 @@ public sealed class DescriptionTests(AHost host) : IClassFixture<AHost>
     [Fact]
     public Task A_large_procedure_gives_whole_files() => CheckFilesAsync("member-discipline");
 
-    [Fact, Trait("run", "all")]
+    [Fact, Trait("part", "ways")]
     public async Task Every_procedure_gives_whole_files()
     {
-        foreach (var folder in new DirectoryInfo(Path.Combine(Repository.Root, "workflows")).GetDirectories())
+        foreach (var folder in new DirectoryInfo(Repository.Workflows).GetDirectories())
             if (folder.GetFiles("workflow.json").Length > 0)
                 await CheckFilesAsync(folder.Name);
     }

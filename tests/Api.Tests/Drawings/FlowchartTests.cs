@@ -20,7 +20,7 @@ public sealed class FlowchartTests(AHost host) : IClassFixture<AHost>
 
     private static IEnumerable<Definition> Shipped =>
         Directory
-            .GetDirectories(Path.Combine(Repository.Root, "workflows"))
+            .GetDirectories(Repository.Workflows)
             .Select(folder => Path.Combine(folder, "workflow.json"))
             .Where(File.Exists)
             .Select(file => WorkflowDocument.Parse(File.ReadAllText(file)).ToDefinition());

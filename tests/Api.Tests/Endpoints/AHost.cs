@@ -10,13 +10,16 @@ public class AHost : IAsyncLifetime
 {
     private readonly TemporaryFolder folder = new();
     private readonly Dictionary<string, string> tokens = [];
-    private WebApplicationFactory<Program>? factory;
+    private ProgramFactory? factory;
 
     public WebApplicationFactory<Program> Factory => factory!;
     public HttpClient Anonymous { get; private set; } = null!;
     public JsonElement[] Accounts { get; private set; } = [];
 
     protected virtual IReadOnlyDictionary<string, string?> Settings => new Dictionary<string, string?>();
+
+    /// <summary>Whether launches and mails go on by themselves. Only a test of that says yes.</summary>
+    protected virtual bool Ticks => false;
 
     protected virtual void AddServices(IServiceCollection services) { }
 
@@ -27,13 +30,13 @@ public class AHost : IAsyncLifetime
         settings.TryAdd("Demo:Enabled", "true");
         settings.TryAdd("Clock:Start", "2026-01-05T08:00");
         await PreparedDatabases.FillAsync(settings);
-        factory = new WebApplicationFactory<Program>().WithWebHostBuilder(host =>
+        factory = new ProgramFactory(settings, services =>
         {
-            foreach (var (name, value) in settings)
-                host.UseSetting(name, value);
-            host.ConfigureServices(AddServices);
+            if (!Ticks)
+                services.RemoveTickingWork();
+            AddServices(services);
         });
-        Anonymous = NewClient();
+        Anonymous = factory.NewClient();
         Accounts =
         [
             .. (await Anonymous.GetFromJsonAsync<JsonElement>("/api/demo/accounts"))
@@ -46,6 +49,9 @@ public class AHost : IAsyncLifetime
     {
         Anonymous.Dispose();
         await factory!.DisposeAsync();
+        // the test runner keeps its fixtures until the last test has ended
+        factory = null;
+        Anonymous = null!;
         folder.Dispose();
         GC.SuppressFinalize(this);
     }
@@ -79,16 +85,8 @@ public class AHost : IAsyncLifetime
                 .GetProperty("accessToken")
                 .GetString()!;
         }
-        var client = NewClient();
+        var client = factory!.NewClient();
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
-        return client;
-    }
-
-    /// <summary>One request may move the clock by a year. Beside other tests that takes longer than the usual 100 seconds.</summary>
-    private HttpClient NewClient()
-    {
-        var client = factory!.CreateClient(new WebApplicationFactoryClientOptions { AllowAutoRedirect = false });
-        client.Timeout = TimeSpan.FromMinutes(10);
         return client;
     }
 }

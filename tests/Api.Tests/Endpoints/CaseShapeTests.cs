@@ -33,11 +33,7 @@ public sealed class CaseShapeTests(AHost host) : IClassFixture<AHost>
             .Select(each => each.Text("id"))
             .ShouldBe(
                 Directory
-                    .EnumerateFiles(
-                        Path.Combine(Repository.Root, "workflows"),
-                        "workflow.json",
-                        SearchOption.AllDirectories
-                    )
+                    .EnumerateFiles(Repository.Workflows, "workflow.json", SearchOption.AllDirectories)
                     .Where(file => !File.ReadAllText(file).Contains("\"byOrder\": true", StringComparison.Ordinal))
                     .Select(file => Path.GetFileName(Path.GetDirectoryName(file)!)),
                 ignoreOrder: true

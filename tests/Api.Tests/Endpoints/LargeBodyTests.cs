@@ -61,7 +61,7 @@ public sealed partial class LargeBodyTests
     }
 
     /// <summary>Without turns the forty take some hundred megabytes for each kind of body; the runtime ends the program that wants more than it may have.</summary>
-    [Fact]
+    [Fact, Trait("part", "operation")]
     public async Task Forty_bodies_of_a_megabyte_at_once_are_answered_within_little_memory()
     {
         await using var app = await AppProcess.StartAsync(

@@ -30,14 +30,14 @@ public sealed class DatabaseAwayTests
         });
     }
 
-    [Fact, Trait("needs", "postgres")]
+    [Fact, Trait("needs", "postgres"), Trait("part", "faults")]
     public async Task A_PostgreSQL_that_is_stopped_and_started_is_worked_with_again()
     {
         await using var server = new PostgresServer { IsDurable = true };
         await RunAsync(FaultHost.Postgres(await server.NewDatabaseAsync()), server.BeAwayAsync);
     }
 
-    [Fact, Trait("needs", "postgres"), Trait("run", "all")]
+    [Fact, Trait("needs", "postgres"), Trait("part", "faults")]
     public async Task A_failover_to_a_synchronous_standby_loses_no_acknowledged_step()
     {
         await using var primary = new PostgresServer { IsDurable = true };

@@ -12,7 +12,7 @@ public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputH
     /// <summary>Longer than anything that a dead host had in hand is kept from others.</summary>
     private static readonly TimeSpan Later = TimeSpan.FromMinutes(3);
 
-    [Fact]
+    [Fact, Trait("part", "faults")]
     public async Task On_SQLite_what_the_disk_holds_at_any_command_is_before_or_after_the_step()
     {
         using var folder = new TemporaryFolder();
@@ -56,7 +56,7 @@ public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputH
         await host.VerifyAsync("in the end");
     }
 
-    [Fact, Trait("needs", "postgres"), Trait("run", "all")]
+    [Fact, Trait("needs", "postgres"), Trait("part", "faults")]
     public async Task On_PostgreSQL_a_host_that_is_gone_at_any_command_leaves_the_case_before_or_after_the_step()
     {
         var database = FaultHost.Postgres(await server.NewDatabaseAsync());

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Mvc.Testing;
-using Microsoft.AspNetCore.TestHost;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
@@ -26,12 +24,12 @@ internal sealed class FaultHost : IAsyncDisposable
         "idempotency",
     ];
 
-    private readonly WebApplicationFactory<Program> factory;
+    private readonly ProgramFactory factory;
 
-    private FaultHost(WebApplicationFactory<Program> factory)
+    private FaultHost(ProgramFactory factory)
     {
         this.factory = factory;
-        Http = factory.CreateClient(new WebApplicationFactoryClientOptions { AllowAutoRedirect = false });
+        Http = factory.NewClient();
     }
 
     public HttpClient Http { get; }
@@ -52,19 +50,13 @@ internal sealed class FaultHost : IAsyncDisposable
     )
     {
         var settings = await PreparedAsync(database);
-        return new(
-            new WebApplicationFactory<Program>().WithWebHostBuilder(host =>
+        return new(new ProgramFactory(settings, services =>
             {
-                foreach (var (name, value) in settings)
-                    host.UseSetting(name, value);
-                host.ConfigureTestServices(services =>
-                {
-                    if (watch is not null)
-                        services.AddSingleton(watch);
-                    services.AddSingleton<TimeProvider>(new LaterTime(later));
-                });
-            })
-        );
+                services.RemoveTickingWork();
+                if (watch is not null)
+                    services.AddSingleton(watch);
+                services.AddSingleton<TimeProvider>(new LaterTime(later));
+            }));
     }
 
     /// <summary>The settings of a demo on this database, which is filled if it is new.</summary>

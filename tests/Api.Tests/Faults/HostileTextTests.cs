@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using AngleSharp.Html.Parser;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Faults;
 
@@ -25,6 +26,7 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
         var admission = await DriveAsync(opened.Text("id"));
         admission.Text("outcome").ShouldBe("admitted");
         var person = admission.GetProperty("subject").GetProperty("id").GetInt32();
+        await host.Factory.Services.SwitchOffAllButAsync("recognition");
         await (
             await officials.SendAsync(
                 HttpMethod.Post,

@@ -8,17 +8,17 @@ namespace Procedures.Api.Tests.Faults;
 public sealed class KilledHostTests(ITestOutputHelper output)
 {
     /// <summary>A decision writes the most in one commit: a paper, a change of the register and a notice.</summary>
-    [Fact]
+    [Fact, Trait("part", "faults")]
     public Task A_program_killed_at_the_commit_has_done_nothing_and_one_killed_right_after_it_has_done_it_once() =>
         KillAsync(act => act.Step == "decision");
 
-    [Fact, Trait("run", "all")]
+    [Fact, Trait("part", "faults")]
     public Task The_same_holds_at_every_other_kind_of_step() => KillAsync(act => act.Step != "decision");
 
     private async Task KillAsync(Func<Act, bool> isFatal)
     {
         var deaths = 0;
-        using var folder = new TemporaryFolder();
+        using var folder = TemporaryFolder.OnDisk();
         var database = FaultHost.Sqlite(folder.File("procedures.db"));
         AppProcess? app = await DyingHost.StartAsync(database);
         var http = app.Client();

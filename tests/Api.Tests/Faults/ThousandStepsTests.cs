@@ -9,6 +9,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Faults;
 
 /// <summary>The program is killed twice in the middle of a thousand steps of sixteen clients, who send again what was not answered.</summary>
+[Trait("part", "faults")]
 public sealed class ThousandStepsTests(PostgresServer server, ITestOutputHelper output)
 {
     private const int Cases = 200,
@@ -19,7 +20,7 @@ public sealed class ThousandStepsTests(PostgresServer server, ITestOutputHelper 
     [Fact]
     public async Task On_SQLite_nothing_is_lost_and_nothing_is_done_twice()
     {
-        using var folder = new TemporaryFolder();
+        using var folder = TemporaryFolder.OnDisk();
         await RunAsync(FaultHost.Sqlite(folder.File("procedures.db")));
     }
 

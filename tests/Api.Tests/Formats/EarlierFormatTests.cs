@@ -16,6 +16,7 @@ namespace Procedures.Api.Tests.Formats;
 public sealed class EarlierFormatTests(PostgresServer postgres)
 {
     public static TheoryData<string> Formats => StoredDatabases.Formats;
+    public static IEnumerable<TheoryDataRow<string>> SampledFormats => StoredDatabases.SampledFormats;
 
     [Theory, MemberData(nameof(Formats))]
     public async Task A_SQLite_file_of_an_earlier_format_opens_whole_and_its_cases_go_on(string format)
@@ -25,7 +26,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         await OpensAsync(HostOn.Sqlite(folder.File("procedures.db")));
     }
 
-    [Theory, MemberData(nameof(Formats)), Trait("needs", "postgres")]
+    [Theory, MemberData(nameof(SampledFormats)), Trait("needs", "postgres")]
     public async Task A_PostgreSQL_database_of_an_earlier_format_opens_whole_and_its_cases_go_on(string format)
     {
         using var folder = new TemporaryFolder();
@@ -35,7 +36,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
         await OpensAsync(HostOn.Postgres(database));
     }
 
-    [Theory, MemberData(nameof(Formats)), Trait("run", "all")]
+    [Theory, MemberData(nameof(Formats)), Trait("part", "storage")]
     public async Task Its_papers_are_frozen_as_of_their_own_day_whatever_was_changed_first(string format)
     {
         using var folder = new TemporaryFolder();

@@ -38,7 +38,11 @@ public sealed class SchemaTests(PostgresServer postgres) : IDisposable
         await ShouldAgreeAsync(upgraded, fresh, OfSqlite);
     }
 
-    [Theory, MemberData(nameof(Formats)), Trait("needs", "postgres")]
+    [
+        Theory,
+        MemberData(nameof(StoredDatabases.SampledFormats), MemberType = typeof(StoredDatabases)),
+        Trait("needs", "postgres")
+    ]
     public async Task An_upgraded_PostgreSQL_database_has_the_schema_of_a_new_one(string format)
     {
         StoredDatabases.Unpack(format, StoredDatabases.Postgres, folder.File("old.sql"));

@@ -24,6 +24,16 @@ internal static class StoredDatabases
 
     public static string Folder { get; } = Path.Combine(Repository.Root, "tests", "Fixtures");
 
+    /// <summary>Every run takes the oldest format, which passes all migrations, and the newest. The part "storage" takes the others.</summary>
+    public static IEnumerable<TheoryDataRow<string>> SampledFormats
+    {
+        get
+        {
+            string[] sample = ["format-1", $"format-{Formats.Count}"];
+            return Formats.Select(row => sample.Contains(row.Data) ? row : row.WithTrait("part", "storage"));
+        }
+    }
+
     public static TheoryData<string> Formats =>
         [
             .. Directory

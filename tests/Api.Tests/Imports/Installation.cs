@@ -42,7 +42,7 @@ public sealed class Installation : IAsyncDisposable
             .AddInMemoryCollection(
                 new Dictionary<string, string?>
                 {
-                    ["Workflows"] = Path.Combine(Repository.Root, "workflows"),
+                    ["Workflows"] = Repository.Workflows,
                     ["Clock:Start"] = $"{today}T08:00",
                 }
             )
@@ -52,7 +52,8 @@ public sealed class Installation : IAsyncDisposable
             .AddSingleton<IConfiguration>(configuration)
             .AddStorage(configuration)
             .AddSingleton(new DemoMode(On: false))
-            .AddApplication(configuration);
+            .AddApplication(configuration)
+            .AddTestServices(database);
         if (watch is not null)
             services.AddSingleton(watch);
         var provider = services.BuildServiceProvider();

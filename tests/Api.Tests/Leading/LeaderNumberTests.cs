@@ -14,18 +14,32 @@ using Procedures.Api.Tests.Seeds;
 
 namespace Procedures.Api.Tests.Leading;
 
-public sealed class LeaderNumberTests(LivedInHost host) : IClassFixture<LivedInHost>
+public sealed class LeaderNumberTests : IAsyncLifetime
 {
     private const int Seed = 34;
     private const int MergedCell = 12;
 
     private static readonly (string User, int Unit)[] Leaders = [("bithu.tinh", 1), ("tochuc.xa01", 2)];
 
+    private readonly LivedInHost host = new();
     private readonly Random chance = new(Seed);
     private readonly List<(string Where, long Shown, string List, int Counted)> numbers = [];
 
-    /// <summary>The year begins with the demo's past. It is checked in the first week of January, after a merger in June, and in October.</summary>
+    public ValueTask InitializeAsync() => host.InitializeAsync();
+
+    public ValueTask DisposeAsync() => host.DisposeAsync();
+
     [Fact]
+    public async Task Every_number_that_a_leader_is_shown_on_the_first_day_equals_its_list()
+    {
+        await CheckAsync();
+
+        numbers.Where(number => number.Shown != number.Counted).DistinctBy(number => number.List).ShouldBeEmpty();
+        numbers.ShouldContain(number => number.Shown > 0);
+    }
+
+    /// <summary>The year begins with the demo's past. It is checked in the first week of January, after a merger in June, and in October.</summary>
+    [Fact, Trait("part", "province")]
     public async Task Every_number_that_a_leader_is_shown_in_a_year_equals_its_list()
     {
         await CheckAsync();

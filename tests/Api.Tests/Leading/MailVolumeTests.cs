@@ -7,6 +7,7 @@ using Procedures.Api.Tests.Seeds;
 
 namespace Procedures.Api.Tests.Leading;
 
+[Trait("part", "province")]
 public sealed class MailVolumeTests(LivedInHost host) : IClassFixture<LivedInHost>
 {
     [Fact]

@@ -4,7 +4,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Mail;
 
 /// <summary>The host's own transport against the mail server of Debian.</summary>
-[Trait("run", "all")]
+[Trait("part", "operation")]
 public sealed class EximTests
 {
     [Theory]

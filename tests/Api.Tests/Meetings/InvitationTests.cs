@@ -67,14 +67,9 @@ public sealed class InvitationTests
     )
     {
         await host.Sender.SendDueAsync();
-        ReceivedMail? mail = null;
-        for (var i = 0; i < 100 && mail is null; i++)
-        {
-            mail = server.Mails.FirstOrDefault(mail => mail.Subject.StartsWith(subject, StringComparison.Ordinal));
-            if (mail is null)
-                await Task.Delay(50);
-        }
-        mail.ShouldNotBeNull(string.Join('\n', server.Mails.Select(mail => mail.Subject)));
+        bool IsMeant(ReceivedMail mail) => mail.Subject.StartsWith(subject, StringComparison.Ordinal);
+        await Eventually.TrueAsync(() => Task.FromResult(server.Mails.Any(IsMeant)), $"“{subject}” arrives");
+        var mail = server.Mails.First(IsMeant);
         var calendar = Calendar.Load(mail.Parts.First(part => part.Type == "text/calendar").Content)!;
         var entry = calendar.Events.Single();
         return (calendar.Method, entry.Sequence, entry.Start!.Date);

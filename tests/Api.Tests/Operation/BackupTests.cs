@@ -12,9 +12,9 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
 {
     private const int People = 4;
 
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder folder = TemporaryFolder.OnDisk();
 
-    public static TheoryData<string> Formats => StoredDatabases.Formats;
+    public static IEnumerable<TheoryDataRow<string>> Formats => StoredDatabases.SampledFormats;
 
     public void Dispose() => folder.Dispose();
 
@@ -25,7 +25,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
             new Database("Database:Sqlite", folder.File("again/procedures.db"))
         );
 
-    [Fact, Trait("needs", "postgres")]
+    [Fact, Trait("needs", "postgres"), Trait("part", "storage")]
     public async Task A_PostgreSQL_database_that_was_lost_comes_back_in_a_new_one_and_in_a_SQLite_file() =>
         await LoseAndRestoreAsync(
             await PostgresAsync(),
@@ -80,7 +80,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
     }
 
     /// <summary>The host was killed: its last steps stand in the log beside the file.</summary>
-    [Fact]
+    [Fact, Trait("part", "faults")]
     public async Task A_SQLite_file_that_was_put_aside_after_a_power_cut_is_restored_with_its_last_steps()
     {
         var office = new Database("Database:Sqlite", folder.File("procedures.db"));
@@ -290,7 +290,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
             new Dictionary<string, string?>
             {
                 [database.Setting] = database.Value,
-                ["Workflows"] = Path.Combine(Repository.Root, "workflows"),
+                ["Workflows"] = Repository.Workflows,
             }
         );
 

@@ -37,7 +37,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
     [Fact]
     public Task A_key_is_introduced_and_changed_on_SQLite() => IntroduceAndChangeAsync(Sqlite("office.db"));
 
-    [Fact, Trait("needs", "postgres")]
+    [Fact, Trait("needs", "postgres"), Trait("part", "storage")]
     public async Task A_key_is_introduced_and_changed_on_PostgreSQL() =>
         await IntroduceAndChangeAsync(new("Database:Postgres", await postgres.NewDatabaseAsync()));
 

@@ -2,13 +2,13 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Operation;
 
-[Trait("run", "all")]
+[Trait("part", "operation")]
 public sealed class FlushedBackupTests
 {
     [Fact]
     public async Task A_backup_is_on_the_disk_before_it_gets_its_name_and_the_name_before_the_command_ends()
     {
-        using var folder = new TemporaryFolder();
+        using var folder = TemporaryFolder.OnDisk();
         await PreparedDatabases.FillAsync(
             new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("procedures.db") }
         );

@@ -4,10 +4,10 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>The program away from its source, as people get it. Each is built first, which takes minutes.</summary>
-[Trait("run", "all")]
+[Trait("part", "operation")]
 public sealed class InstalledTests : IDisposable
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder folder = TemporaryFolder.OnDisk();
 
     public void Dispose() => folder.Dispose();
 

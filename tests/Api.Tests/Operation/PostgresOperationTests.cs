@@ -109,7 +109,7 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
     }
 
     [Theory]
-    [Trait("run", "all")]
+    [Trait("part", "operation")]
     [InlineData("session", "")]
     [InlineData("transaction", ";Max Auto Prepare=0")]
     public async Task Behind_PgBouncer_it_migrates_runs_its_jobs_and_is_backed_up(string mode, string more)

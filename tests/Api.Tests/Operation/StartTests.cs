@@ -63,7 +63,7 @@ public sealed class StartTests : IDisposable
         );
     }
 
-    [Fact]
+    [Fact, Trait("part", "operation")]
     public async Task A_second_host_on_one_SQLite_file_is_refused_until_the_first_has_gone_however_it_went()
     {
         var settings = new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("procedures.db") };
@@ -79,7 +79,7 @@ public sealed class StartTests : IDisposable
     public async Task A_database_of_a_newer_program_is_left_alone()
     {
         var settings = new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("procedures.db") };
-        await using (await AppProcess.StartAsync(settings)) { }
+        await PreparedDatabases.FillAsync(settings);
         await using (
             var file = new SqliteConnection(
                 new SqliteConnectionStringBuilder
@@ -122,7 +122,7 @@ public sealed class StartTests : IDisposable
         problem.GetProperty("errors").GetProperty("subject.birthDate")[0].GetString()!.ShouldContain("10/03/2030");
     }
 
-    [Fact]
+    [Fact, Trait("part", "operation")]
     public async Task A_demo_keeps_real_time_where_it_is_told_to()
     {
         var before = Today();

@@ -43,14 +43,12 @@ public sealed class WatchingTests
     [Fact]
     public async Task Numbers_are_not_there_until_somebody_asks_for_them()
     {
-        await using var app = await AppProcess.StartAsync(
-            new Dictionary<string, string?> { ["Demo:Enabled"] = "true" }
-        );
+        await using var app = await AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true" });
         using var http = app.Client();
         (await http.GetAsync("/metrics")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
     }
 
-    [Fact]
+    [Fact, Trait("part", "operation")]
     public async Task A_collector_is_sent_numbers_and_traces_without_addresses_and_names()
     {
         await using var collector = ACollector.Start();
@@ -76,14 +74,13 @@ public sealed class WatchingTests
     [Fact]
     public async Task A_host_without_room_on_its_disk_is_not_ready_and_lives()
     {
-        await using var app = await AppProcess.StartAsync(
+        await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?>
             {
                 ["Health:LeastFreeMegabytes"] = int.MaxValue.ToString(
                     System.Globalization.CultureInfo.InvariantCulture
                 ),
-            },
-            ready: "/health/live"
+            }
         );
         using var http = app.Client();
         using var ready = await http.GetAsync("/health/ready");
@@ -94,13 +91,13 @@ public sealed class WatchingTests
     [Fact]
     public async Task Behind_a_proxy_that_speaks_HTTPS_cookies_are_for_HTTPS_alone()
     {
-        await using var app = await AppProcess.StartAsync();
+        await using var app = await AppHost.StartAsync(new Dictionary<string, string?>());
         (await CookieAsync(app, "http")).ShouldNotContain("secure");
         (await CookieAsync(app, "https")).ShouldContain("secure");
     }
 
     /// <summary>What a browser gets on its first visit.</summary>
-    private static async Task<string> CookieAsync(AppProcess app, string scheme)
+    private static async Task<string> CookieAsync(AppHost app, string scheme)
     {
         using var http = app.Client();
         http.DefaultRequestHeaders.Add("X-Forwarded-Proto", scheme);

@@ -26,7 +26,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         await server.DisposeAsync();
     }
 
-    [Fact]
+    [Fact, Trait("part", "operation")]
     public async Task Of_450_mails_to_a_server_that_takes_five_a_minute_each_arrives_once()
     {
         await StartAsync(mails: 450);
@@ -40,7 +40,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         (await MostAttemptsAsync()).ShouldBe(1, "a pause is no try");
     }
 
-    [Fact]
+    [Fact, Trait("part", "operation")]
     public async Task Of_450_mails_to_a_server_whose_daily_quota_ends_at_100_each_arrives_once()
     {
         await StartAsync(mails: 450);

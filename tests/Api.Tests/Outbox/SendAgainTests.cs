@@ -29,7 +29,7 @@ public sealed class SendAgainTests(PostgresServer postgres)
     {
         await using var server = await SmtpPeer.StartAsync();
         await server.RefuseAllAsync("recipient", "550 5.4.5 <kiemtra@demo.example> No more today");
-        await using var host = await AHostWith.StartAsync(server.Settings());
+        await using var host = await SendingHost.StartAsync(server.Settings());
         var administrator = await host.AsAsync(host.UserWith("administrator"));
 
         await QueueAsync(host, NeedToKnow.From);
@@ -48,7 +48,9 @@ public sealed class SendAgainTests(PostgresServer postgres)
     {
         await using var server = await SmtpPeer.StartAsync();
         await server.RefuseAllAsync("recipient", "550 5.1.1 No such user");
-        await using var host = await AHostWith.StartAsync(new(server.Settings()) { ["Database:Postgres"] = database });
+        await using var host = await SendingHost.StartAsync(
+            new(server.Settings()) { ["Database:Postgres"] = database }
+        );
         var administrator = await host.AsAsync(host.UserWith("administrator"));
         foreach (var @class in new[] { Confidentiality.B, Confidentiality.B, Confidentiality.B, NeedToKnow.From })
             await QueueAsync(host, @class);
@@ -80,5 +82,19 @@ public sealed class SendAgainTests(PostgresServer postgres)
         var model = MailJson.Write(new RestrictedMail(now.Day, 1));
         return host.Get<Outbox>()
             .QueueAsync($"{Guid.NewGuid()}", MailKinds.Restricted, null, @class, Officer, "Đảng viên 0123", model, now);
+    }
+
+    /// <summary>A demo whose mails leave by themselves, as they do for its users.</summary>
+    private sealed class SendingHost(Dictionary<string, string?> settings) : AHost
+    {
+        protected override IReadOnlyDictionary<string, string?> Settings => settings;
+        protected override bool Ticks => true;
+
+        public static async Task<SendingHost> StartAsync(Dictionary<string, string?> settings)
+        {
+            var host = new SendingHost(settings);
+            await host.InitializeAsync();
+            return host;
+        }
     }
 }

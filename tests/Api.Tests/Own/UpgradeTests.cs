@@ -34,7 +34,7 @@ public sealed class UpgradeTests : IAsyncDisposable
 
     public UpgradeTests()
     {
-        var shipped = Path.Combine(Repository.Root, "workflows");
+        var shipped = Repository.Workflows;
         foreach (var file in Directory.EnumerateFiles(shipped, "*", SearchOption.AllDirectories))
         {
             var copy = Path.Combine(Files, Path.GetRelativePath(shipped, file));

@@ -9,9 +9,11 @@ public sealed partial class ReadmeJourneyTests
     [Fact]
     public async Task The_journey_of_README_carries_an_applicant_to_official_membership_with_curl_alone()
     {
-        await using var app = await AppProcess.StartAsync(
+        await using var app = await AppHost.StartAsync(
             new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-01-05T08:00" }
         );
+        await app.Services.SwitchOffAllButAsync("recognition");
+
         await CarryAsync(app.Url);
     }
 

@@ -32,7 +32,7 @@ public sealed class BackdatedActsTests : IAsyncLifetime
     public Task Two_thousand_acts_leave_a_tree_and_every_member_in_a_cell_on_every_day() =>
         PlayAsync(seed: 31, acts: 2_000);
 
-    [Theory, InlineData(1), InlineData(2), Trait("run", "all")]
+    [Theory, InlineData(1), InlineData(2), Trait("part", "province")]
     public Task So_do_those_of_other_seeds(int seed) => PlayAsync(seed, acts: 2_000);
 
     private async Task PlayAsync(int seed, int acts)

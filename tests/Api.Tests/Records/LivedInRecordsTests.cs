@@ -11,7 +11,7 @@ namespace Procedures.Api.Tests.Records;
 /// <summary>The demo with the cases of some months.</summary>
 public sealed class LivedInRecordsTests(LivedInHost host) : IClassFixture<LivedInHost>
 {
-    [Fact]
+    [Fact, Trait("part", "storage")]
     public async Task No_paper_of_the_demo_changes_with_templates_names_and_rules_of_a_past_day()
     {
         var before = await host.PrintAllAsync(stored: false);

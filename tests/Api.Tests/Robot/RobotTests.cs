@@ -1,6 +1,7 @@
 using Procedures.Api.Host.Http;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Robot;
 
@@ -20,7 +21,7 @@ public sealed class RobotTests(AHost host) : IClassFixture<AHost>
         admitted.Text("outcome").ShouldBe("admitted", string.Join(" → ", robot.Way));
     }
 
-    [Fact]
+    [Fact, Trait("part", "ways")]
     public async Task A_robot_that_knows_only_the_api_admits_an_applicant_and_a_year_later_recognises_the_member()
     {
         var robot = new Robot(host);
@@ -35,6 +36,7 @@ public sealed class RobotTests(AHost host) : IClassFixture<AHost>
         member.Text("state").ShouldBe("probationary");
         var probationEnd = member.Text("probationEnd");
 
+        await host.Factory.Services.SwitchOffAllButAsync("recognition");
         var run = (await robot.MoveClockAsync(new { advance = "P12M" })).GetProperty("ran");
         run.GetProperty("opened")
             .GetInt32()

@@ -30,7 +30,7 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
     private static byte[] Csv(string header, params IEnumerable<string> rows) =>
         Encoding.UTF8.GetBytes(string.Join("\r\n", rows.Prepend(header)));
 
-    [Fact, Trait("run", "all")]
+    [Fact, Trait("part", "province")]
     public async Task Two_thousand_candidates_with_duplicates_and_decimal_commas_are_ranked()
     {
         var numbers = Enumerable.Range(1, 2000).ToArray();

@@ -7,7 +7,7 @@ using Procedures.Api.Tests.Portal;
 namespace Procedures.Api.Tests.Search;
 
 /// <summary>What only shows with 135 communes and 5,346 cells.</summary>
-[Trait("run", "all")]
+[Trait("part", "province")]
 public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWholeProvince>
 {
     [Fact]

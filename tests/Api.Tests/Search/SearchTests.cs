@@ -8,7 +8,7 @@ namespace Procedures.Api.Tests.Search;
 
 public sealed class SqliteSearchTests(LivedInHost host) : SearchTests(host), IClassFixture<LivedInHost>;
 
-[Trait("needs", "postgres"), Trait("run", "all")]
+[Trait("needs", "postgres"), Trait("part", "province")]
 public sealed class PostgresSearchTests(LivedInPostgresHost host)
     : SearchTests(host),
         IClassFixture<LivedInPostgresHost>;

@@ -22,11 +22,24 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
     /// <summary>How many of these answers were to a call or a form that may change something.</summary>
     public int Acts { get; private set; }
 
+    /// <summary>Who walks every route. The other outsiders read only what none of these may read.</summary>
+    public Func<Outsider, bool> WalksEveryRoute { get; init; } = _ => true;
+
     private IEnumerable<(Outsider With, Outsider Without)> Outsiders => with.Outsiders.Zip(without.Outsiders);
+    private IEnumerable<(Outsider With, Outsider Without)> Walkers =>
+        Outsiders.Where(pair => WalksEveryRoute(pair.With));
+
+    public async Task ReadAsync(IEnumerable<Step> steps)
+    {
+        Step[] all = [.. steps];
+        await ReadAsync(Walkers, all);
+        Step[] unread = [.. all.Where(step => Answered[step.Route] >= 300)];
+        await ReadAsync(Outsiders.Except(Walkers), unread);
+    }
 
     /// <summary>Reading changes nothing: all at once, each outsider by himself.</summary>
-    public Task ReadAsync(IEnumerable<Step> steps) =>
-        Parallel.ForEachAsync(Outsiders, new ParallelOptions { MaxDegreeOfParallelism = 4 }, async (outsider, _) =>
+    private Task ReadAsync(IEnumerable<(Outsider With, Outsider Without)> readers, Step[] steps) =>
+        Parallel.ForEachAsync(readers, new ParallelOptions { MaxDegreeOfParallelism = 4 }, async (outsider, _) =>
         {
             foreach (var step in steps)
                 await AskAsync(outsider, step);
@@ -35,7 +48,7 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
     public async Task CallAsync(IEnumerable<Step> steps)
     {
         Step[] all = [.. steps];
-        foreach (var outsider in Outsiders)
+        foreach (var outsider in Walkers)
         foreach (var step in all)
             await AskAsync(outsider, step);
     }

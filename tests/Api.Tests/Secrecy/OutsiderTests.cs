@@ -1,4 +1,5 @@
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Secrecy;
 
@@ -23,7 +24,7 @@ public sealed class OutsiderTests(ITestOutputHelper output)
     /// <summary>What ends sessions and accounts.</summary>
     private static readonly string[] Last = ["/sign-in", "/end", "/disable", "/password", "/sign-out-everywhere"];
 
-    [Fact]
+    [Fact, Trait("part", "secrecy")]
     public async Task Every_page_and_every_route_answers_an_outsider_as_if_the_secret_step_had_never_come_up()
     {
         await using var offices = await Two.OpenAsync(wholeCase: false);
@@ -34,7 +35,19 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         await EndAsync(told, calls);
     }
 
+    /// <summary>These two may read and do the most, so a leak most likely shows to them.</summary>
     [Fact]
+    public async Task Every_page_and_every_route_answers_the_cells_secretary_and_an_administrator_as_if_there_were_no_secret_case()
+    {
+        await using var offices = await Two.OpenAsync(wholeCase: true);
+        string[] walkers = [offices.With.Host.Secretary, offices.With.Host.UserWith(Roles.Administrator)];
+
+        var (told, calls) = await WalkAsync(offices, outsider => walkers.Contains(outsider.UserName));
+
+        await EndAsync(told, calls);
+    }
+
+    [Fact, Trait("part", "secrecy")]
     public async Task Scenario_18_of_discipline_every_page_and_every_route_answers_an_outsider_and_an_administrator_as_if_there_were_no_secret_case()
     {
         await using var offices = await Two.OpenAsync(wholeCase: true);
@@ -42,7 +55,7 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         await EndAsync(told, calls);
     }
 
-    [Fact, Trait("run", "all")]
+    [Fact, Trait("part", "secrecy")]
     public async Task Every_page_and_every_route_answers_an_outsider_as_if_there_were_no_plan_and_no_appointment()
     {
         await using var offices = await Two.OpenAsync(wholeCase: true, personnel: true);
@@ -52,7 +65,7 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         await EndAsync(told, calls);
     }
 
-    [Fact]
+    [Fact, Trait("part", "secrecy")]
     public async Task An_administrator_does_every_act_that_he_is_offered_and_knows_no_more_than_before()
     {
         await using var offices = await Two.OpenAsync(wholeCase: true);
@@ -88,10 +101,13 @@ public sealed class OutsiderTests(ITestOutputHelper output)
     private static IEnumerable<Step> InOrder(IEnumerable<Step> calls) =>
         calls.OrderBy(step => step.EndsWith("/resume") ? -1 : Array.FindIndex(Ends, step.EndsWith) + 1);
 
-    private static async Task<(Comparison Told, Step[] Calls)> WalkAsync(Two offices)
+    private static async Task<(Comparison Told, Step[] Calls)> WalkAsync(
+        Two offices,
+        Func<Outsider, bool>? walks = null
+    )
     {
         var walk = await Walk.ThroughAsync(offices.With);
-        var told = new Comparison(offices.With, offices.Without, walk);
+        var told = new Comparison(offices.With, offices.Without, walk) { WalksEveryRoute = walks ?? (_ => true) };
 
         await told.ReadAsync(walk.Steps.Where(step => step.Reads));
         Step[] calls = [.. walk.Steps.Where(step => !step.Reads)];

@@ -27,7 +27,7 @@ public sealed class LivedInPostgresHost(PostgresServer server) : AHost
 
 public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host), IClassFixture<LivedInHost>
 {
-    [Fact]
+    [Fact, Trait("part", "faults")]
     public async Task A_host_that_is_killed_in_the_past_carries_on_where_it_was_and_does_not_begin_again()
     {
         using var folder = new TemporaryFolder();

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
@@ -418,26 +417,26 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
         }
     }
 
-    [Fact, Trait("run", "all")]
-    public async Task Two_hundred_items_take_no_longer_together_than_one_by_one()
+    [Fact, Trait("part", "province")]
+    public async Task Two_hundred_items_take_fewer_database_commands_together_than_one_by_one()
     {
         await BeginAsync();
         var votes = await VotesAsync(200);
         var sitting = await SittingAsync(votes);
 
-        // the sitting goes first, so it pays for what has to be compiled
         var together = await TryAsync(async () =>
         {
-            var watch = Stopwatch.StartNew();
+            var before = Office.Commands;
             var answer = await RecordAsync(sitting, Roll(9), Items(votes.Select(InBlock)));
             answer.Text("explanation").ShouldContain("200/200");
-            return watch.Elapsed;
+            return Office.Commands - before;
         });
-        var alone = Stopwatch.StartNew();
+        var beforeAlone = Office.Commands;
         foreach (var vote in votes)
             await RecordAsync(vote, ByHands(9, 9));
+        var alone = Office.Commands - beforeAlone;
 
-        output.WriteLine($"together {together.TotalMilliseconds:0} ms, one by one {alone.ElapsedMilliseconds} ms");
-        together.ShouldBeLessThan(alone.Elapsed);
+        output.WriteLine($"together {together} commands, one by one {alone}");
+        together.ShouldBeInRange(1, alone - 1);
     }
 }

@@ -27,7 +27,7 @@ public abstract class FullProvinceTests(StoreUnderTest store, ITestOutputHelper 
 
 public sealed class EmptySqlite : StoreUnderTest
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly TemporaryFolder folder = TemporaryFolder.OnDisk();
 
     protected override Task<Dictionary<string, string?>> SettingsAsync() =>
         Task.FromResult(new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("full.db") });

@@ -64,10 +64,11 @@ public abstract class StoreUnderTest : IAsyncLifetime
     private static ServiceProvider Provider(Dictionary<string, string?> settings)
     {
         settings["Clock:Start"] = "2026-01-05T08:00";
-        settings["Workflows"] = Path.Combine(Repository.Root, "workflows");
+        settings["Workflows"] = Repository.Workflows;
         return new ServiceCollection()
             .AddStorage(new ConfigurationBuilder().AddInMemoryCollection(settings).Build())
             .AddTwoPeople()
+            .AddTestServices(settings)
             .BuildServiceProvider();
     }
 

@@ -73,7 +73,7 @@ public sealed class TestCopyTests : IAsyncLifetime
                         {
                             ["Database:Sqlite"] = folder.File("later/procedures.db"),
                             ["Clock:Start"] = "2026-06-01T08:00",
-                            ["Workflows"] = Path.Combine(Repository.Root, "workflows"),
+                            ["Workflows"] = Repository.Workflows,
                         }
                     )
                     .Build()
@@ -125,7 +125,7 @@ public sealed class TestCopyTests : IAsyncLifetime
                         {
                             ["Database:Sqlite"] = copy,
                             ["Clock:Start"] = "2026-01-05T08:00",
-                            ["Workflows"] = Path.Combine(Repository.Root, "workflows"),
+                            ["Workflows"] = Repository.Workflows,
                         }
                     )
                     .Build()

@@ -3,7 +3,6 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Application.Systems;
-using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Running;
@@ -30,9 +29,6 @@ public class ConnectedHost : AHost, IAsyncLifetime
     public DateOnly Today => Get<CaseClock>().Today;
 
     protected override IReadOnlyDictionary<string, string?> Settings => GatewayPeer.AsConnection(port);
-
-    protected override void AddServices(IServiceCollection services) =>
-        services.Remove(services.Single(service => service.ImplementationType == typeof(DemoOutbox)));
 
     async ValueTask IAsyncLifetime.InitializeAsync()
     {

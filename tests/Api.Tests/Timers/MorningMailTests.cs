@@ -368,6 +368,7 @@ public sealed class SqliteMorningMailTests : MorningMailTests
 }
 
 [Trait("needs", "postgres")]
+[Trait("part", "storage")]
 public sealed class PostgresMorningMailTests(PostgresServer server) : MorningMailTests
 {
     private protected override async Task<TimersHost> StartAsync(

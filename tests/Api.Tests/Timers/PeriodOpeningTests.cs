@@ -39,7 +39,7 @@ public abstract class PeriodOpeningTests
     /// <summary>The next host finds what the dead one left.</summary>
     private protected virtual void Buried() { }
 
-    [Fact]
+    [Fact, Trait("part", "faults")]
     public async Task Killed_in_the_middle_of_a_province_it_goes_on_and_every_cell_has_its_case_once()
     {
         var death = Deadly();

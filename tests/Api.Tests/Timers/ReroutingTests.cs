@@ -117,7 +117,7 @@ public abstract class ReroutingTests
         await WholeAsync(host);
     }
 
-    [Fact]
+    [Fact, Trait("part", "faults")]
     public async Task Killed_in_the_middle_it_goes_on_and_each_case_gets_its_entry_once()
     {
         const int count = Rerouting.Block + 100;
@@ -311,6 +311,7 @@ public sealed class SqliteReroutingTests : ReroutingTests, IDisposable
 }
 
 [Trait("needs", "postgres")]
+[Trait("part", "storage")]
 public sealed class PostgresReroutingTests(PostgresServer server) : ReroutingTests
 {
     private string? database;

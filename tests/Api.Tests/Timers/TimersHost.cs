@@ -107,7 +107,8 @@ internal sealed class TimersHost : IAsyncDisposable
             .AddLeading()
             .AddOrganisations()
             .AddOverrides()
-            .AddLists();
+            .AddLists()
+            .AddTestServices(settings);
         var host = builder.Build();
         await host.Services.PrepareStorageAsync();
         var made = new TimersHost(host, folder, time);

@@ -12,7 +12,7 @@ namespace Procedures.Api.Tests.Ways;
 /// <summary>A folder of <c>workflows</c>. Its scenarios tell the walker whom a case can be about, and on which day.</summary>
 internal sealed class ShippedProcedure(string id, ReferenceData reference)
 {
-    private static readonly string Root = Path.Combine(Repository.Root, "workflows");
+    private static readonly string Root = Repository.Workflows;
 
     /// <summary>A day on which a grassroots committee still stands between cell and commune, and one on which it does not.</summary>
     private static readonly DateOnly[] Days = [new(2026, 1, 5), new(2027, 1, 5)];

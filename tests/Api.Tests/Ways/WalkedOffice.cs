@@ -2,11 +2,11 @@ using System.Collections.Immutable;
 using System.Net.Http.Json;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
@@ -28,6 +28,7 @@ namespace Procedures.Api.Tests.Ways;
 public sealed class WalkedOffice : AHost
 {
     private readonly TemporaryFolder folder = new();
+    private readonly CommandCounter commands = new();
     private ImmutableDictionary<PersonId, HttpClient> browsers = ImmutableDictionary<PersonId, HttpClient>.Empty;
 
     /// <summary>The database, the clock and who is signed in.</summary>
@@ -43,6 +44,9 @@ public sealed class WalkedOffice : AHost
     internal ReferenceData Reference => Get<ReferenceDataCache>().Current;
     internal DateOnly Today => Get<CaseClock>().Today;
 
+    /// <summary>How many commands the program has given to its database so far.</summary>
+    internal int Commands => commands.Count;
+
     private string DatabaseFile => folder.File("walked.db");
 
     protected override IReadOnlyDictionary<string, string?> Settings =>
@@ -50,12 +54,8 @@ public sealed class WalkedOffice : AHost
 
     protected override void AddServices(IServiceCollection services)
     {
-        var background = services.Where(service =>
-            service.ServiceType == typeof(IHostedService)
-            && service.ImplementationType?.Namespace?.StartsWith("Microsoft", StringComparison.Ordinal) != true
-        );
-        foreach (var service in background.ToArray())
-            services.Remove(service);
+        services.RemoveBackgroundWork();
+        services.AddSingleton<ICommandWatch>(commands);
     }
 
     public override async ValueTask DisposeAsync()
@@ -175,5 +175,14 @@ public sealed class WalkedOffice : AHost
         var connection = new SqliteConnection($"Data Source={source};Pooling=false");
         connection.Open();
         return connection;
+    }
+
+    private sealed class CommandCounter : ICommandWatch
+    {
+        private int count;
+
+        public int Count => count;
+
+        public void Before(string sql) => Interlocked.Increment(ref count);
     }
 }

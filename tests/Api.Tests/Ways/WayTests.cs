@@ -5,10 +5,22 @@ namespace Procedures.Api.Tests.Ways;
 /// <summary>Every shipped procedure works through its pages. See "The walker" in docs/testing.md.</summary>
 public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
 {
+    /// <summary>The four procedures that the customer asked for.</summary>
+    private static readonly string[] OfTheCustomer =
+    [
+        "admission",
+        "branch-congress",
+        "member-rating",
+        "member-discipline",
+    ];
+
     public static TheoryData<string> Shipped =>
         [.. Environment.GetEnvironmentVariable("WAYS")?.Split(',') ?? ShippedProcedure.Ids];
 
-    [Theory, MemberData(nameof(Shipped))]
+    public static IEnumerable<TheoryDataRow<string>> MainWays =>
+        Shipped.Select(row => OfTheCustomer.Contains(row.Data) ? row : row.WithTrait("part", "ways"));
+
+    [Theory, MemberData(nameof(MainWays))]
     public async Task The_main_way_leads_from_the_start_list_to_the_end(string id)
     {
         var procedure = new ShippedProcedure(id, office.Reference);
@@ -27,7 +39,7 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
         Report("main-ways", $"{id}\t{log.Sent}\t{log.Pages}", log);
     }
 
-    [Theory, MemberData(nameof(Shipped)), Trait("run", "all")]
+    [Theory, MemberData(nameof(Shipped)), Trait("part", "outcomes")]
     public async Task Every_outcome_of_every_step_can_be_taken(string id)
     {
         var procedure = new ShippedProcedure(id, office.Reference);
@@ -52,7 +64,7 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
         );
     }
 
-    [Fact]
+    [Fact, Trait("part", "ways")]
     public async Task A_cell_reads_of_its_merger_and_the_committee_reads_the_opinions_and_the_numbers()
     {
         var procedure = new ShippedProcedure("cell-merge", office.Reference);

@@ -78,11 +78,7 @@ internal static class EveryPageBenchmark
 
     private static IEnumerable<string> Starts()
     {
-        var drawings = Directory.GetFiles(
-            Path.Combine(Repository.Root, "workflows"),
-            "workflow.json",
-            SearchOption.AllDirectories
-        );
+        var drawings = Directory.GetFiles(Repository.Workflows, "workflow.json", SearchOption.AllDirectories);
         var startPages = drawings.Select(file => $"/cases/start/{Directory.GetParent(file)!.Name}");
         return
         [

@@ -97,7 +97,7 @@ internal static class TenfoldJobs
 
     private static async Task<double> BackupAsync(Host host)
     {
-        using var folder = new TemporaryFolder();
+        using var folder = TemporaryFolder.OnDisk();
         return await PaceAsync(host, stop => host.Get<Backups>().WriteAsync(folder.File("backup.db"), cancel: stop));
     }
 

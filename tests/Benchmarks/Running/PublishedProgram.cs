@@ -145,7 +145,7 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
 
     private static TemporaryFolder Publish()
     {
-        var folder = new TemporaryFolder();
+        var folder = TemporaryFolder.OnDisk();
         AppDomain.CurrentDomain.ProcessExit += (_, _) => folder.Dispose();
         using var publish = Process.Start(
             new ProcessStartInfo(

@@ -5,11 +5,11 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 [Trait("needs", "browser")]
-public sealed class MouseJourney(Browser browser, DemoApp shared)
+public sealed class MouseJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
 {
     private const string OrganisationOfficer = "tochuc.trungtam";
 
-    [Fact, Trait("run", "all")]
+    [Fact, Trait("part", "drawing")]
     public async Task Every_kind_of_step_is_drawn_with_the_mouse_published_and_a_case_begins()
     {
         var url = await shared.UrlAsync();
@@ -22,7 +22,7 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
         await Assertions.Expect(official.Page.Locator("main")).ToContainTextAsync(small.Step("opinion").Name);
     }
 
-    [Fact]
+    [Fact, Trait("part", "drawing")]
     public async Task A_small_election_of_a_cell_is_drawn_tried_out_published_and_held_by_an_official()
     {
         var url = await shared.UrlAsync();
@@ -56,7 +56,7 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
         await Assertions.Expect(page.Locator(".stage-now .note")).ToContainTextAsync("Đã bầu chi ủy");
     }
 
-    [Fact, Trait("run", "all")]
+    [Fact, Trait("part", "drawing")]
     public async Task The_whole_admission_is_drawn_with_the_mouse_published_and_somebody_is_admitted_by_it()
     {
         await using var app = await DemoApp.StartAsync();

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Steps;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Designer;
 

@@ -7,13 +7,13 @@ namespace Procedures.Journeys.Designer;
 
 /// <summary>The procedures of cadre work can be drawn from an empty page, without a line of JSON.</summary>
 [Trait("needs", "browser")]
-public sealed class CadreDrawingJourney(Browser browser, DemoApp shared)
+public sealed class CadreDrawingJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
 {
     /// <summary>The variable DRAW names other folders of <c>workflows</c>, separated by commas.</summary>
     public static TheoryData<string> Drawn =>
         [.. (Environment.GetEnvironmentVariable("DRAW") ?? "working-regulations,appointment").Split(',')];
 
-    [Theory, MemberData(nameof(Drawn)), Trait("run", "all")]
+    [Theory, MemberData(nameof(Drawn)), Trait("part", "drawing")]
     public async Task What_is_drawn_and_exported_says_the_same_as_the_shipped_file(string procedure)
     {
         var shipped = Blueprint.Of(procedure);

@@ -7,9 +7,9 @@ namespace Procedures.Journeys.Designer;
 
 /// <summary>An administrator changes a shipped procedure.</summary>
 [Trait("needs", "browser")]
-public sealed class ChangeJourney(Browser browser, DemoApp shared)
+public sealed class ChangeJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
 {
-    [Theory, InlineData(true), InlineData(false)]
+    [Theory, InlineData(true), InlineData(false, Traits = ["part", "designer"])]
     public async Task An_approval_is_inserted_and_published_in_20_clicks(bool updatesScenarios)
     {
         await using var app = await DemoApp.StartAsync();

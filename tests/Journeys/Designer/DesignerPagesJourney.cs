@@ -6,11 +6,11 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 [Trait("needs", "browser")]
-public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
+public sealed class DesignerPagesJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     [Theory]
     [InlineData(1280)]
-    [InlineData(360)]
+    [InlineData(360, Traits = ["part", "designer"])]
     public async Task The_pages_of_the_designer_are_accessible(int width)
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync(), width);
@@ -95,7 +95,7 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
         await Assertions.Expect(official.Page.Locator(".side")).Not.ToContainTextAsync("Quy trình");
     }
 
-    [Fact]
+    [Fact, Trait("part", "designer")]
     public async Task A_drawing_of_two_hundred_steps_is_dragged_and_the_script_time_of_a_frame_is_printed()
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());

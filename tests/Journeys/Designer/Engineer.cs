@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Text.Json;
 using Microsoft.Playwright;
 
@@ -8,22 +7,27 @@ namespace Procedures.Journeys.Designer;
 /// <summary>An administrator at Elsa Studio, by intent. What goes wrong on its pages is kept: a host that is not ours, an error of the console (a broken policy is one), an exception.</summary>
 internal sealed class Engineer
 {
-    /// <summary>How long somebody looks at what he has typed before he types it again, and how long the page has to be still before he goes on.</summary>
-    private static readonly TimeSpan Seen = TimeSpan.FromSeconds(15),
-        Still = TimeSpan.FromSeconds(1);
+    /// <summary>
+    /// Ends after the page's own timers of up to a second, however busy the machine is. Studio saves with such a timer.
+    /// </summary>
+    private const string LetTimersRun = """
+        async () => {
+          for (let tick = 0; tick < 10; tick++) await new Promise(done => setTimeout(done, 100));
+        }
+        """;
 
     private readonly ConcurrentQueue<string> wrong = [];
     private readonly Drawer drawer;
     private int asked;
-    private long answered;
+    private int answered;
 
     private Engineer(Drawer drawer, string url)
     {
         this.drawer = drawer;
         Page.Request += (_, request) => Ours(request.Url, url);
         Page.Request += (_, _) => Interlocked.Increment(ref asked);
-        Page.RequestFinished += (_, _) => Answered();
-        Page.RequestFailed += (_, _) => Answered();
+        Page.RequestFinished += (_, _) => Interlocked.Increment(ref answered);
+        Page.RequestFailed += (_, _) => Interlocked.Increment(ref answered);
         Page.WebSocket += (_, socket) => Ours(socket.Url, url.Replace("http", "ws", StringComparison.Ordinal));
         Page.PageError += (_, error) => wrong.Enqueue(error);
         // a refusal of publishing is a 400, which the browser writes down too
@@ -168,8 +172,7 @@ internal sealed class Engineer
         Page.Locator($".x6-node[data-cell-id='{step}'] elsa-activity-wrapper").ClickAsync();
 
     /// <summary>Writes an input that Studio edits as JSON.</summary>
-    public Task TypeJsonAsync(string label, string json) =>
-        SavedAfterAsync(async () =>
+    public Task TypeJsonAsync(string label, string json) => EnterAsync(JsonElement.Parse(json), async () =>
         {
             await Page.Locator(".mud-input-control")
                 .Filter(new() { Has = Page.Locator("legend").GetByText(label, new() { Exact = true }) })
@@ -178,50 +181,39 @@ internal sealed class Engineer
             await Page.Keyboard.InsertTextAsync(json);
         });
 
-    /// <summary>Fills a field in. Studio draws its fields anew with the answer to an earlier change: he waits for that, and types again what was lost by it.</summary>
-    public async Task FillAsync(string label, string text)
-    {
-        var id = new Uri(Page.Url).Segments[^2].TrimEnd('/');
-        for (var typed = 1; typed <= 3; typed++)
+    public Task FillAsync(string label, string text) => EnterAsync(JsonSerializer.SerializeToElement(text), async () =>
         {
-            await RestAsync();
             await Page.GetByLabel(label, new() { Exact = true }).FillAsync(text);
             await Page.Keyboard.PressAsync("Tab");
-            for (var looked = Stopwatch.StartNew(); looked.Elapsed < Seen; await Task.Delay(100))
-            {
-                if (!Texts(await DraftAsync(id)).Contains(text))
-                    continue;
-                await RestAsync();
-                return;
-            }
-        }
-        throw new TimeoutException($"“{text}” is not saved at “{label}”.");
-    }
+        });
 
-    private async Task RestAsync()
+    /// <summary>Studio draws its fields anew with the answer to an earlier change. So he waits for that, types once, and waits until the draft has the value.</summary>
+    private async Task EnterAsync(JsonElement value, Func<Task> type)
     {
-        var begun = Stopwatch.StartNew();
-        while (Volatile.Read(ref asked) > 0 || Stopwatch.GetElapsedTime(Volatile.Read(ref answered)) < Still)
-        {
-            if (begun.Elapsed > Seen * 4)
-                throw new TimeoutException($"{Page.Url} does not come to rest.");
-            await Task.Delay(50);
-        }
+        var id = new Uri(Page.Url).Segments[^2].TrimEnd('/');
+        async Task<int> TimesInDraftAsync() =>
+            ValuesIn(await DraftAsync(id)).Count(found => JsonElement.DeepEquals(found, value));
+
+        await Eventually.TrueAsync(IsAtRestAsync);
+        var before = await TimesInDraftAsync();
+        await type();
+        await Eventually.TrueAsync(async () => await TimesInDraftAsync() > before, $"{value} is saved");
+        await Eventually.TrueAsync(IsAtRestAsync);
     }
 
-    private void Answered()
+    private async Task<bool> IsAtRestAsync()
     {
-        Volatile.Write(ref answered, Stopwatch.GetTimestamp());
-        Interlocked.Decrement(ref asked);
+        var answeredBefore = Volatile.Read(ref answered);
+        await Page.EvaluateAsync(LetTimersRun);
+        return Volatile.Read(ref asked) == answeredBefore;
     }
 
-    private static IEnumerable<string> Texts(JsonElement json) =>
+    private static IEnumerable<JsonElement> ValuesIn(JsonElement json) =>
         json.ValueKind switch
         {
-            JsonValueKind.String => [json.GetString()!],
-            JsonValueKind.Array => json.EnumerateArray().SelectMany(Texts),
-            JsonValueKind.Object => json.EnumerateObject().SelectMany(property => Texts(property.Value)),
-            _ => [],
+            JsonValueKind.Array => json.EnumerateArray().SelectMany(ValuesIn).Prepend(json),
+            JsonValueKind.Object => json.EnumerateObject().SelectMany(property => ValuesIn(property.Value)),
+            _ => [json],
         };
 
     /// <summary>Watches a case.</summary>

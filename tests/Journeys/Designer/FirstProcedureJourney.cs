@@ -9,7 +9,8 @@ namespace Procedures.Journeys.Designer;
 /// A first procedure of one's own, from an empty canvas to its first finished case, by people who read only what stands on the screen. Each is signed in already at a browser of his own.
 /// </summary>
 [Trait("needs", "browser")]
-public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app)
+[Trait("part", "designer")]
+public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     private const string Name = "Kiến nghị, đề xuất lên cấp trên",
         Asked = "Đề nghị sửa đường vào thôn 1 trước mùa mưa",

@@ -1,29 +1,28 @@
 using Microsoft.Playwright;
 using Procedures.Journeys.Portal;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Designer;
 
 /// <summary>The inspector of a shipped procedure and of its steps shows names, and neither ids nor JSON.</summary>
 [Trait("needs", "browser")]
-public sealed class InspectorWordsJourney(Browser browser, DemoApp shared)
+public sealed class InspectorWordsJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
 {
     [Fact]
-    public async Task The_steps_of_a_large_drawing_read_in_Vietnamese() =>
-        await ReadAsync(await shared.UrlAsync(), ["member-discipline"]);
+    public async Task Every_fifth_step_of_a_large_drawing_reads_in_Vietnamese() =>
+        await ReadAsync(await shared.UrlAsync(), ["member-discipline"], every: 5);
 
-    [Fact, Trait("run", "all")]
+    [Fact, Trait("part", "designer")]
     public async Task The_steps_of_every_drawing_read_in_Vietnamese()
     {
         await using var app = await DemoApp.StartAsync();
-        var folders = new DirectoryInfo(Path.Combine(Repository.Root, "workflows")).GetDirectories();
+        var folders = new DirectoryInfo(Repository.Workflows).GetDirectories();
         await ReadAsync(
             app.Url,
             folders.Where(folder => folder.GetFiles("workflow.json").Length > 0).Select(folder => folder.Name)
         );
     }
 
-    private async Task ReadAsync(string url, IEnumerable<string> procedures)
+    private async Task ReadAsync(string url, IEnumerable<string> procedures, int every = 1)
     {
         var drawer = await Drawer.AtAsync(browser, url);
         var steps = drawer.Page.Locator(".outline .step");
@@ -34,7 +33,7 @@ public sealed class InspectorWordsJourney(Browser browser, DemoApp shared)
             await drawer.KeysAsync("Control+2");
             await steps.First.ClickAsync();
             await drawer.Inspector.WaitForAsync();
-            var texts = await steps.EvaluateAllAsync<string[]>(ReadInspectors);
+            var texts = await steps.EvaluateAllAsync<string[]>(ReadInspectors, every);
             texts.ShouldContain("Thêm trường", id);
             texts.ShouldContain("Thêm tình huống", id);
             foreign.AddRange(texts.Where(IsForeign).Select(text => $"{id}: {text}"));
@@ -50,7 +49,7 @@ public sealed class InspectorWordsJourney(Browser browser, DemoApp shared)
     /// fields for ids and for English, and the search words, which serve both languages.
     /// </summary>
     private const string ReadInspectors = """
-        async steps => {
+        async (steps, every) => {
           const all = selector => [...document.querySelectorAll(`.inspector ${selector}`)];
           const folded = () => all('.item-open[aria-expanded=false]');
           const textOf = element => {
@@ -68,8 +67,8 @@ public sealed class InspectorWordsJourney(Browser browser, DemoApp shared)
               await new Promise(requestAnimationFrame);
             for (const element of all(':not(option)')) texts.add(textOf(element));
           };
-            for (const step of steps) await read(step);
-            await read(all('.inspector-acts button')[0]);
+          for (const step of steps.filter((_, index) => index % every === 0)) await read(step);
+          await read(all('.inspector-acts button')[0]);
           return [...texts].filter(text => !text.startsWith('Đặt mã theo tên'));
         }
         """;

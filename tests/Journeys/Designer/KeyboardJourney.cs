@@ -6,9 +6,9 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 [Trait("needs", "browser")]
-public sealed class KeyboardJourney(Browser browser, DemoApp shared)
+public sealed class KeyboardJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
 {
-    [Fact, Trait("run", "all")]
+    [Fact, Trait("part", "drawing")]
     public async Task Every_kind_of_step_is_drawn_published_and_begun_with_the_keyboard_alone()
     {
         var url = await shared.UrlAsync();
@@ -17,7 +17,7 @@ public sealed class KeyboardJourney(Browser browser, DemoApp shared)
         await BeginCaseAsync(url, small, "request", "opinion");
     }
 
-    [Fact, Trait("run", "all")]
+    [Fact, Trait("part", "drawing")]
     public async Task The_whole_admission_is_drawn_and_published_with_the_keyboard_alone()
     {
         var watch = Stopwatch.StartNew();

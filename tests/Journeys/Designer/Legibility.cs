@@ -5,8 +5,17 @@ namespace Procedures.Journeys.Designer;
 /// <summary>Measures what the browser has drawn.</summary>
 internal static class Legibility
 {
-    /// <summary>The words that reach out of their card, port or box.</summary>
-    public static Task<string[]> CutLabelsAsync(this IPage page) =>
+    /// <summary>The words that reach out of their card, port or box, in the widest common font or in the tallest.</summary>
+    public static async Task<string[]> CutLabelsAsync(this IPage page)
+    {
+        var inWideFont = await OverflowingAsync(page);
+        await page.EvaluateAsync("""() => document.documentElement.style.setProperty('--text', '"Noto Sans"')""");
+        var inTallFont = await OverflowingAsync(page);
+        await page.EvaluateAsync("() => document.documentElement.style.removeProperty('--text')");
+        return [.. inWideFont, .. inTallFont];
+    }
+
+    private static Task<string[]> OverflowingAsync(IPage page) =>
         page.Locator(".card-face, .card-kind > span, .port, .step-box, .phase")
             .EvaluateAllAsync<string[]>(
                 """

@@ -7,6 +7,7 @@ namespace Procedures.Journeys.Designer;
 
 /// <summary>An administrator writes a decision at its step, sees it in the simulator, and an official issues it.</summary>
 [Trait("needs", "browser")]
+[Trait("part", "designer")]
 public sealed class OwnPaperJourney(Browser browser)
 {
     private const string Name = "Hỗ trợ chi bộ";

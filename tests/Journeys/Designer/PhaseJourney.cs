@@ -2,13 +2,12 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using Procedures.Journeys.Portal;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Designer;
 
 /// <summary>A large procedure is read and changed by phase.</summary>
 [Trait("needs", "browser")]
-public sealed class PhaseJourney(Browser browser, DemoApp shared)
+public sealed class PhaseJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
 {
     private const string Discipline = "member-discipline";
 

@@ -12,7 +12,7 @@ public sealed class PublishingJourney(Browser browser)
 {
     private const string Statements = "sponsor-statements";
 
-    [Fact]
+    [Fact, Trait("part", "designer")]
     public async Task A_shorter_deadline_is_published_with_the_running_cases_and_shows_in_their_deadlines_mails_and_history()
     {
         await using var app = await DemoApp.StartAsync();

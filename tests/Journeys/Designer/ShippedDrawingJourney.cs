@@ -1,23 +1,22 @@
 using System.Text;
 using Microsoft.Playwright;
 using Procedures.Journeys.Portal;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Designer;
 
 /// <summary>A shipped drawing opens with nothing to mend, reads in Vietnamese, and is drawn by another BPMN tool.</summary>
 [Trait("needs", "browser")]
-public sealed class ShippedDrawingJourney(Browser browser, DemoApp shared)
+public sealed class ShippedDrawingJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
 {
     [Fact]
     public async Task A_large_drawing_is_read_and_exported() =>
         await ReadAndExportAsync(await shared.UrlAsync(), ["member-discipline"]);
 
-    [Fact, Trait("run", "all")]
+    [Fact, Trait("part", "designer")]
     public async Task Every_drawing_is_read_and_exported()
     {
         await using var app = await DemoApp.StartAsync();
-        var folders = new DirectoryInfo(Path.Combine(Repository.Root, "workflows")).GetDirectories();
+        var folders = new DirectoryInfo(Repository.Workflows).GetDirectories();
         await ReadAndExportAsync(
             app.Url,
             folders.Where(folder => folder.GetFiles("workflow.json").Length > 0).Select(folder => folder.Name),

@@ -3,13 +3,12 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.Playwright;
 using Procedures.Journeys.Portal;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Designer;
 
 /// <summary>The unmodified Elsa Studio; also the gate of its upgrades.</summary>
 [Trait("needs", "browser")]
-public sealed class StudioJourney(Browser browser, DemoApp app)
+public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     /// <summary>One step short of its end: somebody has still to draw what comes between.</summary>
     private const string Unfinished = """
@@ -23,7 +22,7 @@ public sealed class StudioJourney(Browser browser, DemoApp app)
           "connections": [ { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "request", "port": "In" } } ] } }
         """;
 
-    [Fact]
+    [Fact, Trait("part", "designer")]
     public async Task A_step_drawn_in_Elsa_Studio_is_published_met_and_done()
     {
         await using var app = await DemoApp.StartAsync();
@@ -82,7 +81,7 @@ public sealed class StudioJourney(Browser browser, DemoApp app)
         engineer.Wrong.ShouldBeEmpty();
     }
 
-    [Fact]
+    [Fact, Trait("part", "designer")]
     public async Task A_procedure_saved_in_Elsa_Studio_loses_nothing_and_is_opened_by_the_designer()
     {
         var engineer = await Engineer.AtAsync(browser, await app.UrlAsync());
@@ -129,7 +128,7 @@ public sealed class StudioJourney(Browser browser, DemoApp app)
             dialog.GetByRole(AriaRole.Link).ClickAsync()
         );
         elsewhere.Url.ShouldContain("/sign-in");
-        await new Official(elsewhere, await app.UrlAsync()).SignInAsync(Accounts.Administrator);
+        await new Official(elsewhere, await app.UrlAsync()).SignInOnPageAsync(Accounts.Administrator);
         await engineer.SavedAfterAsync(() => dialog.GetByRole(AriaRole.Button).ClickAsync());
         (await engineer.DraftAsync("signed-out-in-studio"))
             .GetProperty("name")

@@ -22,7 +22,17 @@ public sealed class Browser : IAsyncDisposable
         "--disable-background-networking",
         "--disable-component-update",
         "--disable-sync",
+        // fewer processes and fewer collections: a page costs a quarter less
+        "--in-process-gpu",
+        "--enable-features=CDPScreenshotNewSurface,NetworkServiceInProcess2",
+        "--js-flags=--min-semi-space-size=16 --single-threaded-gc",
+        // This replaces Playwright's own list, so it repeats that. RenderDocument builds a new frame for every page.
+        "--disable-features=RenderDocument,AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,HttpsUpgrades,"
+            + "HttpsFirstBalancedModeAutoEnable,LensOverlay,MediaRouter,PaintHolding,ThirdPartyStoragePartitioning,"
+            + "AvoidCorsURLLoaderRestartOnRedirect,OptimizationHints,NetworkTimeServiceQuerying,AimEnabled,PreconnectToSearch",
     ];
+
+    private static readonly string Fonts = Path.Combine(Repository.Root, "tests/Journeys/Infrastructure/fonts.conf");
 
     /// <summary>Milliseconds. It costs nothing when all is well, and machines are busy.</summary>
     private const float Patience = 60_000;
@@ -49,6 +59,8 @@ public sealed class Browser : IAsyncDisposable
             }
         );
         context.SetDefaultTimeout(Patience);
+        var payer = Costs.CurrentPayer();
+        context.Page += (_, page) => page.DOMContentLoaded += (_, _) => Costs.Count(Costs.Pages, payer);
         await context.AddInitScriptAsync(PageWaits.MarkSentForms);
         Here.GetOrAdd(TestContext.Current.Test!.UniqueID, _ => []).Add(context);
         return await context.NewPageAsync();
@@ -98,6 +110,7 @@ public sealed class Browser : IAsyncDisposable
                     ExecutablePath = chromium,
                     Headless = true,
                     Args = Flags,
+                    Env = new Dictionary<string, string> { ["FONTCONFIG_FILE"] = Fonts },
                 }
             )
         );

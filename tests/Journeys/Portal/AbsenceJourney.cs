@@ -15,7 +15,7 @@ public sealed class AbsenceJourney(Browser browser)
         var official = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Accounts.CellSecretary);
         var page = official.Page;
         var first = await official.StartAdmissionAsync("Người xin vào Đảng 801");
-        var second = await official.StartAdmissionAsync("Người xin vào Đảng 802", "11/03/1998");
+        var second = await official.StartAdmissionAsync("Người xin vào Đảng 802");
 
         await page.GotoAsync("/account");
         await CheckAsync(page);
@@ -56,7 +56,7 @@ public sealed class AbsenceJourney(Browser browser)
         await Assertions.Expect(page.GetByText("Người xin vào Đảng 802").First).ToBeVisibleAsync();
     }
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
     public async Task An_administrator_gives_an_account_and_a_post_and_the_new_user_chooses_a_password(int width)
     {
         await using var demo = await DemoApp.StartAsync();

@@ -5,7 +5,7 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>The acts that are not the next step, each to its end with its form on the screen, at both widths: no accessibility violation, nothing to scroll sideways.</summary>
 [Trait("needs", "browser")]
-public sealed class ActsJourney(Browser browser, DemoApp app)
+public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     private static async Task LookAsync(IPage page)
     {

@@ -3,18 +3,19 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 [Trait("needs", "browser")]
+[Trait("part", "journeys")]
 public sealed class AdmissionJourney(Browser browser)
 {
     [Fact]
     public async Task An_applicant_is_admitted_and_a_year_later_recognised_through_the_pages_without_script()
     {
         await using var app = await DemoApp.StartAsync();
-        var official = await (await Official.AtAsync(browser, app.Url, javaScript: false)).SignInAsync(
+        var official = await (await Official.AtAsync(browser, app.Url, javaScript: false)).SignInOnPageAsync(
             Accounts.CellSecretary
         );
         var page = official.Page;
 
-        var admission = await official.StartAdmissionAsync("Người xin vào Đảng 014");
+        var admission = await official.StartAsync("Có người muốn vào Đảng", "Người xin vào Đảng 014");
         await official.CarryAsync(admission);
         await official.SignInAsync(Accounts.CellSecretary);
         await page.GotoAsync($"/cases/{admission}");
@@ -27,6 +28,7 @@ public sealed class AdmissionJourney(Browser browser)
         await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync("ĐẢNG CỘNG SẢN VIỆT NAM");
         await page.PictureAsync("paper", height: 1000);
 
+        await app.Services.SwitchOffAllButAsync("recognition");
         // across the change of law of 26-7-2026, to the day before the twelve months end
         // a quarter at a time: on busy cores a whole year takes longer than the browser waits for one answer
         foreach (var day in (string[])["05/04/2026", "05/07/2026", "05/10/2026", "05/01/2027"])

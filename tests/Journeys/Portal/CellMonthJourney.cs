@@ -21,7 +21,7 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         MostTaps = 40;
     private static readonly string[] Absent = ["Mẫu 0013", "Mẫu 0014"];
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
     public async Task A_month_of_a_cell_secretary_takes_less_than_ten_minutes(int width)
     {
         await using var demo = await DemoApp.StartAsync();

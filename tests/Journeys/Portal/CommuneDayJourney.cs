@@ -1,6 +1,5 @@
 using Microsoft.Playwright;
 using Procedures.Journeys.Designer;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Portal;
 
@@ -27,7 +26,7 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
         ("bithu.thon6", 17, "Lắp đèn đường thôn 6"),
     ];
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
     public async Task An_officer_of_sixty_cells_settles_his_day_in_a_quarter_of_an_hour(int width)
     {
         var (demo, files) = await DemoApp.StartOnAsync(

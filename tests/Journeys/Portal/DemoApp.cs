@@ -1,26 +1,11 @@
-using Procedures.Tests;
-
-[assembly: AssemblyFixture(typeof(Procedures.Journeys.Portal.DemoApp))]
-
 namespace Procedures.Journeys.Portal;
 
-/// <summary>The demo, started once for all journeys that do not move its clock. It starts with the first page.</summary>
+/// <summary>The demo of one class of journeys. They run one after the other, so none takes a number from another. It starts with the first page.</summary>
 public sealed class DemoApp : IAsyncDisposable
 {
-    private static string? _sharedUrl;
-    private readonly Lazy<Task<AppHost>> _running = new(StartSharedAsync);
+    private readonly Lazy<Task<AppHost>> _running = new(StartAsync);
 
     public async Task<string> UrlAsync() => (await _running.Value).Url;
-
-    /// <summary>Only there can another journey take a paper's number. On a demo of one's own, that refusal is a fault.</summary>
-    public static bool IsShared(string url) => url == _sharedUrl;
-
-    private static async Task<AppHost> StartSharedAsync()
-    {
-        var host = await StartAsync();
-        _sharedUrl = host.Url;
-        return host;
-    }
 
     /// <summary>A demo of one's own, for who moves the clock.</summary>
     public static Task<AppHost> StartAsync() =>
@@ -43,7 +28,7 @@ public sealed class DemoApp : IAsyncDisposable
     )
     {
         var folder = new TemporaryFolder();
-        var shipped = Path.Combine(Repository.Root, "workflows");
+        var shipped = Repository.Workflows;
         foreach (var file in Directory.EnumerateFiles(shipped, "*", SearchOption.AllDirectories))
         {
             var copy = folder.File(Path.GetRelativePath(shipped, file));

@@ -4,19 +4,39 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>Every page whose form stands there without more ado (the others: <see cref="ActsJourney"/>), at both widths: no accessibility violation, nothing to scroll sideways, no error in the console.</summary>
 [Trait("needs", "browser")]
-public sealed class EveryPageJourney(Browser browser, DemoApp app)
+public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    /// <summary>All pages are made of the same frame, lists and fields, so a fault in these shows on one of each kind.</summary>
+    [Fact]
+    public async Task One_page_of_each_kind_is_accessible_and_fits()
+    {
+        var official = await Official.AtAsync(browser, await app.UrlAsync(), Widths.Phone);
+        var complaints = ComplaintsOf(official.Page);
+        await official.SignInAsync(Accounts.CellSecretary);
+        var id = await official.StartAdmissionAsync("Người xin vào Đảng 119");
+        var item = await official.ItemAsync(id);
+
+        await VisitAsync(
+            official.Page,
+            Widths.Phone,
+            ("/work", null),
+            ("/cases", null),
+            ("/cases/start/admission", null),
+            ($"/cases/{id}", null),
+            ($"/work-items/{item}", null),
+            ("/figures", null),
+            ("/nowhere", null)
+        );
+
+        complaints.ShouldBeEmpty();
+    }
+
+    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
     public async Task Every_page_is_accessible_and_fits(int width)
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;
-        var complaints = new List<string>();
-        page.Console += (_, message) =>
-        {
-            if (message.Type == "error" && !message.Text.Contains("404", StringComparison.Ordinal))
-                complaints.Add($"{page.Url}: {message.Text}");
-        };
+        var complaints = ComplaintsOf(page);
 
         await page.GotoAsync("/sign-in");
         await CheckAsync(page, null, width);
@@ -157,6 +177,18 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
         await official.PressAsync("Xem trước thời hạn bị dời");
         await CheckAsync(page, "calendar", width);
         complaints.ShouldBeEmpty();
+    }
+
+    /// <summary>Collects the errors of the console from now on.</summary>
+    private static List<string> ComplaintsOf(IPage page)
+    {
+        var complaints = new List<string>();
+        page.Console += (_, message) =>
+        {
+            if (message.Type == "error" && !message.Text.Contains("404", StringComparison.Ordinal))
+                complaints.Add($"{page.Url}: {message.Text}");
+        };
+        return complaints;
     }
 
     private static async Task VisitAsync(IPage page, int width, params (string Path, string? Picture)[] stops)

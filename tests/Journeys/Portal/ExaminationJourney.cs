@@ -1,11 +1,10 @@
 using System.Text;
 using Microsoft.Playwright;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Sixty people apply for one place. A re-marking changes who gets it.</summary>
-[Trait("needs", "browser"), Trait("run", "all")]
+[Trait("needs", "browser"), Trait("part", "journeys")]
 public sealed class ExaminationJourney(Browser browser)
 {
     private const string Officer = "chuyenvien.tinh";

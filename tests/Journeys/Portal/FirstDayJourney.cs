@@ -3,7 +3,6 @@ using System.Net.Http.Headers;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Portal;
 
@@ -16,7 +15,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
     private const string Own = "mot cau de nho cua toi ",
         Applicant = "Người xin vào Đảng 001";
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
     public async Task An_office_starts_and_certifies_its_first_CV_the_same_morning(int width)
     {
         var begun = Stopwatch.StartNew();

@@ -4,10 +4,10 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>The forms of a half-year that is over: what nobody knows is written down once, then the figures are locked.</summary>
 [Trait("needs", "browser")]
-public sealed class FormsJourney(Browser browser, DemoApp app)
+public sealed class FormsJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     [Theory]
-    [InlineData(1280, "Đảng bộ khu Trung tâm xã Mẫu 01", Traits = ["run", "all"])]
+    [InlineData(1280, "Đảng bộ khu Trung tâm xã Mẫu 01", Traits = ["part", "desk"])]
     [InlineData(360, "Đảng bộ Công ty Chè Mẫu 01")]
     public async Task An_officer_writes_down_what_nobody_knows_and_locks_the_figures(int width, string unit)
     {

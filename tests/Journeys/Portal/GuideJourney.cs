@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using Procedures.Api.Host.Demo;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Portal;
 
@@ -11,6 +10,7 @@ namespace Procedures.Journeys.Portal;
 /// src/Api/Host/wwwroot/guide; README's of the same demo into docs/screenshots). Whatever a guide prints in bold must have stood on one of these pages.
 /// </summary>
 [Trait("needs", "browser")]
+[Trait("part", "journeys")]
 public sealed partial class GuideJourney(Browser browser)
 {
     private readonly StringBuilder _seen = new();

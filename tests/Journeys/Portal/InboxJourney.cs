@@ -7,6 +7,7 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>A cell secretary with 45 cases: finds one, hands some over, does the same step of several at once. With a mouse, and on a phone without script.</summary>
 [Trait("needs", "browser")]
+[Trait("part", "journeys")]
 public sealed class InboxJourney(Browser browser)
 {
     [Fact]

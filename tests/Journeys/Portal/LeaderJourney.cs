@@ -7,7 +7,7 @@ namespace Procedures.Journeys.Portal;
 [Trait("needs", "browser")]
 public sealed class LeaderJourney(Browser browser)
 {
-    [Theory, InlineData(360), InlineData(1280)]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task From_the_brief_the_holder_of_a_late_cell_is_urged_in_three_taps_and_answers(int width)
     {
         await using var demo = await StartAsync();
@@ -37,7 +37,7 @@ public sealed class LeaderJourney(Browser browser)
         await Assertions.Expect(page.Locator(".late-work")).ToContainTextAsync("09/01/2026. Chờ xác minh");
     }
 
-    [Fact]
+    [Fact, Trait("part", "journeys")]
     public async Task The_pages_of_a_leader_suit_both_widths_and_a_unit_prints_on_one_sheet()
     {
         await using var demo = await StartAsync();

@@ -4,7 +4,7 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>A list is taken away as Excel from its own page, which stays as it was filtered.</summary>
 [Trait("needs", "browser")]
-public sealed class ListJourney(Browser browser, DemoApp app)
+public sealed class ListJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_secretary_takes_the_members_whom_he_has_found_and_an_administrator_reads_it_in_the_protocol(

@@ -17,7 +17,7 @@ public sealed class MistakesJourney(Browser browser)
 
     private IPage Page => official.Page;
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
     public async Task An_absentee_a_merger_a_death_and_a_second_entry_are_put_right(int width)
     {
         await using var demo = await DemoApp.StartAsync();

@@ -7,6 +7,7 @@ namespace Procedures.Journeys.Portal;
 /// before that day and one too few for a meeting on it.
 /// </summary>
 [Trait("needs", "browser")]
+[Trait("part", "journeys")]
 public sealed class NewShareJourney(Browser browser)
 {
     [Fact]

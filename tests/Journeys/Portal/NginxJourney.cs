@@ -1,11 +1,10 @@
 using Microsoft.Playwright;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Portal;
 
 /// <summary>The block of docs/operation.md in a real nginx, with HTTPS on a port that is not the usual one.</summary>
 [Trait("needs", "browser")]
-[Trait("run", "all")]
+[Trait("part", "operation")]
 public sealed class NginxJourney(Browser browser)
 {
     [Fact]

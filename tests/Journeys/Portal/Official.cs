@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 
@@ -13,19 +12,20 @@ internal sealed class Official(IPage page, string url)
     public string Watcher { get; set; } = Accounts.CellSecretary;
     private string? _user;
 
-    /// <summary>The refusal of a paper's number that somebody else has taken meanwhile.</summary>
-    public ILocator TakenNumber => page.Locator(".errors a", new() { HasText = Onlooker.NumberIsTaken });
-
-    /// <summary>Sessions of who has signed in at an address: a case goes from hand to hand without the form each time.</summary>
-    private static readonly ConcurrentDictionary<(string Url, string User), Cookie[]> Sessions = [];
-
     public static async Task<Official> AtAsync(Browser browser, string url, int width = 1280, bool javaScript = true) =>
         new(await browser.NewPageAsync(url, width, javaScript), url);
 
+    /// <summary>Signs in without the page of the sign-in, and opens his first page.</summary>
     public async Task<Official> SignInAsync(string user)
     {
-        if (_user == user)
-            return this;
+        if (_user != user)
+            await page.GotoAsync(await PostSignInAsync(user));
+        return this;
+    }
+
+    /// <summary>For a journey that is about the page of the sign-in, or about what happens on the way over it.</summary>
+    public async Task<Official> SignInOnPageAsync(string user)
+    {
         await page.Context.ClearCookiesAsync();
         await page.GotoAsync("/sign-in");
         await page.GetByLabel("Tên đăng nhập").FillAsync(user);
@@ -37,41 +37,44 @@ internal sealed class Official(IPage page, string url)
         return this;
     }
 
-    /// <summary>Takes the seat of somebody, who signs in only when he has not before. The page stays where it is.</summary>
+    /// <summary>Takes the seat of somebody. The page stays where it is.</summary>
     private async Task BecomeAsync(string user)
     {
-        if (_user == user)
-            return;
-        if (!Sessions.TryGetValue((url, user), out var session))
-        {
-            await SignInAsync(user);
-            // Only these sessions are shared: a journey may end one that it began itself.
-            Sessions[(url, user)] =
-            [
-                .. (await page.Context.CookiesAsync()).Select(one => new Cookie
-                {
-                    Name = one.Name,
-                    Value = one.Value,
-                    Domain = one.Domain,
-                    Path = one.Path,
-                    HttpOnly = one.HttpOnly,
-                    Secure = one.Secure,
-                    SameSite = one.SameSite,
-                }),
-            ];
-            return;
-        }
-        await page.Context.ClearCookiesAsync();
-        await page.Context.AddCookiesAsync(session);
-        _user = user;
+        if (_user != user)
+            await PostSignInAsync(user);
     }
 
-    /// <summary>Starts an admission and gives the case's id.</summary>
-    public Task<string> StartAdmissionAsync(string applicant, string birthDate = "10/03/1998") =>
-        StartAsync("Có người muốn vào Đảng", applicant, birthDate);
+    /// <returns>the address of his first page</returns>
+    private async Task<string> PostSignInAsync(string user)
+    {
+        await page.Context.ClearCookiesAsync();
+        var form = page.APIRequest.CreateFormData();
+        form.Set("_handler", "sign-in").Set("userName", user).Set("password", "demo");
+        var answer = await page.APIRequest.PostAsync(
+            "/sign-in",
+            new()
+            {
+                Form = form,
+                Headers = new Dictionary<string, string> { ["Origin"] = url },
+                MaxRedirects = 0,
+            }
+        );
+        answer.Status.ShouldBe(302, $"{user} signs in");
+        _user = user;
+        return answer.Headers["location"];
+    }
 
-    /// <summary>Starts a case about an applicant and gives its id.</summary>
-    public async Task<string> StartAsync(string procedure, string applicant, string birthDate = "10/03/1998")
+    /// <summary>Starts an admission in his cell over the API, opens its page and gives its id.</summary>
+    public async Task<string> StartAdmissionAsync(string applicant)
+    {
+        using var onlooker = new Onlooker(url);
+        var id = await onlooker.StartAsync("admission", applicant, _user!);
+        await page.GotoAsync($"/cases/{id}");
+        return id;
+    }
+
+    /// <summary>Starts a case about an applicant from the start list, and gives its id.</summary>
+    public async Task<string> StartAsync(string procedure, string applicant)
     {
         await page.GotoAsync("/work");
         await page.GetByRole(AriaRole.Link, new() { Name = "Lập hồ sơ", Exact = true }).ClickAsync();
@@ -82,7 +85,7 @@ internal sealed class Official(IPage page, string url)
             await page.GetByText("quy trình theo tên").ClickAsync();
         await offer.ClickAsync();
         await page.GetByLabel("Họ và tên người xin vào Đảng").FillAsync(applicant);
-        await page.GetByLabel("Ngày sinh").FillAsync(birthDate);
+        await page.GetByLabel("Ngày sinh").FillAsync("10/03/1998");
         await page.GetByRole(AriaRole.Button, new() { Name = "Lập hồ sơ" }).ClickAsync();
         return await ShowStartedAsync();
     }
@@ -149,18 +152,7 @@ internal sealed class Official(IPage page, string url)
         if (await page.Locator("input[name=outcome]").CountAsync() > 0)
             await ChooseFirstOutcomeAsync();
         await SendAsync();
-        if (DemoApp.IsShared(url) && await TakenNumber.CountAsync() > 0)
-            await SendWithNextNumberAsync();
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty(await page.TitleAsync());
-    }
-
-    /// <summary>Follows the refusal to its field and empties it: an empty number is the next one of the book.</summary>
-    public async Task SendWithNextNumberAsync()
-    {
-        var field = (await TakenNumber.GetAttributeAsync("href"))!.Split('#')[1];
-        await TakenNumber.ClickAsync();
-        await page.Locator($"#{field}").ClearAsync();
-        await SendAsync();
     }
 
     /// <summary>Presses the step's main button, and the one that names the act on the check-answers page.</summary>

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net.Http.Headers;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -9,10 +8,6 @@ namespace Procedures.Journeys.Portal;
 /// <param name="watcher">with whose eyes cases are read</param>
 internal sealed class Onlooker(string url, string watcher = Accounts.CellSecretary) : IDisposable
 {
-    public const string NumberIsTaken = "đã cấp cho văn bản khác";
-
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
-
     private readonly HttpClient _http = new() { BaseAddress = new Uri(url) };
     private readonly Dictionary<string, string> _tokens = [];
 
@@ -70,25 +65,27 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
         return meeting;
     }
 
-    /// <summary>Opens a case of the main cell about an applicant.</summary>
-    public Task StartAsync(string procedure, string applicant) =>
-        AskAsync(
-            Accounts.CellSecretary,
-            HttpMethod.Post,
-            "/api/cases",
-            new
-            {
-                procedure,
-                organisation = Accounts.MainCell,
-                subject = new
-                {
-                    kind = "applicant",
-                    name = applicant,
-                    birthDate = "1998-03-10",
-                },
-                data = new { },
-            }
-        );
+    /// <summary>A cell's secretary opens a case about an applicant. Gives its id.</summary>
+    public async Task<string> StartAsync(string procedure, string applicant, string secretary = Accounts.CellSecretary)
+    {
+        var me = await AskAsync(secretary, HttpMethod.Get, "/api/me");
+        var cell = me.GetProperty("posts")[0].GetProperty("organisation").GetProperty("id").GetInt32();
+        var subject = new
+        {
+            kind = "applicant",
+            name = applicant,
+            birthDate = "1998-03-10",
+        };
+        var request = new
+        {
+            procedure,
+            organisation = cell,
+            subject,
+            data = new { },
+        };
+        var opened = await AskAsync(secretary, HttpMethod.Post, "/api/cases", request);
+        return opened.GetProperty("id").GetString()!;
+    }
 
     /// <summary>Opens a case and does its first steps, all by one person: each with what he types, the rest as the demo's examples say.</summary>
     /// <param name="member">whom it is about; null: the organisation</param>
@@ -153,21 +150,12 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
     }
 
     /// <summary>Waits until something stands on the agenda of the main cell's next meeting: what is opened for many cells comes a moment later.</summary>
-    public async Task AwaitOnAgendaAsync(string words)
-    {
-        for (var begun = Stopwatch.GetTimestamp(); ; await Task.Delay(50))
+    public Task AwaitOnAgendaAsync(string words) =>
+        Eventually.TrueAsync(async () =>
         {
-            if (
-                (await MeetingAsync())
-                    .GetProperty("lines")
-                    .EnumerateArray()
-                    .Any(line => line.GetProperty("item").GetString()!.Contains(words, StringComparison.Ordinal))
-            )
-                return;
-            if (Stopwatch.GetElapsedTime(begun) > Patience)
-                throw new TimeoutException($"“{words}” does not come to the agenda.");
-        }
-    }
+            var lines = (await MeetingAsync()).GetProperty("lines").EnumerateArray();
+            return lines.Any(line => line.GetProperty("item").GetString()!.Contains(words, StringComparison.Ordinal));
+        });
 
     private async Task<JsonElement> MeetingAsync()
     {
@@ -196,7 +184,7 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
 
     /// <summary>Completes a work item with the demo's examples, all papers checked, the straight way.</summary>
     /// <param name="typed">what is typed in place of examples</param>
-    public async Task<JsonElement> DoAsync(string item, string user, object? typed = null, int attempts = 3)
+    public async Task<JsonElement> DoAsync(string item, string user, object? typed = null)
     {
         var form = await AskAsync(user, HttpMethod.Get, $"/api/work-items/{item}");
         var today = (await AskAsync(user, HttpMethod.Get, "/api/me")).GetProperty("now").GetString()![..10];
@@ -216,11 +204,10 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
         );
         foreach (var one in JsonSerializer.SerializeToElement(typed ?? new { }).EnumerateObject())
             data[one.Name] = one.Value;
-        var path = $"/api/work-items/{item}/complete";
-        using var answer = await SendAsync(
+        return await AskAsync(
             user,
             HttpMethod.Post,
-            path,
+            $"/api/work-items/{item}/complete",
             new
             {
                 outcome = outcome.ValueKind == JsonValueKind.Object ? outcome.GetProperty("id").GetString() : null,
@@ -234,13 +221,6 @@ internal sealed class Onlooker(string url, string watcher = Accounts.CellSecreta
                 version = form.GetProperty("version").GetInt32(),
             }
         );
-        var said = await answer.Content.ReadAsStringAsync();
-        var isTaken = !answer.IsSuccessStatusCode && said.Contains(NumberIsTaken, StringComparison.Ordinal);
-        // the form's next example has a free number
-        if (isTaken && DemoApp.IsShared(url) && attempts > 1)
-            return await DoAsync(item, user, typed, attempts - 1);
-        answer.IsSuccessStatusCode.ShouldBeTrue($"{path}: {said}");
-        return JsonElement.Parse(said);
     }
 
     /// <summary>The administrator asks for an act, and the province's secretary approves it.</summary>

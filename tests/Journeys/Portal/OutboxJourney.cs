@@ -3,12 +3,12 @@ using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Portal;
 
 [Trait("needs", "browser")]
 [Trait("needs", "postgres")]
+[Trait("part", "journeys")]
 public sealed class OutboxJourney(Browser browser)
 {
     private const string QuotaSpent = "554 5.2.0 Submission.Exception:SubmissionQuotaExceededException.TheDayIsUsedUp";

@@ -5,6 +5,7 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>The organisation officer of a commune, who answers for its cells, begins his day: who holds what is late, and the figures of the year.</summary>
 [Trait("needs", "browser")]
+[Trait("part", "journeys")]
 public sealed class OverviewJourney(Browser browser)
 {
     private const string Leader = "tochuc.xa01";

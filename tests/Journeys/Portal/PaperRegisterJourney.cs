@@ -4,7 +4,7 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>A clerk keeps the register of papers: one comes from elsewhere, and the numbers before it get their word.</summary>
 [Trait("needs", "browser")]
-public sealed class PaperRegisterJourney(Browser browser, DemoApp app)
+public sealed class PaperRegisterJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_paper_from_elsewhere_leaves_a_gap_that_is_closed_with_a_word(int width)
@@ -48,9 +48,14 @@ public sealed class PaperRegisterJourney(Browser browser, DemoApp app)
         var letters = (await colleague.NextAsync(quick)).ShouldNotBeNull();
         await colleague.DoAsync(letters.Item, letters.User);
         await official.SendAsync();
-        await Assertions.Expect(official.TakenNumber).ToContainTextAsync("Số kế tiếp là");
+        var refusal = official.Page.Locator(".errors a", new() { HasText = "đã cấp cho văn bản khác" });
+        await Assertions.Expect(refusal).ToContainTextAsync("Số kế tiếp là");
 
-        await official.SendWithNextNumberAsync();
+        // an empty number is the next one of the book
+        var field = (await refusal.GetAttributeAsync("href"))!.Split('#')[1];
+        await refusal.ClickAsync();
+        await official.Page.Locator($"#{field}").ClearAsync();
+        await official.SendAsync();
         (await official.Page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
         (await colleague.NextAsync(slow)).ShouldNotBeNull().Item.ShouldNotBe(item);
     }

@@ -1,5 +1,3 @@
-using Procedures.Tests;
-
 namespace Procedures.Journeys.Portal;
 
 /// <summary>PostgreSQL answers later than a page begins; SQLite answers at once. What must not depend on it is looked at here.</summary>

@@ -4,7 +4,7 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>What comes out of the printer, as the browser lays it out.</summary>
 [Trait("needs", "browser")]
-public sealed class PrintJourney(Browser browser, DemoApp app)
+public sealed class PrintJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     [Fact]
     public async Task A_printed_case_holds_what_is_folded_and_its_whole_drawing()

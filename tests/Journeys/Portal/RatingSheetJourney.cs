@@ -1,5 +1,4 @@
 using Microsoft.Playwright;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Portal;
 

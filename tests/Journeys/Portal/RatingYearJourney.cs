@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microsoft.Playwright;
 
 namespace Procedures.Journeys.Portal;
@@ -28,7 +27,7 @@ public sealed class RatingYearJourney(Browser browser)
 
     private IPage Page => official.Page;
 
-    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
     public async Task A_cell_of_22_is_rated_in_one_sitting_decided_within_the_quota_and_a_complaint_changes_a_grade(
         int width
     )
@@ -74,14 +73,7 @@ public sealed class RatingYearJourney(Browser browser)
             var next = (await onlooker.NextAsync(id)).ShouldNotBeNull(step);
             await onlooker.DoAsync(next.Item, next.User);
         }
-        for (
-            var begun = Stopwatch.GetTimestamp();
-            (await onlooker.CasesAsync("member-rating")).Length < Members;
-            await Task.Delay(100)
-        )
-            Stopwatch
-                .GetElapsedTime(begun)
-                .ShouldBeLessThan(TimeSpan.FromMinutes(2), "The launch does not come to the cell.");
+        await Eventually.TrueAsync(async () => (await onlooker.CasesAsync("member-rating")).Length >= Members);
         await onlooker.MoveToAsync("2026-11-22");
     }
 

@@ -1,5 +1,4 @@
 using Microsoft.Playwright;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Portal;
 
@@ -17,7 +16,7 @@ public sealed class ReappointmentJourney(Browser browser)
     private ILocator Main => Page.Locator("main");
 
     [Theory]
-    [MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
     public async Task The_clock_opens_a_reappointment_that_ends_with_a_signed_decision(int width)
     {
         using var tool = new SigningTool();

@@ -1,5 +1,3 @@
-using Procedures.Tests;
-
 namespace Procedures.Journeys.Portal;
 
 /// <summary>The shipped procedures and one more: its intake takes a scan, and what follows asks the register for a change that it refuses, so that the token parks.</summary>

@@ -8,7 +8,6 @@ using Procedures.Api.Portal.WorkItems.Inbox;
 using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Steps;
-using Procedures.Tests;
 using Procedures.Votes;
 using Procedures.Votes.Grades;
 

@@ -4,7 +4,7 @@ using Procedures.Api.Host.Demo;
 namespace Procedures.Journeys.Portal;
 
 [Trait("needs", "browser")]
-public sealed class SearchJourney(Browser browser, DemoApp app)
+public sealed class SearchJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     [Theory]
     [InlineData("bithu.thon1", 16)]

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
-using Procedures.Tests;
 using static Microsoft.Playwright.Assertions;
 
 namespace Procedures.Journeys.Portal;

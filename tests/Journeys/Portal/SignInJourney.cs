@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 [Trait("needs", "browser")]
-public sealed class SignInJourney(Browser browser, DemoApp app)
+public sealed class SignInJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     [Fact]
     public async Task A_wrong_password_is_answered_in_words_and_keeps_the_name()
@@ -64,7 +64,7 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task The_language_is_switched_on_any_page_and_stays()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(
+        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
             Accounts.CellSecretary
         );
         var page = official.Page;
@@ -81,7 +81,7 @@ public sealed class SignInJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task What_a_viewer_may_not_know_is_not_found()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(
+        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
             Accounts.CellSecretary
         );
         foreach (

@@ -5,7 +5,7 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>A paper is taken as a Word file, and its signed sheet comes back as a photo from a telephone.</summary>
 [Trait("needs", "browser")]
-public sealed class SignedPaperJourney(Browser browser, DemoApp app)
+public sealed class SignedPaperJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     /// <summary>The smallest picture there is.</summary>
     private static readonly byte[] Photo = Convert.FromBase64String(

@@ -1,5 +1,4 @@
 using Microsoft.Playwright;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Portal;
 
@@ -17,7 +16,7 @@ public sealed class SigningJourney(Browser browser)
     private int taps;
 
     [Theory]
-    [MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
+    [MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
     public async Task Twelve_papers_of_three_procedures_are_approved_in_at_most_five_taps(int width)
     {
         using var tool = new SigningTool();

@@ -2,7 +2,6 @@ using Microsoft.Playwright;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Portal;
 
@@ -15,7 +14,7 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
 
     private int taps;
 
-    [Theory, InlineData(360), InlineData(1280)]
+    [Theory, MemberData(nameof(Widths.WalkedLong), MemberType = typeof(Widths))]
     public async Task Twelve_cases_of_three_procedures_are_decided_in_25_taps(int width)
     {
         await using var demo = await StartAsync();

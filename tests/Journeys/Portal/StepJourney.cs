@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 [Trait("needs", "browser")]
-public sealed class StepJourney(Browser browser, DemoApp app)
+public sealed class StepJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     [Fact]
     public async Task An_intake_with_an_error_is_refused_at_the_field_and_corrected_without_typing_anything_twice()

@@ -4,7 +4,7 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>The words of a paper are changed on the paper itself, a number goes in from the list, and an example is looked at before it is entered.</summary>
 [Trait("needs", "browser")]
-public sealed class TemplateJourney(Browser browser, DemoApp app)
+public sealed class TemplateJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     [Fact]
     public async Task A_decision_says_more_from_a_day_on()
@@ -17,7 +17,10 @@ public sealed class TemplateJourney(Browser browser, DemoApp app)
 
         var paper = page.GetByRole(AriaRole.Textbox, new() { Name = "Nội dung mẫu" });
         await Assertions.Expect(paper).ToContainTextAsync("Kính gửi: Tổ chức của hồ sơ và cấp ủy đã đề nghị");
-        await paper.GetByText("Hướng giải quyết tiếp").ClickAsync();
+        // what is typed after a click on a field stands behind that field
+        await paper.GetByText("Sau khi dừng hồ sơ").ClickAsync();
+        await page.Keyboard.TypeAsync(" (nếu có)");
+        await Assertions.Expect(paper).ToContainTextAsync("Sau khi dừng hồ sơ (nếu có). Hồ sơ được lưu");
         await page.Keyboard.PressAsync("End");
         await page.Keyboard.TypeAsync(" Theo nghị quyết số ");
         await page.GetByLabel("Tìm trường").FillAsync("so nghi quyet cua chi bo");

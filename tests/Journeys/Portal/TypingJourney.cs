@@ -5,7 +5,7 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>Nothing that somebody types is lost, and nobody else finds it.</summary>
 [Trait("needs", "browser")]
-public sealed partial class TypingJourney(Browser browser, DemoApp app)
+public sealed partial class TypingJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     [Fact]
     public async Task What_is_typed_outlives_the_session_and_whoever_sits_down_next()
@@ -116,7 +116,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task The_opening_of_a_case_is_kept_over_a_new_sign_in()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(
+        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
             Accounts.CellSecretary
         );
         var page = official.Page;
@@ -138,7 +138,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task Any_form_that_is_sent_after_the_session_has_ended_is_filled_in_again()
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(
+        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
             Accounts.CellSecretary
         );
         var page = official.Page;
@@ -165,7 +165,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
 
     private async Task<(Official Official, string Item)> AtStepAsync(string applicant)
     {
-        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync(
+        var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
             Accounts.CellSecretary
         );
         var item = await official.ItemAsync(await official.StartAdmissionAsync(applicant));

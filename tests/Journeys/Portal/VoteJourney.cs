@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 [Trait("needs", "browser")]
-public sealed class VoteJourney(Browser browser, DemoApp app)
+public sealed class VoteJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     [Fact]
     public async Task Thirteen_of_twenty_is_one_short_and_the_sheet_says_so_while_typing()

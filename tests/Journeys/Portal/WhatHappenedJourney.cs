@@ -1,13 +1,12 @@
 using Microsoft.Playwright;
 using Procedures.Api.Host.Demo;
 using Procedures.Journeys.Designer;
-using Procedures.Tests;
 
 namespace Procedures.Journeys.Portal;
 
 /// <summary>From the first page to the form that is sent. Each press counts as a tap, and so does each field that is typed into.</summary>
 [Trait("needs", "browser")]
-public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutputHelper log)
+public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutputHelper log) : IClassFixture<DemoApp>
 {
     private const string Officer = "tochuc.xa01";
     private readonly Effort effort = new();

@@ -4,7 +4,7 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>What the walker cannot see without a browser.</summary>
 [Trait("needs", "browser")]
-public sealed class WholeWayJourney(Browser browser, DemoApp app)
+public sealed class WholeWayJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
 {
     [Fact]
     public async Task On_a_phone_a_long_form_comes_in_parts_and_an_error_leads_back_to_its_part()
@@ -12,7 +12,7 @@ public sealed class WholeWayJourney(Browser browser, DemoApp app)
         var official = await Official.AtAsync(browser, await app.UrlAsync(), 360);
         var page = (await official.SignInAsync(Accounts.CellSecretary)).Page;
         await official.OpenAsync(
-            await official.ItemAsync(await official.StartAdmissionAsync("Người xin vào Đảng 733"))
+            await official.ItemAsync(await official.StartAsync("Có người muốn vào Đảng", "Người xin vào Đảng 733"))
         );
         await Assertions.Expect(page.Locator("button[value=send]")).ToBeHiddenAsync();
         await page.ShouldBeAccessibleAsync();
@@ -28,7 +28,7 @@ public sealed class WholeWayJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Tiếp theo:");
     }
 
-    [Fact]
+    [Fact, Trait("part", "journeys")]
     public async Task A_cell_holds_its_congress_from_the_date_to_the_ratification()
     {
         await using var own = await DemoApp.StartAsync();

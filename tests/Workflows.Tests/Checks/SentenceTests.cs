@@ -24,10 +24,10 @@ public sealed partial class SentenceTests
             "tests/Examples/drawings/small-election.json",
             "workflows/congress-campaign/workflow.json",
             "workflows/cell-meeting/workflow.json",
-            "workflows/member-discipline/workflow.json",
         ];
 
     [Theory, MemberData(nameof(Drawings))]
+    [InlineData("workflows/member-discipline/workflow.json", Traits = ["part", "ways"])]
     public void Whatever_is_missing_is_called_as_the_screen_calls_it(string file)
     {
         var document = WorkflowDocument.Parse(File.ReadAllText(Path.Combine(Shipped.Folder, "..", file)));

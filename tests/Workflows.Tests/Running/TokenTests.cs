@@ -8,16 +8,16 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>The token semantics of docs/decisions/tokens.md against a plain model, on random well-formed graphs.</summary>
 public sealed class TokenTests
 {
-    [Fact]
-    public void After_any_completions_the_same_steps_wait_as_in_a_plain_model_and_no_token_is_lost() =>
+    [Theory, InlineData(60), InlineData(300, Traits = ["part", "ways"])]
+    public void After_any_completions_the_same_steps_wait_as_in_a_plain_model_and_no_token_is_lost(int graphs) =>
         Prop.ForAll(Tape(), Tape(), (graph, story) => Tell(new ForkedGraph(new Tape(graph)), new Tape(story)))
-            .Check(Config.QuickThrowOnFailure.WithMaxTest(300).WithEndSize(80));
+            .Check(Config.QuickThrowOnFailure.WithMaxTest(graphs).WithEndSize(80));
 
     /// <summary>What the engine comes to is among the states that the check of soundness tries.</summary>
-    [Fact]
-    public void After_any_completions_the_case_stands_where_the_check_of_soundness_says_it_may() =>
+    [Theory, InlineData(60), InlineData(300, Traits = ["part", "ways"])]
+    public void After_any_completions_the_case_stands_where_the_check_of_soundness_says_it_may(int graphs) =>
         Prop.ForAll(Tape(), Tape(), (graph, story) => Follow(new ForkedGraph(new Tape(graph)), new Tape(story)))
-            .Check(Config.QuickThrowOnFailure.WithMaxTest(300).WithEndSize(80));
+            .Check(Config.QuickThrowOnFailure.WithMaxTest(graphs).WithEndSize(80));
 
     private static bool Follow(ForkedGraph graph, Tape story)
     {

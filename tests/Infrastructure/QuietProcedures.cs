@@ -1,6 +1,4 @@
-using Procedures.Tests;
-
-namespace Procedures.Api.Tests.Infrastructure;
+namespace Procedures.Tests;
 
 /// <summary>
 /// The shipped procedures but the badges: these ask the cells by themselves, in the background of the demo's first minutes. Who counts commands, kills a launch
@@ -10,7 +8,7 @@ internal static class QuietProcedures
 {
     private static readonly Lazy<TemporaryFolder> Copy = new(() =>
     {
-        var (shipped, folder) = (Path.Combine(Repository.Root, "workflows"), new TemporaryFolder());
+        var (shipped, folder) = (Repository.Workflows, new TemporaryFolder());
         AppDomain.CurrentDomain.ProcessExit += (_, _) => folder.Dispose();
         foreach (
             var file in Directory
@@ -29,6 +27,8 @@ internal static class QuietProcedures
         }
         return folder;
     });
+
+    public static bool IsAt(string folder) => Copy.IsValueCreated && folder == Folder;
 
     /// <summary>For the setting "Workflows".</summary>
     public static string Folder => Copy.Value.Path;

@@ -1,7 +1,4 @@
-using Microsoft.AspNetCore.Mvc.Testing;
-using Procedures.Tests;
-
-namespace Procedures.Journeys;
+namespace Procedures.Tests;
 
 /// <summary>
 /// The real program on a port and a database of its own, inside the process of the tests.
@@ -11,14 +8,14 @@ public sealed class AppHost : IAsyncDisposable
 {
     private readonly TemporaryFolder _folder = new();
     private readonly Dictionary<string, string?> _settings;
-    private readonly Factory _factory;
+    private readonly ProgramFactory _factory;
 
     private AppHost(IReadOnlyDictionary<string, string?> settings, int port)
     {
         Url = $"http://127.0.0.1:{port}";
-        _settings = new(settings) { ["urls"] = Url };
+        _settings = new(settings) { ["urls"] = Url, ["environment"] = "Production" };
         _settings.TryAdd("Database:Sqlite", _folder.File("procedures.db"));
-        _factory = new Factory(_settings);
+        _factory = new ProgramFactory(_settings, StopQuickly);
         _factory.UseKestrel(port);
     }
 
@@ -34,23 +31,15 @@ public sealed class AppHost : IAsyncDisposable
         return app;
     }
 
+    public HttpClient Client() => new() { BaseAddress = new Uri(Url) };
+
     public async ValueTask DisposeAsync()
     {
         await _factory.DisposeAsync();
         _folder.Dispose();
     }
 
-    private sealed class Factory(Dictionary<string, string?> settings) : WebApplicationFactory<Program>
-    {
-        protected override void ConfigureWebHost(IWebHostBuilder builder)
-        {
-            builder.UseEnvironment("Production");
-            foreach (var (name, value) in settings)
-                builder.UseSetting(name, value);
-            // the journey is over: nobody waits for what its pages still have open
-            builder.ConfigureServices(services =>
-                services.Configure<HostOptions>(options => options.ShutdownTimeout = TimeSpan.FromSeconds(1))
-            );
-        }
-    }
+    /// <summary>The journey is over: nobody waits for what its pages still have open.</summary>
+    private static void StopQuickly(IServiceCollection services) =>
+        services.Configure<HostOptions>(options => options.ShutdownTimeout = TimeSpan.FromSeconds(1));
 }

@@ -1,0 +1,69 @@
+using System.Collections.Concurrent;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Rules;
+
+namespace Procedures.Tests;
+
+/// <summary>What tests change in the services of the program.</summary>
+internal static class TestServices
+{
+    private static readonly ConcurrentDictionary<(string Folder, string? Province), ShippedFiles> Shipped = [];
+
+    /// <summary>Shares the repository's parsed rules and templates with the other hosts, and counts the days that pass.</summary>
+    public static IServiceCollection AddTestServices(
+        this IServiceCollection services,
+        IReadOnlyDictionary<string, string?> settings
+    )
+    {
+        var folder = settings.GetValueOrDefault("Workflows") ?? Repository.Workflows;
+        var province = settings.GetValueOrDefault("Province");
+        // a test may change the files of any other folder
+        if (folder == Repository.Workflows || QuietProcedures.IsAt(folder))
+            services.AddSingleton(Shipped.GetOrAdd((folder, province), _ => new(folder, province)));
+        return services.AddSingleton<IPassingDays>(new DayCounter(Costs.CurrentPayer()));
+    }
+
+    /// <summary>
+    /// Removes the background work that wakes by itself every few seconds, and so would race the test.
+    /// The test then calls <see cref="Launching"/> or the senders, or moves the clock.
+    /// </summary>
+    public static void RemoveTickingWork(this IServiceCollection services)
+    {
+        Type?[] ticking = [typeof(LaunchService), typeof(DemoOutbox)];
+        foreach (var service in services.Where(service => ticking.Contains(service.ImplementationType)).ToArray())
+            services.Remove(service);
+    }
+
+    /// <summary>Nothing then happens unless the test asks for it.</summary>
+    public static void RemoveBackgroundWork(this IServiceCollection services)
+    {
+        var background = services.Where(service =>
+            service.ServiceType == typeof(IHostedService)
+            && (
+                service.ImplementationFactory is not null
+                || typeof(WorkBeside).IsAssignableFrom(service.ImplementationType)
+            )
+        );
+        foreach (var service in background.ToArray())
+            services.Remove(service);
+    }
+
+    private sealed class DayCounter(string payer) : IPassingDays
+    {
+        private DateOnly? last;
+
+        public Task<Instant?> NextAsync(Instant after, CancellationToken cancel = default) =>
+            Task.FromResult<Instant?>(null);
+
+        public Task RunDueAsync(Instant now, CancellationToken cancel = default)
+        {
+            if (now.Day > last)
+                Costs.Count(Costs.Days, payer);
+            last = now.Day;
+            return Task.CompletedTask;
+        }
+    }
+}
