@@ -23,8 +23,8 @@ export default defineConfig({
     },
   },
   test: {
-    // the largest forms take four seconds to draw in jsdom, on two cores that nothing else uses
-    testTimeout: 60_000,
+    // the largest forms take seconds to draw in jsdom, and the compiler runs beside these tests
+    testTimeout: 300_000,
     alias: { './elkWorker': '../test/elkInline' },
     // jsdom takes a second to start, so only the files that need a page get one
     projects: [

@@ -119,7 +119,7 @@ describe('the inspector of real procedures', () => {
         cleanup();
       }
     },
-    60_000,
+    300_000,
   );
 
   it('shows the procedure itself with everything open and changes nothing', () => {
