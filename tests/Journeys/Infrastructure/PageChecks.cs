@@ -1,4 +1,4 @@
-using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Microsoft.Playwright;
 
@@ -39,8 +39,8 @@ internal static class PageChecks
         }
         """;
 
-    /// <summary>What has passed in this run. A page that fails is not noted, so it fails every test that meets it.</summary>
-    private static readonly ConcurrentDictionary<(string Build, int? Width), bool> Accessible = [];
+    /// <summary>What each browser tab has passed. No test relies on what another has checked.</summary>
+    private static readonly ConditionalWeakTable<IPage, HashSet<(string Build, int? Width)>> Accessible = [];
 
     /// <summary>The page is accessible and fits, on a phone and at a desk. It is left at the width that it had.</summary>
     public static async Task ShouldSuitBothWidthsAsync(this IPage page)
@@ -55,11 +55,12 @@ internal static class PageChecks
         await page.SetViewportSizeAsync(own.Width, own.Height);
     }
 
-    /// <summary>No violation of WCAG 2.2 A and AA, as axe-core finds them; it looks once at pages that are built alike. The page needs no script of its own, but the browser has to run scripts.</summary>
+    /// <summary>No violation of WCAG 2.2 A and AA, as axe-core finds them; a tab looks once in pages that are built alike. The page needs no script of its own, but the browser has to run scripts.</summary>
     public static async Task ShouldBeAccessibleAsync(this IPage page)
     {
         var seen = (await page.EvaluateAsync<string>(Build), page.ViewportSize?.Width);
-        if (Accessible.ContainsKey(seen))
+        var passed = Accessible.GetOrCreateValue(page);
+        if (passed.Contains(seen))
             return;
         // evaluated, not added as a script: the page's content security policy stays as it is
         if (await page.EvaluateAsync<bool>("() => window.axe === undefined"))
@@ -72,7 +73,7 @@ internal static class PageChecks
         );
         found.EnumerateArray().Select(v => v.GetString()).ShouldBeEmpty($"{page.Url} at {page.ViewportSize?.Width} px");
         (await page.EvaluateAsync<string[]>(Unreadable)).ShouldBeEmpty($"{page.Url} at {page.ViewportSize?.Width} px");
-        Accessible[seen] = true;
+        passed.Add(seen);
     }
 
     /// <summary>Fields for words or numbers in which nobody could read what he types.</summary>
