@@ -2,7 +2,7 @@ import type { Json, JsonObject } from '../model/json';
 import type { Problem } from './designer';
 import { get, post, put, remove } from './http';
 
-/** Trying a procedure out: a story is told from its beginning each time; nothing is stored but stories that are saved. See docs/scenario-format.md. */
+/** Trying a procedure out: a story is told from its beginning each time; nothing is stored but stories that are saved. See docs/reference/scenario-format.md. */
 export interface Given {
   readonly clock: string;
   readonly unit?: number;

@@ -15,7 +15,7 @@ export interface BpmnImport {
   readonly mostSteps: number;
 }
 
-/** Reads BPMN 2.0 as a draft, with a report. A string says why the file is refused. See docs/bpmn.md. */
+/** Reads BPMN 2.0 as a draft, with a report. A string says why the file is refused. See docs/administrators/bpmn.md. */
 export function fromBpmn(xml: string, { fileName, kinds, now, mostSteps }: BpmnImport): FromElsa | string {
   // entities of a DTD can unfold to any size, so the parser never sees one
   if (xml.includes('<!DOCTYPE'))

@@ -22,7 +22,7 @@ interface Flow extends LaneFlow {
   readonly content: Element;
 }
 
-/** The procedure as BPMN 2.0, with a lane for each post. See docs/bpmn.md. */
+/** The procedure as BPMN 2.0, with a lane for each post. See docs/administrators/bpmn.md. */
 export function toBpmn(workflow: Workflow, surroundings: Surroundings): string {
   const nodes = nodesOf(workflow, surroundings);
   const flows = flowsOf(workflow, nodes, surroundings.kinds);

@@ -5,7 +5,7 @@ namespace Procedures.Checks;
 
 /// <summary>
 /// A branch of a fork that may end alone, and from which one may also return to before the fork: once the others have gone on without it, the return would
-/// start a second main road. See docs/decisions/tokens.md.
+/// start a second main road. See docs/developers/decisions/tokens.md.
 /// </summary>
 internal sealed class BranchEndsAndReturns : DefinitionCheck
 {

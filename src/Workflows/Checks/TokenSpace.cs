@@ -5,7 +5,7 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// Where the tokens of a case can stand: the engine's semantics (docs/decisions/tokens.md) without people, forms and days. Whoever may choose chooses everything.
+/// Where the tokens of a case can stand: the engine's semantics (docs/developers/decisions/tokens.md) without people, forms and days. Whoever may choose chooses everything.
 /// A state is what holds after a step, when every token waits.
 /// </summary>
 /// <param name="stops">a step and an outcome that nobody may take here: what is found then is where a case comes without it</param>

@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Definitions;
 
-/// <summary>A procedure as drawn: the typed view of one version of a workflow definition. Immutable; see docs/procedure-format.md.</summary>
+/// <summary>A procedure as drawn: the typed view of one version of a workflow definition. Immutable; see docs/reference/procedure-format.md.</summary>
 public sealed record Definition
 {
     /// <summary>Stable identity of the procedure, e.g. "admission".</summary>

@@ -6,7 +6,7 @@ namespace Procedures.Definitions;
 
 /// <summary>
 /// What the drawing says about a node that opens a scope (a fork, a switch with several hits, a port with several lines): which join gathers its branches, which
-/// ends it, what lies between. The engine and the check of soundness ask the same questions here. See docs/decisions/tokens.md.
+/// ends it, what lies between. The engine and the check of soundness ask the same questions here. See docs/developers/decisions/tokens.md.
 /// </summary>
 public sealed class Forks
 {

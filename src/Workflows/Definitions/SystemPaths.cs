@@ -7,7 +7,7 @@ namespace Procedures.Definitions;
 /// <param name="Type">text, number, date, yesNo, organisation or member: what it holds</param>
 public sealed record SystemPath(string Path, string Type, Text Label);
 
-/// <summary>What a designer offers in conditions, terms and mails beside the fields of the drawing; docs/format/terms-and-conditions.md explains them.</summary>
+/// <summary>What a designer offers in conditions, terms and mails beside the fields of the drawing; docs/reference/format/terms-and-conditions.md explains them.</summary>
 public static class SystemPaths
 {
     /// <summary>Within an organisation, in front of a post: who holds it.</summary>

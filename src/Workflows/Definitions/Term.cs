@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 
 namespace Procedures.Definitions;
 
-/// <summary>Something that has a value in a case: a path or a small computation. See docs/format/terms-and-conditions.md.</summary>
+/// <summary>Something that has a value in a case: a path or a small computation. See docs/reference/format/terms-and-conditions.md.</summary>
 public abstract record Term
 {
     private protected Term() { }

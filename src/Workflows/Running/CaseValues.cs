@@ -6,7 +6,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>What terms and conditions see of a case: see the paths in docs/format/terms-and-conditions.md.</summary>
+/// <summary>What terms and conditions see of a case: see the paths in docs/reference/format/terms-and-conditions.md.</summary>
 /// <param name="step">The step (or interrupt) being completed, and what is given in it.</param>
 /// <param name="outcome">The outcome being chosen.</param>
 /// <param name="member">somebody of the register who is looked at: <c>subject.*</c> and <c>records.*</c> are his</param>

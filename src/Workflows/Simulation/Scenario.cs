@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Simulation;
 
-/// <summary>A story of a procedure with its dates: run as a test, read as documentation, opened in the simulator. See docs/scenario-format.md.</summary>
+/// <summary>A story of a procedure with its dates: run as a test, read as documentation, opened in the simulator. See docs/reference/scenario-format.md.</summary>
 /// <param name="Specification">The row of the specification's table it tells.</param>
 public sealed record Scenario(
     int Specification,

@@ -10,7 +10,7 @@ using Procedures.Running;
 
 namespace Procedures.Simulation;
 
-/// <summary>Runs one variant of a scenario in a province of its own. See docs/scenario-format.md.</summary>
+/// <summary>Runs one variant of a scenario in a province of its own. See docs/reference/scenario-format.md.</summary>
 public sealed partial class ScenarioRun
 {
     private readonly Scenario scenario;

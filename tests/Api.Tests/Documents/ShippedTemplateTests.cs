@@ -10,7 +10,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Documents;
 
-/// <summary>Proofreads every paper of every scenario. See "The proofreader" in docs/testing.md.</summary>
+/// <summary>Proofreads every paper of every scenario. See "The proofreader" in docs/developers/testing.md.</summary>
 public sealed class ShippedTemplateTests
 {
     private static readonly (string Fault, Regex Shows)[] Rules =

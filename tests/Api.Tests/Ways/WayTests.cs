@@ -2,7 +2,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Ways;
 
-/// <summary>Every shipped procedure works through its pages. See "The walker" in docs/testing.md.</summary>
+/// <summary>Every shipped procedure works through its pages. See "The walker" in docs/developers/testing.md.</summary>
 public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
 {
     /// <summary>The four procedures that the customer asked for.</summary>

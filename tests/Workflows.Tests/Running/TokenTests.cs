@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Workflows.Tests.Running;
 
-/// <summary>The token semantics of docs/decisions/tokens.md against a plain model, on random well-formed graphs.</summary>
+/// <summary>The token semantics of docs/developers/decisions/tokens.md against a plain model, on random well-formed graphs.</summary>
 public sealed class TokenTests
 {
     [Theory, InlineData(60), InlineData(300, Traits = ["part", "ways"])]

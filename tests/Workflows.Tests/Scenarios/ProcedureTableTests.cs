@@ -2,16 +2,16 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Workflows.Tests.Scenarios;
 
-/// <summary>docs/procedures.md lists every procedure that is delivered.</summary>
+/// <summary>docs/reference/procedures.md lists every procedure that is delivered.</summary>
 public sealed partial class ProcedureTableTests
 {
-    private static readonly string Docs = Path.Combine(Path.GetDirectoryName(Shipped.Folder)!, "docs");
+    private static readonly string Folder = Path.Combine(Path.GetDirectoryName(Shipped.Folder)!, "docs", "reference");
 
     [Fact]
     public void Every_procedure_has_a_line_that_says_who_begins_it_and_where_it_is_told()
     {
         var lines = Line()
-            .Matches(File.ReadAllText(Path.Combine(Docs, "procedures.md")))
+            .Matches(File.ReadAllText(Path.Combine(Folder, "procedures.md")))
             .Select(line =>
                 (Name: line.Groups["name"].Value, Who: line.Groups["who"].Value, Where: line.Groups["where"].Value)
             )
@@ -31,7 +31,7 @@ public sealed partial class ProcedureTableTests
                     .Select(procedure => $"{procedure.Name.Vi} ({procedure.Name.En})"),
                 ignoreOrder: true
             );
-        lines.Select(line => line.Where).Where(where => !Path.Exists(Path.Combine(Docs, where))).ShouldBeEmpty();
+        lines.Select(line => line.Where).Where(where => !Path.Exists(Path.Combine(Folder, where))).ShouldBeEmpty();
     }
 
     [GeneratedRegex(

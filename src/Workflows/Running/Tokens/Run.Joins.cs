@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>What holds the branches of a fork together: which join gathers them, and what a return does to them. See docs/decisions/tokens.md.</summary>
+/// <summary>What holds the branches of a fork together: which join gathers them, and what a return does to them. See docs/developers/decisions/tokens.md.</summary>
 internal sealed partial class Run
 {
     /// <summary>Lets one join go on if one can. The tokens it gathers become one; a join that ends the scope leaves it in the scope around.</summary>

@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>How tokens move. One semantics, written down in docs/decisions/tokens.md.</summary>
+/// <summary>How tokens move. One semantics, written down in docs/developers/decisions/tokens.md.</summary>
 internal sealed partial class Run
 {
     /// <summary>More moves than this in one step is a loop without a human step.</summary>
