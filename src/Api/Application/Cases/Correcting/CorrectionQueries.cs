@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
@@ -185,6 +186,12 @@ public sealed class CorrectionQueries(
             .OfType<WorkItemOpened>()
             .Last(opened => opened.Item.Id == sent.Done.WorkItem);
         var item = opened.Item with { Pending = null, Deadline = null, Together = null };
+        // the form of a part follows from the parts before it, such as the names that were left for this ballot
+        if (item.Part is not null)
+        {
+            var before = PaperPrinter.AsOf(found.Entries, sent.Entry.Number - 1);
+            return (before with { WorkItems = before.WorkItems.SetItem(item.Id, item) }, item);
+        }
         var state = found.State with
         {
             Status = CaseStatus.Running,
