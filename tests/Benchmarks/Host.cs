@@ -102,7 +102,7 @@ internal sealed class Host : IAsyncDisposable
     /// <summary>The province's organisations, posts and accounts, with these members.</summary>
     public static RegisterSeed RegisterOf(DemoProvince province, Func<IEnumerable<MemberRow>> members)
     {
-        var password = PasswordHashes.Hash(DemoAccount.Password);
+        var password = PasswordHashes.Hash(DemoMode.Password);
         var accounts = province.Accounts.Select(account => new AccountSeed(
             account.UserName,
             password,

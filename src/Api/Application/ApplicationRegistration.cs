@@ -3,6 +3,7 @@ using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Starting;
 using Procedures.Api.Application.Choosing;
+using Procedures.Api.Application.Demo;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Figures;
@@ -50,6 +51,10 @@ public static class ApplicationRegistration
             .AddImports(configuration)
             .AddLists()
             .AddSetup()
+            .AddSingleton<DemoSeats>()
+            .AddSingleton<DemoDoors>()
+            .AddSingleton<DemoBarQueries>()
+            .AddSingleton<DemoClock>()
             .AddSingleton<SearchQueries>()
             .AddSingleton<CaseHits>()
             .AddSingleton<PaperHits>();

@@ -2,10 +2,12 @@ using System.Text.Encodings.Web;
 using System.Text.Unicode;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Mvc;
+using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Search;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Demo;
 using Procedures.Api.Portal.Rules;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Frame;
@@ -66,6 +68,7 @@ public static class PortalHost
         forms.MapTyping();
         forms.MapRowFiles();
         forms.MapSheets();
+        forms.MapDemoForms(app.Services.GetRequiredService<DemoMode>());
         forms
             .MapGet("/rules/file/export", (OverrideExchange rules) => OverrideFiles.Download(rules))
             .RequireAuthorization(Policies.Rules);

@@ -43,7 +43,10 @@ public sealed class LeaderNumberTests : IAsyncLifetime
     public async Task Every_number_that_a_leader_is_shown_in_a_year_equals_its_list()
     {
         await CheckAsync();
-        (await host.Get<DemoHand>().OpenForProvinceAsync("congress-campaign")).Refusal.ShouldBeNull();
+        var campaign = new OpenCaseRequest("congress-campaign", DemoProvince.Province.Value, null, null);
+        (
+            await host.Get<DemoHand>().OpenAsync(Procedures.Organisations.Roles.ProvincialOrganisationOfficer, campaign)
+        ).ShouldBeTrue();
         await LiveUntilAsync(new(2026, 6, 1));
         await host.DoAsync(
             TheRecords.Province,
@@ -84,10 +87,9 @@ public sealed class LeaderNumberTests : IAsyncLifetime
         var cases = host.Get<OpenCaseStore>();
         for (var day = host.Get<CaseClock>().Today.AddDays(21); day <= end; day = day.AddDays(21))
         {
-            var running = new List<CaseId>();
-            foreach (var (_, id, runningVersion) in await cases.EveryAsync(default))
-                if (runningVersion is not null)
-                    running.Add(id);
+            var running = (await cases.EveryAsync(default))
+                .Where(known => known.RunningVersion is not null)
+                .Select(known => known.Id);
             foreach (var @case in (await cases.StatesAsync(running, default)).Values.OrderBy(@case => @case.Number))
             foreach (
                 var item in @case

@@ -67,7 +67,7 @@ public abstract class UrgingTests(AHost host)
     public async Task Who_left_the_post_after_the_preview_is_not_urged_and_the_others_are()
     {
         var leaver = await PersonAsync("vanthu.xa01");
-        var other = await PersonAsync("truongban.trungtam");
+        var other = await PersonAsync("tochuc.trungtam");
         var leader = await Visitor.AtAsync(host, Leader, "/late/urge");
         leader.Values("[name=people]").ShouldContain($"{leaver}");
         await host.DoAsync(

@@ -57,7 +57,7 @@ public abstract class SearchTests(AHost host)
     [InlineData("Phân xưởng 2")]
     [InlineData("Người xin vào Đảng 044")]
     [InlineData("SH 2025/2")]
-    [InlineData("4-QĐ/ĐU")]
+    [InlineData("1-NQ/ĐU")]
     public async Task What_lies_in_another_commune_is_not_found(string typed)
     {
         (await SearchAsync("tochuc.xa01", typed)).Texts(".found .list").ShouldNotBeEmpty();

@@ -131,6 +131,47 @@ public abstract class LivedInTests(AHost host)
     }
 
     [Theory]
+    [InlineData("bithu.o35", "branch-congress", "Biên bản kiểm phiếu")]
+    [InlineData("bithu.o33", "member-rating", "Quyết định")]
+    [InlineData("kiemtra.congty", "member-discipline", "Quyết định")]
+    public async Task A_finished_case_of_the_customers_procedures_has_its_papers(
+        string user,
+        string procedure,
+        string paper
+    )
+    {
+        var listed = (await AskAsync(user, $"/api/cases?procedure={procedure}")).Items();
+
+        var finished = listed.First(@case => @case.Text("state") == "finished");
+        var whole = await AskAsync(user, $"/api/cases/{finished.Text("id")}");
+        whole.Items("papers").ShouldContain(made => made.Text("name").Contains(paper, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_sitting_is_convened_with_the_votes_that_wait_for_its_committee()
+    {
+        var sitting = (await CasesAsync("&procedure=committee-sitting")).ShouldHaveSingleItem();
+
+        var agenda = await AskAsync("vanthu.xa01", $"/api/cases/{sitting.Text("id")}/agenda");
+
+        agenda.Items().Length.ShouldBeGreaterThanOrEqualTo(3);
+        var papers = (await AskAsync("vanthu.xa01", $"/api/cases/{sitting.Text("id")}")).Items("papers");
+        papers.ShouldNotBeEmpty("the invitation has gone out");
+    }
+
+    [Fact]
+    public async Task Late_work_is_of_several_procedures_and_one_holder_has_answered_an_urging()
+    {
+        var late = (await AskAsync("bithu.tinh", "/api/late")).Items();
+
+        var prefixes = late.Select(item => item.Text("number").Split(' ')[0]).ToArray();
+        prefixes.Distinct().Count().ShouldBeGreaterThan(2);
+        prefixes.Count(prefix => prefix == "XQ").ShouldBeLessThan(late.Length / 4, "ratings of leaders");
+        late.ShouldContain(item => item.Items("urgings").Any(line => $"{line}".Contains(DemoEvents.UrgingAnswer)));
+        (await AskAsync("quantri", "/api/outbox?kind=reminder")).Items().ShouldNotBeEmpty();
+    }
+
+    [Theory]
     [InlineData("bithu.thon1", "late")]
     [InlineData("bithu.thon1", "returned")]
     [InlineData("bithu.thon1", "substitute")]

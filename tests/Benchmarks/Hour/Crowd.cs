@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Microsoft.AspNetCore.Identity;
+using Procedures.Api.Application.Access;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.WorkItems;
@@ -59,7 +60,7 @@ internal sealed class Crowd
     {
         var weak = Microsoft.Extensions.Options.Options.Create(new PasswordHasherOptions { IterationCount = 1 });
         await store.WriteAsync([
-            SetPasswords.With(new PasswordHasher<string>(weak).HashPassword("", DemoAccount.Password)),
+            SetPasswords.With(new PasswordHasher<string>(weak).HashPassword("", DemoMode.Password)),
         ]);
         return new(province, [.. await store.ListAsync(ReadUnusedCells.With(), row => row.Int(0))]);
     }

@@ -11,6 +11,9 @@ public sealed record DemoMode(bool On, bool Full = false, bool LivedIn = false)
     /// <summary>When a demo begins, unless told otherwise.</summary>
     public const string Begins = "2026-01-05T08:00";
 
+    /// <summary>Of every account of a demo.</summary>
+    public const string Password = "demo";
+
     /// <summary>Reads "Demo:Enabled" and refuses, in one sentence, what must not be.</summary>
     public static DemoMode Of(IConfiguration configuration)
     {
@@ -26,8 +29,7 @@ public sealed record DemoMode(bool On, bool Full = false, bool LivedIn = false)
                 "Clock:Start is for demo mode alone."
             );
         var full = on && configuration.GetValue("Demo:Full", false);
-        // the months of a whole province take minutes to live through
-        return new DemoMode(on, full, on && !full && configuration.GetValue("Demo:LivedIn", false));
+        return new DemoMode(on, full, on && configuration.GetValue("Demo:LivedIn", false));
     }
 
     /// <summary>Anything but this machine and private networks; what cannot be read counts as public.</summary>

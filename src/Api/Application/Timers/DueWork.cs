@@ -55,13 +55,20 @@ public sealed class DueWork(
     public async Task<DueRun> RunUrgentAsync(Instant now, CancellationToken cancel = default) =>
         new DueRun(0, 0, 0, await rerouting.RunDueAsync(now, cancel)) + await PassAllAsync(now, cancel);
 
-    private async Task<DueRun> PassAllAsync(Instant now, CancellationToken cancel)
+    /// <summary>Acts on the deadlines that are due, and on nothing else.</summary>
+    public async Task<DueRun> PassDeadlinesAsync(Instant now, CancellationToken cancel)
     {
         var run = DueRun.Nothing;
         while (
             !cancel.IsCancellationRequested && await deadlines.ClaimAsync(now, InHand, cancel) is { IsEmpty: false } due
         )
             run += await PassAsync(due, cancel);
+        return run;
+    }
+
+    private async Task<DueRun> PassAllAsync(Instant now, CancellationToken cancel)
+    {
+        var run = await PassDeadlinesAsync(now, cancel);
         // last: what passed this morning stands in them, and what a reminder told is not told again
         await digests.RunDueAsync(now, cancel);
         return run;

@@ -3,8 +3,10 @@ using System.Text;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Authorization;
+using Procedures.Api.Application.Access;
 using Procedures.Api.Host.Endpoints.Systems;
 using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Demo;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
@@ -73,13 +75,13 @@ internal static class AccessRegistration
 
     /// <summary>
     /// The sign-in page knows nobody, whoever has signed in in another tab meanwhile: its form was made for nobody, and is taken as such. Who types a name and
-    /// a password there means them.
+    /// a password there means them. The same holds for the start page of a demo.
     /// </summary>
     public static void UseOpenSignIn(this WebApplication app) =>
         app.Use(
             (http, next) =>
             {
-                if (http.Request.Path.Value is "/sign-in" or "/sign-in/link")
+                if (http.Request.Path.Value is "/sign-in" or "/sign-in/link" or DemoForms.StartPage or DemoForms.Enter)
                     http.User = new ClaimsPrincipal(new ClaimsIdentity());
                 return next(http);
             }
@@ -108,6 +110,8 @@ internal static class AccessRegistration
     {
         if (context.HttpContext.IsCall())
             context.Response.StatusCode = status;
+        else if (status == StatusCodes.Status401Unauthorized && OpensDemo(context.HttpContext))
+            context.Response.Redirect(DemoForms.StartPage + context.Request.QueryString);
         else
             context.Response.Redirect(
                 status == StatusCodes.Status401Unauthorized && HttpMethods.IsPost(context.Request.Method)
@@ -116,6 +120,9 @@ internal static class AccessRegistration
             );
         return Task.CompletedTask;
     }
+
+    private static bool OpensDemo(HttpContext http) =>
+        http.Request.Path == "/" && http.RequestServices.GetRequiredService<DemoMode>().On;
 
     private static void CheckTokenKey(string? configured)
     {

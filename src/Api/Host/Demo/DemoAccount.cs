@@ -9,7 +9,5 @@ internal sealed record DemoAccount(
     OrganisationId Organisation
 )
 {
-    public const string Password = "demo";
-
     public string Email => $"{UserName}@demo.example";
 }

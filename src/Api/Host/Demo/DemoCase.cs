@@ -1,4 +1,5 @@
 using System.Globalization;
+using Procedures.Api.Application.Cases;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
@@ -25,13 +26,22 @@ internal sealed record DemoCase(
     DemoTurn? Turn = null
 )
 {
+    public const string Procedure = "admission";
+
     /// <summary>Chi bộ thôn 5. Its secretary is away on the first day.</summary>
     public static readonly OrganisationId SisterCell = new(8);
 
     public string Applicant => $"Người xin vào Đảng {Number.ToString("000", CultureInfo.InvariantCulture)}";
 
-    /// <summary>Between twenty and thirty-four years old.</summary>
-    public DateOnly BornBefore(DateOnly firstDay) => firstDay.AddYears(-20).AddDays(-DemoTree.Mixed(Number) % 5_000);
+    /// <summary>The one behind the start page's first door. It waits for the vote of its cell.</summary>
+    public static DemoCase Shown => All.Single(admission => admission.Waits == "cell-vote");
+
+    /// <summary>The applicant is between twenty and thirty-four years old.</summary>
+    public OpenCaseRequest Request(DateOnly firstDay)
+    {
+        var born = firstDay.AddYears(-20).AddDays(-DemoTree.Mixed(Number) % 5_000);
+        return new(Procedure, Cell.Value, new(Subject.Applicant, null, Applicant, $"{born:O}"), null);
+    }
 
     /// <summary>Whether this is where the case is left on the first day.</summary>
     public bool WaitsAt(string step, CaseState @case) =>

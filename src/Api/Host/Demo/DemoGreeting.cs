@@ -24,7 +24,7 @@ internal static class DemoGreeting
         var accounts = await services.GetRequiredService<DemoChoices>().AccountsAsync(Language.Vietnamese);
         Console.WriteLine();
         Console.WriteLine(
-            $"Trình diễn / demo: {string.Join(", ", addresses)}    đồng hồ / clock: {clock.Now.InVietnam:dd/MM/yyyy HH:mm}    mật khẩu / password: {DemoAccount.Password}"
+            $"Trình diễn / demo: {string.Join(", ", addresses)}    đồng hồ / clock: {clock.Now.InVietnam:dd/MM/yyyy HH:mm}    mật khẩu / password: {DemoMode.Password}"
         );
         // one account for each post of an organisation is enough to carry a case from the cell to the province
         foreach (var account in accounts.DistinctBy(one => (one.Role, one.Organisation.Id)).Take(MostAccounts))

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Application.Access;
@@ -20,7 +19,8 @@ internal sealed class DemoHand(
     WorkItemCommands items,
     Views views,
     ReferenceDataCache register,
-    CaseClock clock
+    CaseClock clock,
+    ILogger<DemoHand> log
 )
 {
     private const string WhyLate = "Tháng 12 họp tổng kết năm, cuộc họp phải lùi lại.";
@@ -38,44 +38,58 @@ internal sealed class DemoHand(
         );
     }
 
-    /// <summary>The cell's secretary opens an admission.</summary>
-    public async Task<ActResult> OpenAsync(DemoCase one, DateOnly firstDay)
-    {
-        var secretary = register.Current.Directory.Holders(Roles.CellSecretary, one.Cell, clock.Today).First();
-        var applicant = new SubjectRequest(
-            Subject.Applicant,
-            null,
-            one.Applicant,
-            one.BornBefore(firstDay).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)
-        );
-        return await cases.OpenAsync(
-            Viewer(secretary.Person),
-            new OpenCaseRequest("admission", one.Cell.Value, applicant, null)
-        );
-    }
-
-    /// <summary>Whoever the drawing names first opens a case about the whole province.</summary>
-    public Task<ActResult> OpenForProvinceAsync(string procedure)
+    /// <summary>Who holds a post at an organisation, or at the nearest one above it.</summary>
+    public Viewer Holder(string role, OrganisationId organisation)
     {
         var directory = register.Current.Directory;
-        var role = register.Current.Definitions.Latest(procedure)!.Start.Who[0].Role!;
-        var starter = directory.Holders(role, directory.Root, clock.Today)[0];
-        return cases.OpenAsync(Viewer(starter.Person), new(procedure, directory.Root.Value, null, null));
+        var upwards = directory.AncestorsAt(organisation, clock.Today).Prepend(organisation);
+        return Viewer(upwards.SelectMany(place => directory.Holders(role, place, clock.Today)).First().Person);
+    }
+
+    /// <returns>whether it was opened</returns>
+    public async Task<bool> OpenAsync(string role, OpenCaseRequest request)
+    {
+        var organisation = new OrganisationId(request.Organisation!.Value);
+        var opener = Holder(role, organisation);
+        // nobody opens a case about himself
+        if (opener.Person.Value == request.Subject?.Id)
+            opener = Holder(Roles.OrganisationOfficer, organisation);
+        var result = await cases.OpenAsync(opener, request);
+        Report(result.Refusal, $"{request.Procedure} in {request.Organisation}");
+        return result.IsDone;
     }
 
     /// <summary>Whoever the drawing names first does a work item; where he may not, the next who has it.</summary>
     /// <param name="turn">the way to take instead of the straight one</param>
-    public async Task<ActResult> DoAsync(CaseState @case, WorkItem item, DemoTurn? turn)
+    /// <param name="answers">typed in place of the examples</param>
+    /// <returns>whether it was done</returns>
+    public async Task<bool> DoAsync(CaseState @case, WorkItem item, DemoTurn? turn, JsonObject? answers = null)
     {
         var step = views.Definition(@case).Step(item.Step);
         var result = ActResult.No(Refusal.NotYours);
         foreach (var one in item.Assignees.OrderBy(one => step.Who.TakeWhile(who => who.Role != one.Role).Count()))
             if (!result.IsDone)
-                result = await DoAsync(@case, item, step, Viewer(one.Person), turn);
-        return result;
+                result = await DoAsync(@case, item, Viewer(one.Person), turn, answers ?? []);
+        Report(result.Refusal, $"{@case.Number} {item.Step}");
+        return result.IsDone;
     }
 
-    private async Task<ActResult> DoAsync(CaseState @case, WorkItem item, HumanStep step, Viewer viewer, DemoTurn? turn)
+    /// <summary>A refusal means that the demo no longer fits a drawing.</summary>
+    public void Report(Refusal? refusal, string what)
+    {
+        if (refusal is null)
+            return;
+        var errors = refusal.Errors.Select(error => $"{error.Key}: {error.Value[0].En}");
+        log.LogWarning("{What} was refused: {Reason}", what, string.Join(" ", errors.Prepend(refusal.Sentence.En)));
+    }
+
+    private async Task<ActResult> DoAsync(
+        CaseState @case,
+        WorkItem item,
+        Viewer viewer,
+        DemoTurn? turn,
+        JsonObject answers
+    )
     {
         var offer = await looks.OfferAsync(
             @case,
@@ -88,7 +102,7 @@ internal sealed class DemoHand(
                 : offer.Outcomes.FirstOrDefault()
             : offer.Outcomes.FirstOrDefault(one => one.Outcome.Id == turn.Outcome);
         var sheet = item.Pending is null;
-        step = offer.Step ?? step;
+        var step = offer.Step ?? views.Definition(@case).Step(item.Step);
         var dossier = sheet
             ? step.Dossier.ToDictionary(
                 line => line.Code,
@@ -97,7 +111,7 @@ internal sealed class DemoHand(
             : [];
         var request = new CompleteRequest(
             outcome?.Outcome.Id,
-            sheet ? Typed(step, offer, @case, turn is not null) : null,
+            sheet ? Finished(Typed(step, offer, @case, turn is not null)) : null,
             dossier,
             turn?.Reason,
             outcome?.ReturnsTo.FirstOrDefault(),
@@ -112,13 +126,21 @@ internal sealed class DemoHand(
                 new WorkItemKey(@case.Id, item.Id),
                 request with
                 {
-                    Data = offer.Examples,
+                    Data = Finished(JsonNode.Parse(offer.Examples.GetRawText())!.AsObject()),
                 }
             );
+
+        JsonElement Finished(JsonObject data)
+        {
+            DemoBallots.Adjust(data, @case);
+            foreach (var (field, answer) in answers)
+                data[field] = answer?.DeepClone();
+            return JsonSerializer.SerializeToElement(data);
+        }
     }
 
     /// <summary>The examples of what is asked; nobody types into a field that he may leave empty.</summary>
-    private static JsonElement Typed(HumanStep step, Offer offer, CaseState @case, bool turns)
+    private static JsonObject Typed(HumanStep step, Offer offer, CaseState @case, bool turns)
     {
         var data = JsonNode.Parse(offer.Examples.GetRawText())!.AsObject();
         foreach (var field in step.Fields)
@@ -136,6 +158,6 @@ internal sealed class DemoHand(
             if (DemoWords.Of(field, @case) is { } words && (data.ContainsKey(field.Id) || field.Id == "workplace"))
                 data[field.Id] = words;
         }
-        return JsonSerializer.SerializeToElement(data);
+        return data;
     }
 }

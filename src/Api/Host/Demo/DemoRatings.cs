@@ -17,10 +17,15 @@ internal static class DemoRatings
         (100, "not-completed"),
     ];
 
-    public static IEnumerable<(MemberRecord Member, RegisterRecord Record)> Of(IEnumerable<MemberRow> members) =>
+    public static int LastYear => DemoProvince.Start.Year - 1;
+
+    public static IEnumerable<(MemberRecord Member, RegisterRecord Record)> Of(
+        IEnumerable<MemberRow> members,
+        int years = Years
+    ) =>
         from row in members
         where row.Record.State == MemberStates.Official && row.Record.JoinDate is not null
-        from year in Enumerable.Range(DemoProvince.Start.Year - Years, Years)
+        from year in Enumerable.Range(DemoProvince.Start.Year - years, years)
         where row.Record.JoinDate < new DateOnly(year, 7, 1)
         select (row.Record, Rating(row.Person.Value, year));
 

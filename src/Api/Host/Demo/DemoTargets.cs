@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Rules;
@@ -12,11 +13,15 @@ internal sealed class DemoTargets(
     MemberBookCache members,
     ReferenceDataCache register,
     IDatabase database,
-    CaseClock clock
+    CaseClock clock,
+    DemoMode demo
 )
 {
     private const int PercentOfMembers = 8;
-    private const string Source = "Nghị quyết mẫu về nhiệm vụ năm";
+
+    /// <summary>The register of the whole province admitted about so many last year.</summary>
+    private const int PercentInWholeProvince = 3;
+    public const string Source = "Nghị quyết mẫu về nhiệm vụ năm";
 
     public async Task SetAsync(CancellationToken cancel)
     {
@@ -25,11 +30,12 @@ internal sealed class DemoTargets(
         var year = FigurePeriod.Year(day.Year);
         var secretary = tree.Holders(Roles.CommitteeSecretary, tree.Root, day)[0].Person;
         var cells = (await members.CurrentAsync(cancel)).In(year).Cells;
+        var percent = demo.Full ? PercentInWholeProvince : PercentOfMembers;
         var entries =
             from cell in cells
             from committee in tree.AncestorsAt(cell.Cell, day)
             group cell.Members by committee into sizes
-            let target = Math.Max(1, sizes.Sum() * PercentOfMembers / 100)
+            let target = Math.Max(1, sizes.Sum() * percent / 100)
             select FigureEntryStore.Adding(
                 sizes.Key,
                 new(FigureEntry.Target, Figure.Admitted, year, target, Source),

@@ -14,6 +14,11 @@ internal static class DemoWords
         "Ủy ban nhân dân xã Mẫu 01",
     ];
 
+    public const string Hall = "Nhà văn hóa thôn";
+
+    private const string SittingTopics =
+        "Kế hoạch công tác quý I\nChăm lo Tết cho hộ khó khăn\nKết quả sinh hoạt chi bộ tháng 12";
+
     private static readonly string[] Topics =
     [
         "Chuyển đổi số trong sinh hoạt chi bộ",
@@ -44,16 +49,25 @@ internal static class DemoWords
             {
                 "residence" => $"Thôn {1 + (DemoTree.Mixed(@case.Organisation.Value) % 14)}, xã Mẫu 01",
                 "workplace" => One(Workplaces, @case),
-                "place" => "Nhà văn hóa thôn",
+                "place" when @case.Organisation != DemoProvince.Commune => Hall,
                 "certificateNo" => $"{10 + (DemoTree.Mixed(@case.Subject.Name[^1]) % 80)}/GCN",
                 "topic" => One(Topics, @case),
-                "conclusion" when @case.Subject.Kind == Subject.OrganisationKind => One(Conclusions, @case),
+                "conclusion" when @case.Subject.Kind == Subject.OrganisationKind => Conclusion(@case),
                 "conclusion" => "Lý lịch rõ ràng; các nơi thẩm tra đều xác nhận đúng như đã khai.",
                 "cellComment" or "comment" => One(Comments, @case),
                 "report" => "Hồ sơ đủ, đúng trình tự; đề nghị xét kết nạp.",
                 "direction" => "Chi bộ tiếp tục giúp đỡ, họp xét lại khi đủ điều kiện.",
+                "termName" => "2025–2030",
+                "time" => "8 giờ",
+                "agenda" when @case.Organisation == DemoProvince.Commune => SittingTopics,
+                "agenda" => "Tổng kết nhiệm kỳ; phương hướng nhiệm kỳ mới; bầu chi ủy, bí thư, phó bí thư.",
+                "summary" => "Bỏ sinh hoạt chi bộ hai kỳ không có lý do; không thực hiện việc được phân công.",
+                _ when @case.Procedure == DemoStory.Discipline && field.Type == FieldType.LongText =>
+                    "Đồng chí nhận khuyết điểm và hứa sửa chữa.",
                 _ => null,
             };
+
+    public static string Conclusion(CaseState meeting) => One(Conclusions, meeting);
 
     private static string One(string[] words, CaseState @case) =>
         words[DemoTree.Mixed(@case.Subject.Name.Sum(letter => letter)) % words.Length];

@@ -11,6 +11,15 @@ namespace Procedures.Api.Storage.Cases;
 /// <param name="Person">null: it is about its organisation</param>
 public readonly record struct OpenCaseNumber(PersonId? Person, OrganisationId Organisation, string Number);
 
+/// <param name="RunningVersion">null: it does not run</param>
+public sealed record KnownCase(
+    string Procedure,
+    OrganisationId Organisation,
+    string Name,
+    CaseId Id,
+    int? RunningVersion
+);
+
 /// <summary>Small questions about open cases, which commands ask before they change something.</summary>
 public sealed class OpenCaseStore(IDatabase database)
 {
@@ -32,7 +41,17 @@ public sealed class OpenCaseStore(IDatabase database)
         Str
     );
     private static readonly Statement Every = new(
-        $"select subject_name, id, case when status = 'running' then version end from {CaseRows.ForSystem}"
+        $"select procedure, organisation, subject_name, id, case when status = 'running' then version end from {CaseRows.ForSystem}"
+    );
+    private static readonly Statement RunningOfPeriod = new(
+        $"select id from {CaseRows.ForSystem} where procedure = $1 and period = $2 and status = 'running' order by number",
+        Str,
+        Str
+    );
+    private static readonly Statement RunningAt = new(
+        $"select id from {CaseRows.ForSystem} where organisation = $1 and procedure = $2 and status = 'running' order by number",
+        Int,
+        Str
     );
 
     /// <summary>Need-to-know cases are not among them.</summary>
@@ -60,8 +79,20 @@ public sealed class OpenCaseStore(IDatabase database)
         database.ListAsync(SubCasesAbout.With(person), row => row.Case(0), cancel);
 
     /// <summary>Every case, with its version while it runs. For the demo, which plays the officials.</summary>
-    public Task<List<(string Subject, CaseId Id, int? RunningVersion)>> EveryAsync(CancellationToken cancel) =>
-        database.ListAsync(Every.With(), row => (row.Text(0), row.Case(1), row.IntOrNull(2)), cancel);
+    public Task<List<KnownCase>> EveryAsync(CancellationToken cancel) =>
+        database.ListAsync(
+            Every.With(),
+            row => new KnownCase(row.Text(0), row.Organisation(1), row.Text(2), row.Case(3), row.IntOrNull(4)),
+            cancel
+        );
+
+    /// <summary>The running cases of a procedure in one organisation, also secret ones. For the demo's start page.</summary>
+    public Task<List<CaseId>> RunningAtAsync(string procedure, OrganisationId organisation) =>
+        database.ListAsync(RunningAt.With(organisation, procedure), row => row.Case(0));
+
+    /// <summary>The running cases of a procedure for one period. For the demo, which plays the officials.</summary>
+    public Task<List<CaseId>> RunningAsync(string procedure, string period) =>
+        database.ListAsync(RunningOfPeriod.With(procedure, period), row => row.Case(0));
 
     /// <summary>The whole states of cases that were found here. For the system: nobody is shown them.</summary>
     public async Task<IReadOnlyDictionary<CaseId, CaseState>> StatesAsync(

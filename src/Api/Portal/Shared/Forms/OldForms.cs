@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Components.Endpoints;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Portal.Demo;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Portal.Shared.Lists;
 
@@ -16,7 +17,7 @@ public static class OldForms
                 if (http.Features.Get<IAntiforgeryValidationFeature>() is not { IsValid: false })
                     return next(http);
                 var path = http.Request.Path.Value;
-                if (path is "/sign-in" or "/sign-in/link" or "/sign-out" && IsOurs(http.Request))
+                if (path is "/sign-in" or "/sign-in/link" or "/sign-out" or DemoForms.Enter && IsOurs(http.Request))
                 {
                     http.Features.Set<IAntiforgeryValidationFeature>(new Taken());
                     return next(http);

@@ -1,20 +1,12 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Portal.Shared.Frame;
 
-/// <summary>What the frame of every page shows: whose page it is, through which posts, and the demo's day.</summary>
-public sealed record FrameView(
-    string Organisation,
-    string Name,
-    IReadOnlyList<string> Posts,
-    ViewerMenu Menu,
-    bool Demo,
-    DateOnly Today
-);
+/// <summary>What the frame of every page shows: whose page it is, and through which posts.</summary>
+public sealed record FrameView(string Organisation, string Name, IReadOnlyList<string> Posts, ViewerMenu Menu);
 
-internal sealed class FrameQueries(Views views, DemoMode demo, CaseClock clock)
+internal sealed class FrameQueries(Views views)
 {
     public FrameView Of(Viewer viewer, Language language)
     {
@@ -31,9 +23,7 @@ internal sealed class FrameQueries(Views views, DemoMode demo, CaseClock clock)
             highest ?? context.Organisations.NameOf(context.Organisations.Root, language == Language.English),
             viewer.Name,
             posts,
-            ViewerMenu.Of(viewer, context.Organisations),
-            demo.On && clock.IsMovable,
-            viewer.Today
+            ViewerMenu.Of(viewer, context.Organisations)
         );
     }
 }

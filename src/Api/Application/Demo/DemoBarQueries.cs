@@ -1,0 +1,46 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Storage.Cases;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Demo;
+
+/// <summary>For whom a case waits, as the demo bar says it.</summary>
+public enum DemoWait
+{
+    Viewer,
+    Colleague,
+
+    /// <summary>The viewer may not know the step, so the bar names nobody.</summary>
+    Circle,
+    LaterDay,
+    Ended,
+}
+
+public sealed record DemoBarView(CaseId Case, DemoWait Wait, DemoSeat? Seat = null);
+
+/// <summary>Tells a visitor of the demo who acts next in a case. It names only work that he may see.</summary>
+public sealed class DemoBarQueries(CaseStore cases, OpenCaseStore wholeCases, DemoSeats seats)
+{
+    /// <param name="isFollowed">the demo has signed the viewer in for this case, so he may go on where he sees no work</param>
+    /// <returns>null: there is nothing to tell this viewer</returns>
+    public async Task<DemoBarView?> OfAsync(Viewer viewer, CaseId id, bool isFollowed, Language language)
+    {
+        var seen = (await cases.StatesAsync(viewer.ForReads(), [id])).GetValueOrDefault(id);
+        if (seen is not null && await VisibleAsync(viewer, seen, language) is { } visible)
+            return visible;
+        if (!isFollowed || (await wholeCases.StatesAsync([id])).GetValueOrDefault(id) is not { } whole)
+            return null;
+        if (await seats.OfNextWorkAsync(whole, language) is var (_, seat))
+            return new(id, DemoWait.Circle, seat);
+        return seen is { Status: CaseStatus.Running } ? new(id, DemoWait.LaterDay) : null;
+    }
+
+    private async Task<DemoBarView?> VisibleAsync(Viewer viewer, CaseState seen, Language language)
+    {
+        if (seen.IsClosed)
+            return new(seen.Id, DemoWait.Ended);
+        if (await seats.OfNextWorkAsync(seen, language, preferred: viewer.Person) is not var (_, seat))
+            return null;
+        return new(seen.Id, seat.UserName == viewer.UserName ? DemoWait.Viewer : DemoWait.Colleague, seat);
+    }
+}

@@ -1,0 +1,28 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Application.Demo;
+
+/// <summary>Lets a visitor of the demo watch a reminder fire.</summary>
+public sealed class DemoClock(CaseClock clock, IClockAdvance advance, Outbox outbox, OutboxPreview preview, Views views)
+{
+    /// <summary>How far the door of the start page moves the clock.</summary>
+    public const int Days = 3;
+
+    public bool IsMovable => clock.IsMovable;
+
+    public Task<ClockRun> MoveOnAsync() => advance.MoveToAsync(clock.Now + TimeSpan.FromDays(Days));
+
+    /// <summary>The page of the newest reminder that is not restricted. Null: there is none to read.</summary>
+    public async Task<string?> NewestReminderAsync()
+    {
+        var reader = views.ProvinceReader() with { Administrator = true };
+        var reminders = new OutboxSearch(Receiver: null, MailKinds.Reminder, Day: null);
+        var listing = await outbox.ListAsync(reader.ForReads(), state: null, cursor: null, search: reminders);
+        return preview.IsOpen && listing.Items is [var newest, ..] ? $"/administration/outbox/{newest.Id}" : null;
+    }
+}

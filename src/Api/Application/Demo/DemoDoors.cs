@@ -1,0 +1,112 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Rules;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Demo;
+
+/// <summary>The buttons of the demo's start page. The first four open a waiting case.</summary>
+public enum DemoDoor
+{
+    Admission,
+    Congress,
+    Rating,
+    Discipline,
+    Designer,
+    Leader,
+    Brief,
+    Clock,
+    Reminder,
+}
+
+/// <summary>Says which case a door opens. The demo's data registers one for each of the first four doors.</summary>
+/// <param name="Subject">null: any case of the procedure in the cell</param>
+public sealed record DemoShowcase(DemoDoor Door, string Procedure, OrganisationId Cell, string? Subject = null);
+
+/// <summary>What waits behind a door now.</summary>
+/// <param name="Seat">null: nobody has an account to go on with</param>
+public sealed record DemoDoorView(DemoDoor Door, DemoSeat? Seat)
+{
+    /// <summary>Null: no case waits, so the door leads to a new one.</summary>
+    public string? Step { get; init; }
+
+    public IReadOnlyList<string> Phases { get; init; } = [];
+
+    /// <summary>The index of the phase in which the case waits.</summary>
+    public int CurrentPhase { get; init; }
+}
+
+/// <summary>Finds the person and the page behind each door of the demo's start page.</summary>
+public sealed class DemoDoors(
+    IEnumerable<DemoShowcase> showcases,
+    DemoSeats seats,
+    OpenCaseStore cases,
+    ReferenceDataCache referenceData,
+    Views views
+)
+{
+    public async Task<IReadOnlyList<DemoDoorView>> CasesAsync(Language language)
+    {
+        var doors = new List<DemoDoorView>();
+        foreach (var showcase in showcases)
+            doors.Add(await ViewAsync(showcase, language));
+        return doors;
+    }
+
+    public async Task<DemoSeat?> SeatAsync(DemoDoor door, Language language)
+    {
+        if (showcases.FirstOrDefault(showcase => showcase.Door == door) is { } behind)
+            return (await ViewAsync(behind, language)).Seat;
+        return await (
+            door switch
+            {
+                DemoDoor.Leader => AtProvinceAsync(Roles.CommitteeSecretary, "/"),
+                DemoDoor.Brief => AtProvinceAsync(Roles.CommitteeSecretary, "/brief"),
+                DemoDoor.Designer => AtProvinceAsync(Roles.Administrator, $"/designer/{showcases.First().Procedure}"),
+                _ => AtProvinceAsync(Roles.Administrator, "/administration/outbox"),
+            }
+        );
+
+        Task<DemoSeat?> AtProvinceAsync(string role, string address) =>
+            seats.OfPostAsync(role, referenceData.Current.Directory.Root, address, language);
+    }
+
+    private async Task<DemoDoorView> ViewAsync(DemoShowcase showcase, Language language)
+    {
+        var running = await cases.RunningAtAsync(showcase.Procedure, showcase.Cell);
+        var states = await cases.StatesAsync(running);
+        var ownFirst = running
+            .Select(id => states[id])
+            .OrderByDescending(state => state.Subject.Name == showcase.Subject);
+        foreach (var state in ownFirst)
+            if (await seats.OfNextWorkAsync(state, language) is var (item, seat))
+                return Waiting(showcase.Door, state, item, seat, language);
+        return new(showcase.Door, await StarterAsync(showcase, language));
+    }
+
+    private DemoDoorView Waiting(DemoDoor door, CaseState state, WorkItem item, DemoSeat seat, Language language)
+    {
+        var definition = views.Definition(state);
+        var phases = definition.Layout.Phases;
+        var current = phases.FirstOrDefault(phase => phase.Steps.Any(step => step.Id == item.Step));
+        return new(door, seat)
+        {
+            Step = definition[item.Step].Label.In(language),
+            Phases = [.. phases.Select(phase => phase.Name.In(language))],
+            CurrentPhase = (current?.Number ?? 1) - 1,
+        };
+    }
+
+    /// <summary>A procedure that is switched off leads to the administrator, who can switch it on.</summary>
+    private Task<DemoSeat?> StarterAsync(DemoShowcase showcase, Language language)
+    {
+        var current = referenceData.Current;
+        var directory = current.Directory;
+        if (current.Definitions.Latest(showcase.Procedure) is not { Start.Who: [{ Role: { } role } who, ..] })
+            return seats.OfPostAsync(Roles.Administrator, directory.Root, "/administration/switches", language);
+        var place = directory.Place(who.Of!, DemoScene.MainCell, seats.Today) ?? DemoScene.MainCell;
+        return seats.OfPostAsync(role, place, $"/cases/start/{showcase.Procedure}", language);
+    }
+}

@@ -1,0 +1,65 @@
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Demo;
+
+/// <summary>An account in which a visitor of the demo goes on, and the page on which he lands.</summary>
+/// <param name="Post">as a sentence names it: "cell secretary"</param>
+public sealed record DemoSeat(string UserName, string Name, string Post, string Address)
+{
+    /// <summary>The case that the demo bar follows from here on.</summary>
+    public CaseId? Case { get; init; }
+}
+
+/// <summary>Finds the account of whoever holds a post or a piece of work.</summary>
+public sealed class DemoSeats(AccountStore accounts, ReferenceDataCache referenceData, CaseClock clock)
+{
+    internal DateOnly Today => clock.Today;
+
+    internal async Task<DemoSeat?> OfPostAsync(string role, OrganisationId place, string address, Language language)
+    {
+        foreach (var holder in referenceData.Current.Directory.Holders(role, place, Today))
+            if (await accounts.OfAsync(holder.Person) is { Enabled: true } account)
+                return new(account.UserName, account.Name, PostWords(role, language), address);
+        return null;
+    }
+
+    /// <summary>The oldest open work of a case whose holder has an account. The preferred person's own work comes first.</summary>
+    internal async Task<(WorkItem Item, DemoSeat Seat)?> OfNextWorkAsync(
+        CaseState state,
+        Language language,
+        PersonId? preferred = null
+    )
+    {
+        var holders =
+            from item in state.WorkItems.Values
+            from assignee in item.Assignees
+            where item.ClaimedBy is null || item.ClaimedBy == assignee.Person
+            orderby assignee.Person == preferred descending, item.Id, RankOf(assignee, item, state)
+            select (item, assignee);
+        foreach (var (item, assignee) in holders)
+        {
+            if (await accounts.OfAsync(assignee.Person) is not { Enabled: true } account)
+                continue;
+            var post = PostWords(assignee.Role, language);
+            return (item, new(account.UserName, account.Name, post, AddressOf(state, item)) { Case = state.Id });
+        }
+        return null;
+    }
+
+    /// <summary>The post that the drawing names first usually does the step.</summary>
+    private int RankOf(Assignee assignee, WorkItem item, CaseState state)
+    {
+        var step = referenceData.Current.Definitions.Find(state.DefinitionVersion)!.Step(item.Step);
+        return step.Who.TakeWhile(who => who.Role != assignee.Role).Count();
+    }
+
+    private static string AddressOf(CaseState state, WorkItem item) =>
+        item.Together is { } row ? $"/work/sheets/{row.Key}" : $"/work-items/{new WorkItemKey(state.Id, item.Id)}";
+
+    private string PostWords(string role, Language language) =>
+        referenceData.Current.Directory.Roles.NameOfHolder(role, language == Language.English).ToLowerInvariant();
+}

@@ -1,0 +1,39 @@
+using Procedures.Organisations;
+
+namespace Procedures.Api.Host.Demo;
+
+/// <summary>How last year went in the whole province: most communes did their work, and a few are weak.</summary>
+internal static class DemoLastYear
+{
+    /// <summary>The second part of their codes. Each has cells that do not meet.</summary>
+    private static readonly string[] WeakCommunes = ["018", "037", "052", "085", "103"];
+
+    /// <summary>The ceremonies after this day take place in the first days of the new year instead.</summary>
+    private static readonly DateOnly LastCeremony = new(DemoRatings.LastYear, 12, 25);
+
+    /// <summary>The register knows the whole last year, and the new year has its first admissions.</summary>
+    public static IEnumerable<MemberRow> Members(DemoProvince province)
+    {
+        var lastOfSmallProvince = DemoProvince.Small().MemberCount;
+        var yearBegins = new DateOnly(DemoRatings.LastYear, 1, 1);
+        foreach (var row in province.Members())
+        {
+            var record = row.Record;
+            if (record.JoinDate > LastCeremony && row.Person.Value > lastOfSmallProvince)
+            {
+                var ceremony = DemoProvince.Start.AddDays(-1 - row.Person.Value % 3);
+                record = record with { JoinDate = ceremony, ProbationEnd = ceremony.AddYears(1) };
+            }
+            var from = record.JoinDate >= yearBegins ? record.JoinDate.Value : yearBegins;
+            yield return new(record, from, null, Instant.StartOf(from), row.Cause);
+        }
+    }
+
+    /// <summary>In a weak commune every third cell has stopped meeting. Elsewhere one cell in a thousand misses a month.</summary>
+    public static bool Meets(Organisation cell, int month)
+    {
+        if (WeakCommunes.Contains(cell.Code.Split('.')[1]))
+            return cell.Id.Value % 3 != 0;
+        return DemoTree.Mixed(cell.Id.Value) % 1_000 != month;
+    }
+}

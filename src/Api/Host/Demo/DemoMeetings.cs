@@ -1,0 +1,92 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Setup;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Demo;
+
+/// <summary>The monthly meetings of the whole province before the demo's first day. The engine opens and records them in blocks.</summary>
+internal sealed class DemoMeetings(
+    PeriodOpenings openings,
+    OpenCaseStore cases,
+    CaseRunner runner,
+    ReferenceDataCache referenceData,
+    CaseClock clock,
+    DemoHand hand
+)
+{
+    private const string Procedure = "cell-meeting";
+    private const int MeetingDay = 3;
+    private const int Block = 250;
+
+    /// <summary>Each month adds about eight seconds to the first start.</summary>
+    private const int EarlierMonths = 2;
+
+    private static readonly ImmutableSortedDictionary<string, DossierTick> NoPapers = ImmutableSortedDictionary<
+        string,
+        DossierTick
+    >.Empty;
+
+    public async Task HoldAsync(CancellationToken cancel)
+    {
+        var first = clock.FirstDay;
+        var latest = new DateOnly(first.Year, first.Month, MeetingDay);
+        for (var day = latest.AddMonths(-EarlierMonths); day < first; day = day.AddMonths(1))
+        {
+            Console.WriteLine($"  Sinh hoạt chi bộ / cell meetings {day:MM/yyyy}");
+            clock.LiveAt(Instant.StartOf(day) + DemoPast.Evening);
+            var definition = referenceData.Current.Definitions.Latest(Procedure)!;
+            await openings.RunAsync(definition, new Rollout(day), clock.Now, cancel);
+            var running = await cases.RunningAsync(Procedure, $"{day:yyyy-MM}");
+            foreach (var block in running.Chunk(Block))
+                await RecordAsync(block, day, cancel);
+        }
+    }
+
+    private async Task RecordAsync(CaseId[] block, DateOnly day, CancellationToken cancel)
+    {
+        var directory = referenceData.Current.Directory;
+        var commands =
+            from state in (await cases.StatesAsync(block, cancel)).Values
+            where !HasNoMeeting(state.Organisation) && DemoLastYear.Meets(directory.Get(state.Organisation), day.Month)
+            from item in state.WorkItems.Values
+            select (state.Id, (Command)Held(state, item, day));
+        var results = await runner.HandleManyAsync([.. commands], cancel);
+        hand.Report(results.OfType<RunResult.Refused>().FirstOrDefault()?.Refusal, $"A meeting of {day:MM/yyyy}");
+    }
+
+    /// <summary>The tiny cell has too few members. The main cell's last meeting is left for a visitor to record.</summary>
+    private bool HasNoMeeting(OrganisationId cell) =>
+        cell == DemoProvince.TinyCell || (cell == DemoProvince.MainCell && clock.Today.AddMonths(1) >= clock.FirstDay);
+
+    private CompleteWorkItem Held(CaseState state, WorkItem item, DateOnly day)
+    {
+        var secretary = item.Assignees[0];
+        // a substitute from another cell types the minutes, but the cell's own officers lead its meeting
+        var chair = referenceData
+            .Current.Directory.PostAt(state.Organisation, Roles.CellSecretary, day)
+            .First()
+            .Person.Value;
+        var minutes = new
+        {
+            meetingDate = day,
+            place = DemoWords.Hall,
+            chair,
+            minutesTaker = chair + 1,
+            rest = "present",
+            length = "90",
+            way = "in-person",
+            conclusion = DemoWords.Conclusion(state),
+        };
+        var data = JsonSerializer.SerializeToElement(minutes);
+        return new CompleteWorkItem(item.Id, item.Version, null, data, NoPapers, null, null)
+        {
+            By = new(secretary.Person, secretary.Name, secretary.Role, secretary.Organisation),
+        };
+    }
+}

@@ -1,0 +1,127 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Demo;
+
+/// <summary>One working day of the demo's officials: they open the cases of the day and do their steps, each at his own pace.</summary>
+internal sealed class DemoOfficials(
+    OpenCaseStore cases,
+    CaseClock clock,
+    ReferenceDataCache referenceData,
+    Views views,
+    DemoHand hand,
+    DemoStories stories,
+    DemoEvents events,
+    DemoMode demo
+)
+{
+    // so many working days before the first, the province begins a campaign that is still running then
+    private const int CampaignOpened = 12;
+    private const string CampaignProcedure = "dissemination";
+
+    // days that a step takes whoever has it; one in seven is slow
+    private static readonly int[] Pace = [1, 1, 2, 1, 3, 2, 6];
+
+    // a recognition is prepared in the three months before its day
+    private const int Slowly = 4;
+
+    /// <summary>The year's quarters are over when these cases open, so their holders do not take their time.</summary>
+    private const string CatchingUp = "leader-rating";
+
+    private readonly HashSet<(CaseId, int)> refused = [];
+    private readonly Dictionary<CaseId, CaseState> stood = [];
+
+    public async Task WorkAsync(DateOnly day, CancellationToken cancel)
+    {
+        var first = clock.FirstDay;
+        var before = referenceData.Current.Calendars.Province.WorkingDaysBetween(day, first);
+        await events.HappenAsync(before, first);
+        var known = await cases.EveryAsync(cancel);
+        var open = await RoutineAsync(known, cancel);
+        var names = known.Select(@case => @case.Name).ToHashSet();
+        foreach (
+            var admission in DemoCase.All.Where(drawn => drawn.Opened >= before && !names.Contains(drawn.Applicant))
+        )
+            await hand.OpenAsync(Roles.CellSecretary, admission.Request(first));
+        // in the whole province this campaign would have 5,346 cases
+        if (before == CampaignOpened && !demo.Full && open.All(@case => @case.Procedure != CampaignProcedure))
+            await hand.OpenAsync(
+                Roles.PropagandaOfficer,
+                new(CampaignProcedure, DemoProvince.Province.Value, null, null)
+            );
+        foreach (var @case in open.OrderBy(@case => @case.Number, StringComparer.Ordinal))
+        {
+            var story = DemoCase.All.FirstOrDefault(admission => admission.Applicant == @case.Subject.Name);
+            foreach (var item in @case.WorkItems.Values.Where(item => IsDone(@case, item, story, day, before)))
+                if (await DoAsync(@case, item, story, day))
+                    break;
+        }
+        await stories.PlayAsync(before, known, cancel);
+    }
+
+    /// <summary>A hearing and its vote belong to one meeting, so the story that waits for that vote goes on until the first morning.</summary>
+    public async Task BeginFirstDayAsync(CancellationToken cancel) =>
+        await stories.PlayAsync(before: 0, await cases.EveryAsync(cancel), cancel);
+
+    /// <summary>The running cases that belong to no story. Most stand as they did the day before, and are not read again.</summary>
+    private async Task<CaseState[]> RoutineAsync(IEnumerable<KnownCase> known, CancellationToken cancel)
+    {
+        var running = known
+            .Where(@case =>
+                @case.RunningVersion is not null && DemoStory.Of(@case.Procedure, @case.Organisation) is null
+            )
+            .ToArray();
+        var moved = running.Where(@case => stood.GetValueOrDefault(@case.Id)?.Version != @case.RunningVersion);
+        foreach (var (id, state) in await cases.StatesAsync(moved.Select(@case => @case.Id), cancel))
+            stood[id] = state;
+        return [.. running.Select(@case => stood[@case.Id])];
+    }
+
+    /// <summary>Whether whoever has the item does it on this day.</summary>
+    private bool IsDone(CaseState @case, WorkItem item, DemoCase? story, DateOnly day, int before)
+    {
+        if (item.Assignees.IsEmpty || refused.Contains((@case.Id, item.Id)))
+            return false;
+        if (@case.Procedure == CampaignProcedure)
+            return item.OpenedOn < day && views.Definition(@case)[item.Step].Campaign is null;
+        // what ends by itself needs nobody
+        if (@case.Deadlines.Values.Any(own => own.WorkItem == item.Id && own.Reminder == Deadline.ByItself))
+            return false;
+        // nobody tells of a meeting before its day
+        if (item.Deadline is { } deadline && @case.Deadlines[deadline].Start > day)
+            return false;
+        var pace = Pace[
+            DemoTree.Mixed(
+                (31 * (story?.Number ?? @case.Subject.Person?.Value ?? @case.Organisation.Value))
+                    + item.Step.Sum(letter => letter)
+            ) % Pace.Length
+        ];
+        var takesTime = story is null && @case.Procedure != CatchingUp;
+        if (day.DayNumber - item.OpenedOn.DayNumber < (takesTime ? Slowly * pace : pace))
+            return false;
+        if (story is null)
+            return true;
+        if (story.WaitsAt(item.Step, @case))
+            return false;
+        return before <= story.Since || !story.LeadsThere(item.Step, @case, views.Definition(@case));
+    }
+
+    /// <returns>whether it was turned another way, which may have closed what else was open</returns>
+    private async Task<bool> DoAsync(CaseState @case, WorkItem item, DemoCase? story, DateOnly day)
+    {
+        // work is spread over the day
+        var later = clock.Now + TimeSpan.FromMinutes(7 + (DemoTree.Mixed(item.Id + @case.Version) % 16));
+        if (later < Instant.StartOf(day) + DemoPast.Evening)
+            clock.LiveAt(later);
+        var turn =
+            story?.Turn is { } drawn && drawn.Step == item.Step && !@case.Visits.ContainsKey(item.Step) ? drawn : null;
+        if (!await hand.DoAsync(@case, item, turn))
+            refused.Add((@case.Id, item.Id));
+        return turn is not null;
+    }
+}

@@ -1,0 +1,110 @@
+using System.Text.Json.Nodes;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Setup;
+using Procedures.Api.Application.Sittings;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Host.Demo;
+
+/// <summary>Plays one working day of every <see cref="DemoStory"/>.</summary>
+internal sealed class DemoStories(
+    OpenCaseStore cases,
+    ReferenceDataCache referenceData,
+    CaseClock clock,
+    Views views,
+    DemoHand hand,
+    SwitchCommands switches,
+    SittingQueries sittings
+)
+{
+    private const string SwitchOrder = "12-QĐ/TU";
+
+    /// <param name="before">working days until the demo's first</param>
+    public async Task PlayAsync(int before, IReadOnlyList<KnownCase> known, CancellationToken cancel)
+    {
+        foreach (var story in DemoStory.All.Where(story => story.Opened >= before))
+        {
+            var own = known.Where(@case => DemoStory.Of(@case.Procedure, @case.Organisation) == story).ToArray();
+            if (own.Length > 0 && story.Opened > before && own.All(@case => @case.RunningVersion is null))
+                continue;
+            if (story.Opened == before || own.Length == 0)
+                await OpenAsync(story, own);
+            foreach (var id in await cases.RunningAtAsync(story.Procedure, story.Organisation))
+                await CarryAsync(story, id, before, cancel);
+        }
+    }
+
+    private async Task OpenAsync(DemoStory story, KnownCase[] opened)
+    {
+        if (referenceData.Current.Definitions.Latest(story.Procedure) is null)
+        {
+            var administrator = ActingUser.Of(hand.Holder(Roles.Administrator, DemoProvince.Province));
+            hand.Report(
+                await switches.SwitchOnAsync(administrator, [story.Procedure], SwitchOrder, clock.Today),
+                story.Procedure
+            );
+        }
+        // a host that was stopped on this day has opened the first of them
+        foreach (var subject in SubjectsOf(story).Skip(opened.Length))
+            await hand.OpenAsync(story.Opener, new(story.Procedure, story.Organisation.Value, subject, null));
+    }
+
+    private static IEnumerable<SubjectRequest?> SubjectsOf(DemoStory story)
+    {
+        if (story.About == DemoAbout.Organisation)
+            return [null];
+        var members =
+            from row in DemoProvince.Small().Members()
+            where row.Cell == story.Organisation && row.Record.State == MemberStates.Official
+            select new SubjectRequest(Subject.Member, row.Person.Value, null, null);
+        return story.About == DemoAbout.OneMember ? members.TakeLast(1) : members;
+    }
+
+    private async Task CarryAsync(DemoStory story, CaseId id, int before, CancellationToken cancel)
+    {
+        while (true)
+        {
+            var state = (await cases.StatesAsync([id], cancel))[id];
+            if (state.WorkItems.Values.FirstOrDefault(item => IsDue(story, state, item, before)) is not { } due)
+                return;
+            if (!await hand.DoAsync(state, due, turn: null, await AnswersAsync(story, state, due)))
+                return;
+        }
+    }
+
+    /// <summary>A step takes a day. The first step, a confirmation and a ballot follow at once.</summary>
+    private bool IsDue(DemoStory story, CaseState state, WorkItem item, int before)
+    {
+        if (story.Waits == (item.Step, item.Part))
+            return false;
+        var step = views.Definition(state).Step(item.Step);
+        var isHeld = step is Hearing || (step is Meeting && item.Part != Meeting.Convene);
+        if (isHeld && before > story.Meets)
+            return false;
+        return item.OpenedOn < clock.Today
+            || state.Visits.IsEmpty
+            || item.Pending is not null
+            || step is Election or GradedVote;
+    }
+
+    /// <summary>The day of the meeting, and on an agenda every vote that waits for the committee.</summary>
+    private async Task<JsonObject> AnswersAsync(DemoStory story, CaseState state, WorkItem item)
+    {
+        var answers = new JsonObject();
+        if (story is not { About: DemoAbout.Organisation, Meets: { } meets } || !state.Visits.IsEmpty)
+            return answers;
+        answers["plannedOn"] = $"{referenceData.Current.Calendars.Province.AddWorkingDays(clock.FirstDay, -meets):O}";
+        var keeper = hand.Viewer(item.Assignees[0].Person);
+        if (await sittings.WaitingAsync(keeper, state.Id, Language.Vietnamese) is { } waiting)
+            answers[SittingFields.Items] = new JsonArray([
+                .. waiting.Items.Select(vote => new JsonObject { [SittingFields.Item] = $"{vote.Id}" }),
+            ]);
+        return answers;
+    }
+}

@@ -1,0 +1,80 @@
+using Procedures.Api.Application.Demo;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Host.Demo;
+
+/// <summary>Whom the cases of a story are about.</summary>
+internal enum DemoAbout
+{
+    Organisation,
+    EveryMember,
+
+    /// <summary>The last official member of the cell. He holds no post.</summary>
+    OneMember,
+}
+
+/// <summary>
+/// A congress, a rating, a discipline case or a sitting that a lived-in demo begins with. None is in the main cell, so a visitor can begin his own there.
+/// Days are working days before the demo's first day.
+/// </summary>
+/// <param name="Opener">the post that opens its cases</param>
+internal sealed record DemoStory(string Procedure, OrganisationId Organisation, string Opener, int Opened)
+{
+    private const string Congress = "branch-congress";
+    private const string Rating = "member-rating";
+    public const string Discipline = "member-discipline";
+
+    private static readonly OrganisationId VotingCell = new(21);
+    private static readonly OrganisationId RatingCell = new(18);
+    private static readonly OrganisationId JudgingCell = new(16);
+
+    public DemoAbout About { get; init; }
+
+    /// <summary>The day of its meeting or hearing. A negative one is still to come.</summary>
+    public int? Meets { get; init; }
+
+    /// <summary>The step and its part at which it waits on the first day. Null: it goes as far as the days allow.</summary>
+    public (string Step, string? Part)? Waits { get; init; }
+
+    public static IReadOnlyList<DemoStory> All { get; } =
+    [
+        new(Congress, new(35), Roles.OrganisationOfficer, Opened: 52) { Meets = 20 },
+        new(Congress, VotingCell, Roles.OrganisationOfficer, Opened: 35)
+        {
+            Meets = 1,
+            Waits = ("elect-committee", Steps.Election.Ballot),
+        },
+        new(Rating, DemoProvince.CellOfEight, Roles.CellSecretary, Opened: 18) { About = DemoAbout.EveryMember },
+        new(Rating, RatingCell, Roles.CellSecretary, Opened: 4)
+        {
+            About = DemoAbout.EveryMember,
+            Waits = ("cell-vote", null),
+        },
+        new(Discipline, DemoProvince.DelegatedCell, Roles.CellSecretary, Opened: 30) { About = DemoAbout.OneMember },
+        new(Discipline, JudgingCell, Roles.CellSecretary, Opened: 6)
+        {
+            About = DemoAbout.OneMember,
+            Meets = 0,
+            Waits = ("cell-vote", null),
+        },
+        new("committee-sitting", DemoProvince.Commune, Roles.Clerk, Opened: 2) { Meets = -3 },
+    ];
+
+    /// <summary>The cases behind the doors of the start page.</summary>
+    public static IReadOnlyList<DemoShowcase> Showcases { get; } =
+    [
+        new(DemoDoor.Admission, DemoCase.Procedure, DemoCase.Shown.Cell, DemoCase.Shown.Applicant),
+        new(DemoDoor.Congress, Congress, VotingCell),
+        new(DemoDoor.Rating, Rating, RatingCell),
+        new(DemoDoor.Discipline, Discipline, JudgingCell),
+    ];
+
+    public static DemoStory? Of(string procedure, OrganisationId organisation) =>
+        All.FirstOrDefault(story => story.Procedure == procedure && story.Organisation == organisation);
+
+    /// <summary>Such a cell holds its first congress in the demo, so the register begins without one.</summary>
+    public static bool HoldsCongress(OrganisationId cell) => Of(Congress, cell) is not null;
+
+    /// <summary>Such a cell rates its members in the demo, so the register begins without their last rating.</summary>
+    public static bool Rates(OrganisationId cell) => Of(Rating, cell) is not null;
+}

@@ -1,0 +1,69 @@
+using Microsoft.AspNetCore.Mvc;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Demo;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+
+namespace Procedures.Api.Portal.Demo;
+
+/// <summary>The buttons that sign a visitor of the demo in as somebody. A real installation does not have these routes.</summary>
+public static class DemoForms
+{
+    public const string StartPage = "/demo";
+    public const string Enter = "/demo/enter";
+    public const string Continue = "/demo/continue";
+
+    internal static void MapDemoForms(this RouteGroupBuilder forms, DemoMode demo)
+    {
+        if (!demo.On)
+            return;
+        forms.MapPost(Enter, EnterAsync).AllowAnonymous();
+        forms.MapPost(Continue, ContinueAsync).RequireAuthorization(Policies.SignedIn);
+    }
+
+    private static async Task<IResult> EnterAsync(
+        HttpContext http,
+        [FromForm] DemoDoor door,
+        DemoDoors doors,
+        DemoClock clock
+    )
+    {
+        if (await doors.SeatAsync(door, http.Language()) is not { } seat)
+            return Results.LocalRedirect("/sign-in");
+        var address = door switch
+        {
+            DemoDoor.Clock when clock.IsMovable => ClockPage.AddressAfter(await clock.MoveOnAsync()),
+            DemoDoor.Reminder => await clock.NewestReminderAsync() ?? seat.Address,
+            _ => seat.Address,
+        };
+        return await SignInAsync(http, seat with { Address = address });
+    }
+
+    private static async Task<IResult> ContinueAsync(
+        HttpContext http,
+        [FromForm] Guid id,
+        Asking asking,
+        DemoBarQueries bars
+    )
+    {
+        var wanted = new CaseId(id);
+        var isFollowed = FollowedCase.Of(http, asking.Viewer) == wanted;
+        return await bars.OfAsync(asking.Viewer, wanted, isFollowed, asking.Language) is { Seat: { } seat }
+            ? await SignInAsync(http, seat)
+            : Results.LocalRedirect($"/cases/{wanted}");
+    }
+
+    /// <summary>It is an ordinary sign-in with the demo's password. An account with another password or a second factor asks for it.</summary>
+    private static async Task<IResult> SignInAsync(HttpContext http, DemoSeat seat)
+    {
+        var signIns = http.RequestServices.GetRequiredService<SignIns>();
+        if (
+            await signIns.CheckAsync(http, seat.UserName, DemoMode.Password, code: null) is not { Account: { } account }
+        )
+            return Results.LocalRedirect(Addresses.With("/sign-in", ("to", seat.Address)));
+        await http.RequestServices.GetRequiredService<BrowserSessions>().SignInAsync(http, account);
+        FollowedCase.Keep(http, seat);
+        return Results.LocalRedirect(seat.Address);
+    }
+}
