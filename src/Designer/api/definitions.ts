@@ -26,6 +26,8 @@ export interface Summary {
   readonly savedAt?: string;
   readonly savedBy?: string;
   readonly topic: string;
+  /** Empty where the drawing has no English words. */ readonly nameEn: string;
+  readonly descriptionEn: string;
 }
 
 /** What our host adds to Elsa's answer for its own use is not part of the drawing. */

@@ -51,6 +51,8 @@ export function ProceduresPage() {
         setItems(
           all.map((each) => ({
             ...each,
+            name: t(each.name, each.nameEn || each.name),
+            description: t(each.description ?? '', each.descriptionEn || (each.description ?? '')),
             published: live.get(each.definitionId),
             running: undefined,
             off: off.has(each.definitionId),

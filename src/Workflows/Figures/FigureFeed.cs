@@ -5,7 +5,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Figures;
 
-/// <summary>Which figure the cases of a procedure feed: <c>"feeds"</c> in a drawing. See docs/officials/figures.md.</summary>
+/// <summary>Which figure the cases of a procedure feed: <c>"feeds"</c> in a drawing. See docs/reference/figure-definitions.md.</summary>
 /// <param name="Figure">one of <see cref="All"/></param>
 /// <param name="Counts">of proposals: the outcome of a step that answers one. Of tasks: the result of those that were finished in time.</param>
 /// <param name="LeavesOut">of proposals: the result of a case that is no proposal after all</param>

@@ -205,15 +205,24 @@ public sealed class CaseShapeTests(AHost host) : IClassFixture<AHost>
             .ShouldStartWith("Not found");
     }
 
-    [Fact]
-    public async Task A_page_is_in_Vietnamese_until_somebody_chooses_English()
+    [Theory]
+    [InlineData("en-US,en;q=0.9", "", "", "en")]
+    [InlineData("vi-VN,vi;q=0.9,en;q=0.8", "", "", "vi")]
+    [InlineData("fr-FR", "", "", "vi")]
+    [InlineData("en-US", "", "vi", "vi")]
+    [InlineData("vi-VN", "?lang=en", "vi", "en")]
+    public async Task A_page_follows_the_browser_until_somebody_chooses_a_language(
+        string preferred,
+        string query,
+        string cookie,
+        string expected
+    )
     {
-        using var request = new HttpRequestMessage(HttpMethod.Get, "/sign-in");
-        request.Headers.AcceptLanguage.ParseAdd("en-US,en;q=0.9");
-        (await (await host.Anonymous.SendAsync(request)).Content.ReadAsStringAsync()).ShouldContain(
-            "<html lang=\"vi\""
-        );
-        (await host.Anonymous.GetStringAsync("/sign-in?lang=en")).ShouldContain("<html lang=\"en\"");
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"/sign-in{query}");
+        request.Headers.AcceptLanguage.ParseAdd(preferred);
+        request.Headers.TryAddWithoutValidation("Cookie", $"language={cookie}");
+        using var answer = await host.Anonymous.SendAsync(request);
+        (await answer.Content.ReadAsStringAsync()).ShouldContain($"<html lang=\"{expected}\"");
     }
 
     [Fact]

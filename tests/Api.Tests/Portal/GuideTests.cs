@@ -17,9 +17,11 @@ public sealed partial class GuideTests(AHost host) : IClassFixture<AHost>
             .. Repository.SourceFiles("workflows", "workflow.json"),
         ];
         var product = string.Concat(files.Select(File.ReadAllText));
+        var ofPosts = Repository.SourceFiles("src/Api/Portal/Guide", "*Guide.razor").Select(File.ReadAllText);
         string[] quoted =
         [
             .. Guides.Parts.SelectMany(part => Quoted().Matches(part.Words)).Select(match => match.Groups[1].Value),
+            .. ofPosts.SelectMany(guide => Bold().Matches(guide)).Select(match => match.Groups[1].Value),
         ];
 
         quoted.ShouldNotBeEmpty();
@@ -40,4 +42,7 @@ public sealed partial class GuideTests(AHost host) : IClassFixture<AHost>
 
     [GeneratedRegex("“(.+?)”")]
     private static partial Regex Quoted();
+
+    [GeneratedRegex("<b>(.+?)</b>")]
+    private static partial Regex Bold();
 }

@@ -4,12 +4,12 @@ using Procedures.Api.Storage.Access;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>The protocol as a workbook, for administrators, newest first.</summary>
+/// <summary>The audit log as a workbook, for administrators, newest first.</summary>
 internal sealed class AuditLogList(UserQueries users) : ITakenList
 {
     public string Id => "protocol";
     public Text Lines { get; } = new("việc", "entries");
-    public Text Name { get; } = new("nhật ký", "protocol");
+    public Text Name { get; } = new("nhật ký", "audit log");
 
     public ValueTask<TakenList?> OpenAsync(
         Viewer viewer,
@@ -42,7 +42,7 @@ internal sealed class AuditLogList(UserQueries users) : ITakenList
                     )
             )
             {
-                Title = new("Nhật ký", "Protocol"),
+                Title = new("Nhật ký", "Audit log"),
                 Narrowed = act switch
                 {
                     TakenLists.Act => [new("danh sách đã tải về", "lists taken")],

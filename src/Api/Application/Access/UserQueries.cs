@@ -9,6 +9,7 @@ using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Systems;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Rules;
 using Procedures.Guarding;
 
 namespace Procedures.Api.Application.Access;
@@ -58,7 +59,7 @@ public sealed record AuditLogEntryView(
 public sealed record UserQuery(string? Q = null, string? State = null, string? Cursor = null);
 
 /// <summary>Reads accounts, posts and absences for administrators, and for everybody his own.</summary>
-public sealed class UserQueries(UserStore users, Views views)
+public sealed class UserQueries(UserStore users, ReferenceDataCache referenceData, Views views)
 {
     /// <summary>How many people a search shows. It returns a few more where there are, so that the page can say so.</summary>
     public const int MostFound = 20;
@@ -250,7 +251,12 @@ public sealed class UserQueries(UserStore users, Views views)
             _ => context.Say("phiếu in", "on a slip"),
         };
 
-    private static string Sentence(AuditLogRow row, ViewContext context)
+    /// <summary>The log keeps the Vietnamese name that the procedure had then.</summary>
+    private string? ProcedureInEnglish(AuditLogRow row) =>
+        referenceData.Current.Definitions.Drawn.FirstOrDefault(drawn => drawn.Name.Vi == row.OtherName)?.Name.En
+        ?? row.OtherName;
+
+    private string Sentence(AuditLogRow row, ViewContext context)
     {
         var name = row.PersonName;
         var post = row.Role is { } role
@@ -270,27 +276,27 @@ public sealed class UserQueries(UserStore users, Views views)
             ),
             "first-day-set" when row.FirstDay is null => context.Say(
                 $"Quy trình {row.OtherName} không tự mở hồ sơ nữa.",
-                $"The procedure {row.OtherName} opens nothing by itself any more."
+                $"The procedure {ProcedureInEnglish(row)} opens nothing by itself any more."
             ),
             "first-day-set" when row.Detail is not null => context.Say(
                 $"Áp dụng quy trình {row.OtherName} từ {From()}: {row.Detail}.",
-                $"Applied the procedure {row.OtherName} from {From()} on: {row.Detail}."
+                $"Applied the procedure {ProcedureInEnglish(row)} from {From()} on: {row.Detail}."
             ),
             "first-day-set" => context.Say(
                 $"Áp dụng quy trình {row.OtherName} từ {From()}.",
-                $"Applied the procedure {row.OtherName} from {From()} on."
+                $"Applied the procedure {ProcedureInEnglish(row)} from {From()} on."
             ),
             "procedure-switched-on" => context.Say(
                 $"Bật quy trình {row.OtherName} theo quyết định số {row.Detail} ngày {From()}.",
-                $"Switched on the procedure {row.OtherName} by decision {row.Detail} of {From()}."
+                $"Switched on the procedure {ProcedureInEnglish(row)} by decision {row.Detail} of {From()}."
             ),
             VersionInForce.Published => context.Say(
                 $"Công bố phiên bản {row.Detail} của quy trình {row.OtherName}.",
-                $"Published version {row.Detail} of the procedure {row.OtherName}."
+                $"Published version {row.Detail} of the procedure {ProcedureInEnglish(row)}."
             ),
             VersionInForce.Undone => context.Say(
                 $"Thu hồi phiên bản {row.Detail} của quy trình {row.OtherName}.",
-                $"Took back version {row.Detail} of the procedure {row.OtherName}."
+                $"Took back version {row.Detail} of the procedure {ProcedureInEnglish(row)}."
             ),
             MemberReads.Act => context.Say(
                 $"Xem thông tin của {row.Detail} đảng viên trên trang hoặc qua API.",
@@ -298,11 +304,11 @@ public sealed class UserQueries(UserStore users, Views views)
             ),
             "procedure-stopped" => context.Say(
                 $"Thôi dùng quy trình {row.OtherName}.",
-                $"Stopped using the procedure {row.OtherName}."
+                $"Stopped using the procedure {ProcedureInEnglish(row)}."
             ),
             "procedure-used-again" => context.Say(
                 $"Dùng lại quy trình {row.OtherName}.",
-                $"Took the procedure {row.OtherName} back into use."
+                $"Took the procedure {ProcedureInEnglish(row)} back into use."
             ),
             SigningSwitch.SwitchedOn => context.Say(
                 $"Bật duyệt, ký văn bản của {row.OtherName}.",

@@ -75,13 +75,14 @@ public sealed class CampaignQueries(
     }
 
     /// <summary>A campaign without a name is stored under its step and its number. Readers know it by its procedure.</summary>
-    private string NameOf(StoredCampaign stored, ViewContext context)
+    private Text NameOf(StoredCampaign stored)
     {
         var drawing = register.Current.Definitions.Find(stored.Version)!;
-        var step = drawing[stored.Step].Label.Vi;
-        if (!stored.Name.StartsWith($"{step} {drawing.Prefix} ", StringComparison.Ordinal))
-            return stored.Name;
-        return $"{context.Say(drawing.Name)}: {stored.Name}";
+        var step = drawing[stored.Step].Label;
+        if (!stored.Name.StartsWith($"{step.Vi} {drawing.Prefix} ", StringComparison.Ordinal))
+            return new(stored.Name);
+        var number = stored.Name[step.Vi.Length..];
+        return new($"{drawing.Name.Vi}: {stored.Name}", $"{drawing.Name.En}: {step.En}{number}");
     }
 
     private bool IsRoutineQuestion(CampaignHead head) =>
@@ -139,7 +140,7 @@ public sealed class CampaignQueries(
                 new(
                     stored.Id.ToString(),
                     stored.Step,
-                    NameOf(stored, context),
+                    context.Say(NameOf(stored)),
                     stored.LaunchedAt.Day,
                     stored.State,
                     CampaignWords.State(stored.State, context),
@@ -148,6 +149,9 @@ public sealed class CampaignQueries(
                     total.Share.Percent,
                     total.Late
                 )
+                {
+                    Names = NameOf(stored),
+                }
             );
         }
 
@@ -442,7 +446,7 @@ public sealed class CampaignQueries(
         return new(
             stored.Id.ToString(),
             stored.Step,
-            NameOf(stored, context),
+            context.Say(NameOf(stored)),
             stored.State,
             CampaignWords.State(stored.State, context),
             stored.Total - total.Planned,

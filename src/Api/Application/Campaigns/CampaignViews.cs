@@ -14,7 +14,11 @@ public sealed record CampaignListView(
     int Done,
     string Share,
     int Late
-);
+)
+{
+    /// <summary>The name in both languages, for a list that is kept for all readers.</summary>
+    internal Text Names { get; init; } = new(Name);
+}
 
 /// <summary>A column of the board: a milestone or a result.</summary>
 /// <param name="LateName">what the milestone is called while it is missed; null for what is only counted</param>

@@ -208,15 +208,12 @@ internal static class CampaignWords
         var open = row.CaseId is { } id ? work.GetValueOrDefault(id) : null;
         var definition = drawings.ElementAtOrDefault(ScopeKey.Of(row.Row).Opens);
         var (words, tone) = Standing(row, drawn, context);
+        var name = item.Name
+            ?? (row.Person is { } person ? context.NameOf(person) : context.Organisations.NameOf(row.Organisation));
         return new(
             row.CaseId?.ToString(),
             item.Number,
-            item.Name
-                ?? (
-                    row.Person is { } person
-                        ? context.NameOf(person)
-                        : context.Organisations.NameOf(row.Organisation, context.English)
-                ),
+            context.CaseName(name, row.Organisation),
             context.Organisation(row.Organisation),
             row.State,
             words,

@@ -207,13 +207,14 @@ public sealed class CaseQueries(
     {
         var definition = definitions.Get(row.Procedure, row.DefinitionVersion);
         var procedureName = context.Say(definition.Name);
+        var name = context.CaseName(row.SubjectName, row.Organisation);
         return new CaseRowView(
             Id: row.Id.ToString(),
             Number: row.Number,
-            Title: $"{procedureName} · {row.SubjectName}",
+            Title: $"{procedureName} · {name}",
             Procedure: new ProcedureReference(definition.Id, definition.Version, procedureName),
             Organisation: context.Organisation(row.Organisation),
-            Subject: new SubjectView(definition.SubjectKind, row.SubjectPerson?.Value, row.SubjectName),
+            Subject: new SubjectView(definition.SubjectKind, row.SubjectPerson?.Value, name),
             State: Words.Id(row.Status),
             StateWords: Words.State(row.Status, context),
             Outcome: row.Outcome is { } result ? context.Say(NameOfResult(result, definition)) : null,

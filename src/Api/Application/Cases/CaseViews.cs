@@ -125,14 +125,14 @@ internal static class CaseViews
             NameOf(@case, context)
         )
         {
-            About = @case.Title is null ? null : @case.Subject.Name,
+            About = @case.Title is null ? null : context.CaseName(@case.Subject.Name, @case.Organisation),
         };
 
     /// <summary>Closed cases about organisations that were opened without a name are called by the organisation's.</summary>
     private static string NameOf(CaseState @case, ViewContext context) =>
         @case.Name.Length > 0 || @case.Subject.Kind != Procedures.Running.Subject.OrganisationKind
-            ? @case.Name
-            : context.Organisations.NameOf(@case.Subject.Organisation ?? @case.Organisation);
+            ? context.CaseName(@case.Name, @case.Subject.Organisation ?? @case.Organisation)
+            : context.Organisations.NameOf(@case.Subject.Organisation ?? @case.Organisation, context.English);
 
     public static CaseReference Reference(CaseState @case, Definition definition, ViewContext context) =>
         new(

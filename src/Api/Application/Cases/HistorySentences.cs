@@ -51,7 +51,7 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
             CaseOpened opened => Line(
                 "case-opened",
                 $"Mở hồ sơ {opened.Number}: {definition.Name.Vi}, {opened.Subject.Name}.",
-                $"Opened case {opened.Number}: {definition.Name.En}, {opened.Subject.Name}."
+                $"Opened case {opened.Number}: {definition.Name.En}, {context.CaseName(opened.Subject.Name, opened.Organisation)}."
             ),
             WorkItemOpened opened => Opened(opened.Item),
             WorkItemCompleted done => Completed(done),

@@ -80,7 +80,7 @@ public sealed class Briefs(
             );
             return new(
                 Title: Words.Step(work.Step, drawing, context).Name,
-                Note: head.SubjectName,
+                Note: context.CaseName(head.SubjectName, head.Organisation),
                 State: deadline?.Words ?? "",
                 Button: context.Say("Mở việc", "Open"),
                 Address: $"/work-items/{new WorkItemKey(work.Case, work.Item)}",

@@ -119,7 +119,7 @@ public sealed class LateQueries(
         new(
             Case: item.Case.Id.ToString(),
             Number: item.Case.Number,
-            Subject: item.Case.SubjectName,
+            Subject: context.CaseName(item.Case.SubjectName, item.Case.Organisation),
             Place: context.Organisation(item.Case.Organisation).Label,
             Step: context.Say(late.StepName(item)),
             Due: item.Due,

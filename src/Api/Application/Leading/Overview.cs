@@ -124,11 +124,11 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
             delays.Add(Link(lateItems, new("việc quá hạn", "late"), lateWork.Address));
         var done = new UnitFigure(
             $"campaign/{campaign.Id}/{campaign.Step}",
-            new(campaign.Name),
+            campaign.Names,
             new(campaign.Done, campaign.Scope),
             AddressOf("/cases", "done")
         );
-        return new(campaign.Name, AddressOf("", null), View(done), delays);
+        return new(Context.Say(campaign.Names), AddressOf("", null), View(done), delays);
 
         string AddressOf(string page, string? show) =>
             Addresses.With(

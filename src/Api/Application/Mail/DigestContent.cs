@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Digests;
@@ -113,7 +114,7 @@ internal sealed class DigestWords(ReferenceData register, DateOnly today, Langua
                 new[]
                 {
                     NameOf(line.Of, @case),
-                    @case.SubjectName,
+                    CaseNames.In(language, @case.SubjectName, @case.Organisation, register.Directory),
                     @case.Number,
                     register.Directory.NameOf(@case.Organisation, language == Language.English),
                 }.Where(word => word.Length > 0)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Mails;
@@ -56,6 +57,8 @@ internal sealed record MailSubject(
         bool Has(int item) =>
             Case.WorkItems.TryGetValue(item, out var found) && found.Assignees.Any(one => one.Person == Person);
     }
+
+    public string CaseName => CaseNames.In(Language, Case.Name, Case.Organisation, Register.Directory);
 
     public MailButton Button(int? item) =>
         item is { } id

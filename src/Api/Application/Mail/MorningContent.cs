@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Leading;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
@@ -68,7 +69,7 @@ internal static class MorningContent
             return null;
         var opening =
             mail.Cause is { } cause && cases.TryGetValue(cause.Case, out var about)
-                ? $"{cause.News.In(language)}: {about.SubjectName} ({about.Number}). "
+                ? $"{cause.News.In(language)}: {NameOf(about)} ({about.Number}). "
                 : "";
         return new MailContent
         {
@@ -78,7 +79,7 @@ internal static class MorningContent
                     ? words.Say(
                         "subject",
                         ("step", only.Lead),
-                        ("case", cases[tasks[0].Case].SubjectName),
+                        ("case", NameOf(cases[tasks[0].Case])),
                         ("state", only.State)
                     )
                     : opening + string.Join(", ", held),
@@ -91,6 +92,9 @@ internal static class MorningContent
                     : [],
             Footer = words.Say("footer", ("address", addresses.OfDigest)),
         };
+
+        string NameOf(CaseSummary head) =>
+            CaseNames.In(language, head.SubjectName, head.Organisation, register.Directory);
 
         IEnumerable<MailItem> Notices() =>
             mail.Notices.Length <= FewNotices
@@ -112,7 +116,7 @@ internal static class MorningContent
             var names = kind.Select(notice => notice.Case)
                 .Distinct()
                 .Where(cases.ContainsKey)
-                .Select(id => cases[id].SubjectName)
+                .Select(id => NameOf(cases[id]))
                 .ToArray();
             var more = names.Length - FewNames;
             return new(
@@ -152,7 +156,7 @@ internal static class MorningContent
                 );
             return new(
                 definition?.Nodes.GetValueOrDefault(task.Step)?.Label.In(language) ?? task.Step,
-                $"{head.SubjectName}, {register.Directory.NameOf(head.Organisation, language == Language.English)}",
+                $"{NameOf(head)}, {register.Directory.NameOf(head.Organisation, language == Language.English)}",
                 new(Say("Mở việc", "Open"), addresses.OfWorkItem(task.Case, task.Item)),
                 string.Join(" · ", new[] { news, due }.OfType<string>()),
                 task.Due <= mail.Day

@@ -24,7 +24,7 @@ internal static class NoticeContent
                 Lines =
                 [
                     new(about.Say("Hồ sơ", "Case"), $"{about.Case.Number} · {about.ProcedureName}"),
-                    new(about.Say("Về", "About"), about.Case.Name),
+                    new(about.Say("Về", "About"), about.CaseName),
                     new(about.Say("Đơn vị", "Organisation"), about.Organisation),
                 ],
                 Paragraphs =

@@ -13,7 +13,10 @@ public sealed record RenderedMail(
     string Subject,
     string Text,
     string Html
-);
+)
+{
+    public required Language Language { get; init; }
+}
 
 /// <summary>
 /// Shows the mails of an installation without a mail server, which nobody gets otherwise. With a server the mails are their readers' own, and the
@@ -42,6 +45,9 @@ public sealed class OutboxPreview(
     {
         if (!IsOpen || await outbox.FindAsync(scope, id, cancel) is not { } mail)
             return null;
+        // a brief is stored in the words in which it was sent
+        if (mail.Kind == MailKinds.Brief)
+            language = Language.Vietnamese;
         if (
             writer.Write(
                 mail,
@@ -62,6 +68,9 @@ public sealed class OutboxPreview(
             content.Subject,
             content.ToPlainText(),
             await renderer.HtmlAsync(content)
-        );
+        )
+        {
+            Language = language,
+        };
     }
 }

@@ -26,14 +26,14 @@ internal static class ReminderContent
                 "subject",
                 ("state", words.Say($"state{stage.Name}", ("count", stage.Days))),
                 ("step", step),
-                ("case", @case.Name),
+                ("case", about.CaseName),
                 ("number", @case.Number)
             ),
             Greeting = words.Say("greeting", ("name", about.Name)),
             Lead = words.Say(
                 own || stage.DaysLate == 0 ? $"lead{stage.Name}" : "leadAbove",
                 ("step", step),
-                ("case", @case.Name),
+                ("case", about.CaseName),
                 ("organisation", about.Organisation),
                 ("count", stage.Days),
                 ("due", reminder.Due.InWords(about.Language))
@@ -51,7 +51,7 @@ internal static class ReminderContent
         var (statutory, rule) = Drawn(reminder.Of, about);
         var lines = ImmutableArray.CreateBuilder<MailLine>();
         lines.Add(new(about.Say("Việc", "Task"), step));
-        lines.Add(new(about.Say("Về", "About"), about.Case.Name));
+        lines.Add(new(about.Say("Về", "About"), about.CaseName));
         lines.Add(new(about.Say("Hồ sơ", "Case"), $"{about.Case.Number} · {about.ProcedureName}"));
         lines.Add(new(about.Say("Đơn vị", "Organisation"), about.Organisation));
         if (about.HandlersOf(reminder.Deadline) is { } handlers)
@@ -112,14 +112,14 @@ internal static class ReminderContent
             Subject = words.Say(
                 "daySubject",
                 ("step", name),
-                ("case", about.Case.Name),
+                ("case", about.CaseName),
                 ("due", reminder.Due.InWords(about.Language))
             ),
             Greeting = words.Say("greeting", ("name", about.Name)),
             Lead = words.Say(
                 "dayLead",
                 ("step", name),
-                ("case", about.Case.Name),
+                ("case", about.CaseName),
                 ("due", reminder.Due.InWords(about.Language))
             ),
             Lines =

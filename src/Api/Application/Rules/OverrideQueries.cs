@@ -196,7 +196,7 @@ public sealed class OverrideQueries(ReferenceDataCache registers, OverrideUses u
             thing.Kind.Short(thing.Key, shown.Content)?.In(language),
             shown.From,
             shown.To,
-            BasisOf(shown),
+            BasisOf(shown, language),
             thing.Kind.HasBasis ? StateOf(shown.State) : null,
             thing.Own(today) is not null,
             thing.ChangedByBoth(today),
@@ -221,9 +221,9 @@ public sealed class OverrideQueries(ReferenceDataCache registers, OverrideUses u
             one.To,
             thing.Kind.Words(thing.Key, one.Content, look).In(language),
             thing.Kind.Short(thing.Key, one.Content)?.In(language),
-            BasisOf(one),
+            BasisOf(one, language),
             thing.Kind.HasBasis ? StateOf(one.State) : null,
-            one.Note ?? one.Basis?.Note ?? thing.Kind.NoteOf(one.Content),
+            NoteOf(thing, one, language),
             one.Covers(look.Today),
             one.Content,
             one.Entry is { } entry ? EntryView(thing, entry, look, language) : null
@@ -240,8 +240,16 @@ public sealed class OverrideQueries(ReferenceDataCache registers, OverrideUses u
             entry.At.InVietnam
         );
 
-    private static string? BasisOf(Stretch one) =>
-        one.Basis is { } basis ? $"{basis.Type}, {basis.Issuer}: {basis.Citation}" : null;
+    private static string? BasisOf(Stretch stretch, Language language) =>
+        stretch.Basis is { } basis
+            ? $"{RuleSources.In(language, basis.Type)}, {RuleSources.In(language, basis.Issuer)}: {basis.Citation}"
+            : null;
+
+    private static string? NoteOf(OwnThing thing, Stretch stretch, Language language)
+    {
+        var note = stretch.Note ?? stretch.Basis?.Note ?? thing.Kind.NoteOf(stretch.Content);
+        return note is null ? null : RuleSources.In(language, note);
+    }
 
     internal static string StateOf(Confidence state) =>
         state switch

@@ -69,10 +69,10 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
             state += $", {context.Day(closed.Day)}";
         else if (holder is not null)
             state += $", {context.Say("chờ", "with")} {context.RoleWithin(holder.Role)} {holder.Name}";
-        var place = row.SubjectName.StartsWith(view.Organisation.Label, StringComparison.Ordinal)
+        var place = view.Subject.Name.StartsWith(view.Organisation.Label, StringComparison.Ordinal)
             ? null
             : view.Organisation.Label;
-        return new($"{view.Procedure.Name}: {row.SubjectName}", $"/cases/{row.Id}", place, $"{row.Number} · {state}")
+        return new($"{view.Procedure.Name}: {view.Subject.Name}", $"/cases/{row.Id}", place, $"{row.Number} · {state}")
         {
             Deadline = view.Deadline,
         };

@@ -53,7 +53,7 @@ public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache regist
             return new(
                 title,
                 $"/cases/{row.CaseId}?tab=papers",
-                $"{context.Say(procedure.Name)}: {paper.SubjectName}",
+                $"{context.Say(procedure.Name)}: {context.CaseName(paper.SubjectName!, row.Issuer)}",
                 issuer,
                 lapsed
             );

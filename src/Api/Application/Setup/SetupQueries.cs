@@ -85,7 +85,7 @@ public sealed class SetupQueries(
                         "Tên, mã, nơi ghi trên văn bản; gửi thư thử",
                         "Name, code, place on papers; a trial mail"
                     )
-                    : $"{root.Code} {root.Name}",
+                    : $"{root.Code} {context.Organisations.NameOf(root.Id, context.English)}",
                 root.Code != "000",
                 "/administration/province",
                 context.Say("Ghi tên, mã tỉnh", "Name the province"),

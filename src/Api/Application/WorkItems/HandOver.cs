@@ -183,7 +183,16 @@ public sealed class HandOver(
                     : null;
             var (fate, sentence) = await fateOf(@case, item, context);
             sorted.Add(
-                (fate, new(key.ToString(), @case.Name, Words.Step(item.Step, definition, context).Name, due, sentence))
+                (
+                    fate,
+                    new(
+                        key.ToString(),
+                        CaseViews.Subject(@case, context).Name,
+                        Words.Step(item.Step, definition, context).Name,
+                        due,
+                        sentence
+                    )
+                )
             );
         }
         var byFate = sorted.ToLookup(each => each.Fate, each => each.Row);

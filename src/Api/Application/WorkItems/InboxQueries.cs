@@ -205,13 +205,14 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
     private static CaseReference CaseOf(InboxEntry row, Definition definition, ViewContext context)
     {
         var procedureName = context.Say(definition.Name);
+        var name = context.CaseName(row.SubjectName, row.Organisation);
         return new CaseReference(
             Id: row.Case.ToString(),
             Number: row.Number,
-            Title: $"{procedureName} · {row.SubjectName}",
+            Title: $"{procedureName} · {name}",
             Procedure: definition.Id,
             ProcedureName: procedureName,
-            Subject: new SubjectView(definition.SubjectKind, null, row.SubjectName),
+            Subject: new SubjectView(definition.SubjectKind, null, name),
             Organisation: context.Organisation(row.Organisation)
         );
     }

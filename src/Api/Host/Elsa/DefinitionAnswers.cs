@@ -66,6 +66,8 @@ internal static class DefinitionAnswers
             ["savedAt"] = version.SavedAt.ToString(),
             ["savedBy"] = version.AuthorName,
             ["topic"] = Topic.Of(Value.At(drawing.RootElement, "customProperties.procedure.topic").Print()).Id,
+            ["nameEn"] = Value.At(drawing.RootElement, "customProperties.procedure.en.name").Print(),
+            ["descriptionEn"] = Value.At(drawing.RootElement, "customProperties.procedure.en.description").Print(),
         };
     }
 

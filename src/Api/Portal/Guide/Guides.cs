@@ -9,7 +9,7 @@ namespace Procedures.Api.Portal.Guide;
 internal sealed record Guide(string Id, Text Name, Type Page, params string[] Roles);
 
 /// <summary>A place in the guide that a search can lead to.</summary>
-/// <param name="Words">all that it says</param>
+/// <param name="Words">all that it says, in both languages</param>
 internal sealed record GuidePart(Text Title, string Address, string Words);
 
 internal static class Guides
@@ -58,7 +58,8 @@ internal static class Guides
 
     private static GuidePart PartOf(TopicGuide guide, GuideSection section)
     {
-        string[] words = [guide.Topic.Name.Vi, guide.Topic.Name.En, .. section.Paragraphs];
+        Text[] texts = [guide.Topic.Name, .. section.Paragraphs];
+        var words = texts.Select(text => text.Vi).Concat(texts.Select(text => text.En));
         return new(section.Title, $"{guide.Address}#{section.Id}", string.Join(' ', words));
     }
 }

@@ -4,7 +4,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Portal.Guide;
 
 /// <summary>What to do in one situation. Words in quotation marks stand on the pages.</summary>
-internal sealed record GuideSection(string Id, Text Title, string[] Paragraphs);
+internal sealed record GuideSection(string Id, Text Title, Text[] Paragraphs);
 
 /// <summary>The guide to one topic, situation by situation. Its words are in situations.json.</summary>
 internal sealed record TopicGuide(Topic Topic, GuideSection[] Sections)

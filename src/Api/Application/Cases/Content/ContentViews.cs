@@ -178,7 +178,7 @@ internal sealed class ContentViews(
     private ContentRoundView Tell(Round round) =>
         new(
             round.Entry.At.Day,
-            round.Entry.PersonName,
+            round.Entry.Person is null ? context.Say(round.Entry.PersonName, "System") : round.Entry.PersonName,
             round.Entry.Role is { } role ? context.Role(role) : null,
             round.OnBehalf,
             round.Ended is { } outcome ? context.Say(outcome.Label) : null,

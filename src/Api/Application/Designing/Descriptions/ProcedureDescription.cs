@@ -4,6 +4,9 @@ namespace Procedures.Api.Application.Designing.Descriptions;
 public sealed record ProcedureDescription
 {
     public required string Name { get; init; }
+
+    /// <summary>For the heading of the page around the paper.</summary>
+    public required string NameEn { get; init; }
     public required int Version { get; init; }
     public required bool IsDraft { get; init; }
 

@@ -56,6 +56,7 @@ public sealed class ProcedureDescriptions(
         return new()
         {
             Name = whole.Name.Vi,
+            NameEn = whole.Name.En,
             Version = version.Version,
             IsDraft = version.IsDraft,
             Day = (version.PublishedAt ?? version.SavedAt).Day,

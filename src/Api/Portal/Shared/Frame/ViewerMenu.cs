@@ -60,7 +60,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries, IReadOnlyList<
 
     private static readonly MenuEntry[] OfAdministrators =
     [
-        new("/administration/begin", "flag", "Bắt đầu", "Begin", Administration: true),
+        new("/administration/begin", "flag", "Bắt đầu", "Setup", Administration: true),
         new("/designer", "workflow", "Quy trình", "Procedures", Administration: true),
         Rules,
         Trouble,
@@ -68,7 +68,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries, IReadOnlyList<
         new("/administration/outbox", "mail", "Thư", "Mail", Administration: true),
         new("/administration/systems", "network", "Hệ thống khác", "Other systems", Administration: true),
         Users,
-        new("/administration/protocol", "list-checks", "Nhật ký", "Protocol", Administration: true),
+        new("/administration/protocol", "list-checks", "Nhật ký", "Audit log", Administration: true),
         new("/administration/anchors", "lock", "Dấu niêm", "Anchors", Administration: true),
     ];
 

@@ -1,8 +1,8 @@
 namespace Procedures.Api.Portal.Shared.Http;
 
 /// <summary>
-/// Which language a request is answered in: what the address asks for, what was chosen before; else Vietnamese. A program that calls the API is answered
-/// in the language it prefers; a browser says what its maker installed, which in many offices is English.
+/// The language of an answer: the one that the address names, the one that was chosen before, or the one that the browser or program prefers.
+/// Without any of these it is Vietnamese.
 /// </summary>
 public static class Languages
 {
@@ -25,8 +25,6 @@ public static class Languages
             return asked;
         if (Named(request.Cookies[Cookie]) is { } chosen)
             return chosen;
-        if (!request.Path.StartsWithSegments("/api"))
-            return Procedures.Language.Vietnamese;
         var preferred = request
             .GetTypedHeaders()
             .AcceptLanguage.OrderByDescending(each => each.Quality ?? 1)

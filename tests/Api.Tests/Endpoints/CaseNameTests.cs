@@ -1,0 +1,25 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Host.Demo;
+
+namespace Procedures.Api.Tests.Endpoints;
+
+public sealed class CaseNameTests
+{
+    [Theory]
+    [InlineData("Chi bộ thôn 1", "Hamlet 1 Cell")]
+    [InlineData("Chi bộ thôn 1, tháng 11/2025", "Hamlet 1 Cell, November 2025")]
+    [InlineData("Chi bộ thôn 1, quý III/2026", "Hamlet 1 Cell, quarter III of 2026")]
+    [InlineData("Chi bộ thôn 1, 6 tháng cuối năm 2026", "Hamlet 1 Cell, the second half of 2026")]
+    [InlineData("Chi bộ thôn 1, đợt 03/02/2026", "Hamlet 1 Cell, the round of 03/02/2026")]
+    [InlineData("Lê Thị Mẫu 0002, năm 2025", "Lê Thị Mẫu 0002, the year 2025")]
+    [InlineData("Ban thường vụ họp ngày 08/01/2026", "Standing committee meets on 08/01/2026")]
+    [InlineData("Sửa đường trong năm 9999", "Sửa đường trong năm 9999")]
+    [InlineData("", "")]
+    public void A_stored_name_is_put_into_English_but_for_people_and_typed_words(string stored, string english)
+    {
+        var directory = DemoProvince.Small().Directory();
+
+        CaseNames.In(Language.English, stored, DemoProvince.MainCell, directory).ShouldBe(english);
+        CaseNames.In(Language.Vietnamese, stored, DemoProvince.MainCell, directory).ShouldBe(stored);
+    }
+}
