@@ -9,13 +9,32 @@ public sealed class InstalledTests : IDisposable
 {
     private readonly TemporaryFolder folder = TemporaryFolder.OnDisk();
 
+    private static readonly Lazy<Task<string>> Archive = new(async () => (await Bash.RunAsync("./package")).Trim());
+
     public void Dispose() => folder.Dispose();
+
+    [Fact]
+    public async Task The_tutorial_installs_a_real_office()
+    {
+        var tutorial = await File.ReadAllTextAsync(
+            Path.Combine(Repository.Root, "docs", "tutorials", "install-for-an-office.md")
+        );
+        var blocks = tutorial.Split("```bash").Skip(1).Select(rest => rest.Split("```")[0]);
+        var script = string.Concat(blocks).Replace("5080", $"{Repository.FreePort()}");
+        File.Copy(Path.Combine(Repository.Root, await Archive.Value), folder.File("procedures-linux-x64.tar.gz"));
+
+        var said = await Bash.RunAsync("trap 'kill $(jobs -p)' EXIT\n" + script, folder.Path);
+
+        said.ShouldContain("Backup:Key");
+        said.ShouldContain("quantri");
+        File.Exists(folder.File("office/first.backup")).ShouldBeTrue();
+    }
 
     /// <summary>Nothing of this machine is known to the program: no .NET, no home, no path.</summary>
     [Fact]
     public async Task The_package_runs_the_demo_in_an_empty_folder_as_another_user()
     {
-        var archive = (await Bash.RunAsync("./package")).Trim();
+        var archive = await Archive.Value;
         await Bash.RunAsync(
             $"""
             tar -xzf "$archive" -C "$folder"

@@ -43,7 +43,7 @@ public sealed class Browser : IAsyncDisposable
     private readonly Lazy<Task<(IPlaywright, IBrowser)>> _running = new(StartAsync);
 
     /// <summary>A new person at a browser: no cookies, Vietnamese, so many pixels wide.</summary>
-    public async Task<IPage> NewPageAsync(string url, int width = 1280, bool javaScript = true)
+    public async Task<IPage> NewPageAsync(string url, int width = 1280, bool javaScript = true, string locale = "vi-VN")
     {
         var (_, browser) = await _running.Value;
         var context = await browser.NewContextAsync(
@@ -52,7 +52,7 @@ public sealed class Browser : IAsyncDisposable
                 BaseURL = url,
                 // a proxy of the tests has a certificate that the tests have made
                 IgnoreHTTPSErrors = url.StartsWith("https://127.0.0.1:", StringComparison.Ordinal),
-                Locale = "vi-VN",
+                Locale = locale,
                 TimezoneId = "Asia/Ho_Chi_Minh",
                 JavaScriptEnabled = javaScript,
                 ViewportSize = new() { Width = width, Height = 800 },

@@ -1,0 +1,32 @@
+using Microsoft.Playwright;
+
+namespace Procedures.Journeys;
+
+/// <summary>With SCREENSHOTS=1: collects what a page shows, and writes it to docs/screenshots/NAME.gif.</summary>
+internal sealed class Animation(IPage page, string name) : IDisposable
+{
+    private const int MostBytes = 2_000_000;
+
+    private readonly TemporaryFolder folder = new();
+    private int frames;
+
+    private static bool IsWanted => Environment.GetEnvironmentVariable("SCREENSHOTS") == "1";
+
+    public async Task AddFrameAsync()
+    {
+        if (IsWanted)
+            await page.ScreenshotAsync(new() { Path = folder.File($"{frames++:000}.png") });
+    }
+
+    public async Task SaveAsync()
+    {
+        if (!IsWanted)
+            return;
+        var target = Path.Combine(Repository.Root, "docs", "screenshots", $"{name}.gif");
+        var paths = new Dictionary<string, string?> { ["target"] = target, ["frames"] = folder.Path };
+        await Bash.RunAsync("""node gif.mjs "$target" "$frames"/*.png""", Repository.Peers, paths);
+        new FileInfo(target).Length.ShouldBeLessThan(MostBytes);
+    }
+
+    public void Dispose() => folder.Dispose();
+}

@@ -1,0 +1,96 @@
+using Microsoft.Playwright;
+
+namespace Procedures.Journeys.Portal;
+
+/// <summary>A newcomer with an English browser follows the tutorial "Carry a case". He types no user name.</summary>
+[Trait("needs", "browser")]
+public sealed class WelcomeJourney(Browser browser)
+{
+    private const int MostSteps = 20;
+
+    [Fact]
+    public async Task A_newcomer_sees_all_that_the_customer_asked_for()
+    {
+        var settings = new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Demo:LivedIn"] = "true" };
+        await using var demo = await AppHost.StartAsync(settings);
+        var page = await browser.NewPageAsync(demo.Url, locale: "en-GB");
+        var tutorial = new Tutorial("carry-a-case");
+        using var animation = new Animation(page, "admission");
+
+        await page.GotoAsync("/");
+        await page.ShouldSuitBothWidthsAsync();
+        await page.PictureAsync("welcome", height: 900);
+        await animation.AddFrameAsync();
+        await OpenAsync("Admission", "Propose to admit");
+        await CarryAsync(page, tutorial, animation);
+        await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Admitted");
+        await animation.SaveAsync();
+
+        await PressAsync(page, tutorial["Pick another one"]);
+        await OpenAsync("Branch congress", "Elect the committee: Counting", picture: "congress");
+        await PressAsync(page, tutorial["Demo"]);
+        await OpenAsync("Quality rating", "The cell reviews and rates", picture: "rating");
+        await PressAsync(page, tutorial["Demo"]);
+        await OpenAsync("Discipline review", "The cell concludes and votes", picture: "discipline");
+
+        await LookAroundAsync(page, tutorial["Open his page"], "Overview", picture: "leader");
+        await LookAroundAsync(page, tutorial["Read his brief"], "Weekly brief", picture: "brief");
+        await LookAroundAsync(page, tutorial["Move the clock 3 days"], "Move the demo's clock");
+        await PressAsync(page, tutorial["Read the newest reminder"]);
+        await Assertions.Expect(page.Locator("main")).ToContainTextAsync("08/01/2026");
+        await Assertions.Expect(page.Locator(".mailbody")).ToContainTextAsync("Open this task");
+        await page.PictureAsync("reminder");
+        tutorial.ShouldHaveBeenFollowed();
+
+        async Task OpenAsync(string card, string heading, string? picture = null)
+        {
+            var door = page.GetByRole(AriaRole.Listitem).Filter(new() { HasText = tutorial[card] });
+            await page.LeaveAsync(() => door.GetByText(tutorial["Open as cell secretary"]).ClickAsync());
+            await ShouldShowAsync(page, heading, picture);
+        }
+    }
+
+    private static async Task CarryAsync(IPage page, Tutorial tutorial, Animation animation)
+    {
+        var bar = page.Locator(".demo");
+        var official = new Official(page, page.Url);
+        for (var step = 0; step < MostSteps; step++)
+        {
+            await animation.AddFrameAsync();
+            if (await page.GetByText(tutorial["Fill in an example"]).IsVisibleAsync())
+                await PressAsync(page, "Fill in an example");
+            if (await page.Locator("input[name=outcome]").CountAsync() > 0)
+                await official.ChooseFirstOutcomeAsync();
+            await official.SendAsync();
+            (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty(await page.TitleAsync());
+            var isOver = await bar.GetByText("This case is over").IsVisibleAsync();
+            if (step == 0)
+                await page.ShouldSuitBothWidthsAsync();
+            if (step == 0 || isOver)
+                await animation.AddFrameAsync();
+            if (isOver)
+                return;
+            var onward = bar.GetByText(tutorial["Continue as"]).Or(bar.GetByText(tutorial["Open my step"]));
+            await page.LeaveAsync(() => onward.ClickAsync());
+        }
+    }
+
+    private static async Task LookAroundAsync(IPage page, string door, string heading, string? picture = null)
+    {
+        await PressAsync(page, "Demo");
+        await PressAsync(page, door);
+        await ShouldShowAsync(page, heading, picture);
+    }
+
+    private static async Task ShouldShowAsync(IPage page, string heading, string? picture)
+    {
+        await Assertions.Expect(page.Locator("h1")).ToContainTextAsync(heading);
+        if (picture is not null)
+            await page.PictureAsync(picture, height: 900);
+    }
+
+    private static Task PressAsync(IPage page, string label) =>
+        page.LeaveAsync(() =>
+            page.Locator("a, button").Filter(new() { HasTextRegex = new($@"^\s*{label}") }).First.ClickAsync()
+        );
+}
