@@ -81,6 +81,10 @@ public sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
     /// <summary>The template as it is written; the plain one where there is none.</summary>
     public string TextOf(string? template) => texts[NameOf(template)] ?? "";
 
+    /// <summary>Whether the template contains a text, or the delivered one that may print in its place.</summary>
+    public bool Contains(string? template, string text) =>
+        TextOf(template).Contains(text, StringComparison.Ordinal) || otherwise?.Contains(template, text) == true;
+
     private string NameOf(string? template) =>
         template is not null && texts[template] is not null ? template : TemplateTexts.Plain;
 }

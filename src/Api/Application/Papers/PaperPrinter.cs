@@ -108,9 +108,7 @@ public sealed class PaperPrinter(
         var rows = paper.Drawn.List
             ? draftRows ?? await listed.OnAsync(paper, state, found.Drawings, reader, context)
             : [];
-        var tellsQuotas =
-            paper.Drawn.List
-            && type.TextOf(paper.Drawn.Template).Contains("{{#each quotas}}", StringComparison.Ordinal);
+        var tellsQuotas = paper.Drawn.List && type.Contains(paper.Drawn.Template, "{{#each quotas}}");
         var citesCompetence = paper.Drawn.Grounds.Contains(PrintedPaper.ByCompetence);
         var writer = new PaperWriter(paper, state, made, definition, context, people, press.Citations)
         {
