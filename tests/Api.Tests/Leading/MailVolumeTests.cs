@@ -29,8 +29,11 @@ public sealed class MailVolumeTests(LivedInHost host) : IClassFixture<LivedInHos
                 .ShouldBeInRange(3, 6, $"month {month}");
         foreach (var officer in new[] { "tochuc.xa01", "tochuc.trungtam", "chuyenvien.tinh" })
             idle.To(officer).Length.ShouldBeInRange(16, 40, officer);
+        // a mail about restricted work gives only a count, so its reminders read alike
+        var restricted = mails.FindAll(mail => mail.Text.Contains("chỉ xem được sau khi đăng nhập"));
+        restricted.CountBy(mail => mail.To).Max(reader => reader.Value).ShouldBeInRange(1, 40);
         var repeated =
-            from own in mails.GroupBy(mail => mail.To)
+            from own in mails.Except(restricted).GroupBy(mail => mail.To)
             from pair in own.Zip(own.Skip(1))
             where WithoutItsDay(pair.First) == WithoutItsDay(pair.Second)
             select $"{own.Key} on {pair.Second.QueuedAt.Day:O}: {pair.Second.Subject}";
