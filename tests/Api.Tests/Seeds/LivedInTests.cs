@@ -2,6 +2,7 @@ using System.Text.Json;
 using Microsoft.Data.Sqlite;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Host.Http;
+using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Endpoints;
@@ -248,7 +249,9 @@ public abstract class LivedInTests(AHost host)
         page.ShouldContain("việc chờ");
     }
 
-    private protected async Task<int> CasesAsync() => (await CasesAsync("")).Count;
+    /// <summary>Restricted cases too, which the administrator's list leaves out.</summary>
+    private protected async Task<int> CasesAsync() =>
+        (await host.Factory.Services.GetRequiredService<OpenCaseStore>().EveryAsync(default)).Count;
 
     /// <summary>All pages of the list of cases.</summary>
     private async Task<List<JsonElement>> CasesAsync(string narrowed)
