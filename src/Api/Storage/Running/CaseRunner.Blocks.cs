@@ -18,14 +18,16 @@ public sealed partial class CaseRunner
     public async Task<ImmutableArray<RunResult>> HandleManyAsync(
         IReadOnlyList<(CaseId Case, Command Command)> commands,
         CancellationToken cancel = default
-    ) =>
-        await ToldAsync(
-            await PersistAsync(
-                () => database.RunAsync(session => BlockAsync(session, commands, null), alone: false, cancel),
-                cancel
-            ),
-            cancel
+    )
+    {
+        var sent = new SentCommit();
+        var results = await PersistAsync(
+            () => database.RunAsync(session => BlockAsync(session, commands, null, sent), alone: false, cancel),
+            cancel,
+            lost: sent.Forget
         );
+        return await ToldAsync(results, cancel);
+    }
 
     /// <summary>The restricted cases because of which some were refused have heard of it, and what has joined a case and could not be answered in its commit is answered now.</summary>
     private async Task<ImmutableArray<RunResult>> ToldAsync(ImmutableArray<RunResult> results, CancellationToken cancel)
@@ -78,17 +80,19 @@ public sealed partial class CaseRunner
     )
     {
         var unwritten = new Unwritten(papers);
+        var sent = new SentCommit();
         try
         {
             return (
                 await PersistAsync(
                     () =>
                         database.RunAsync(
-                            session => BlockAsync(session, commands, unwritten = new Unwritten(papers)),
+                            session => BlockAsync(session, commands, unwritten = new Unwritten(papers), sent),
                             alone: false,
                             cancel
                         ),
-                    cancel
+                    cancel,
+                    lost: sent.Forget
                 ),
                 unwritten.Papers
             );
@@ -104,9 +108,12 @@ public sealed partial class CaseRunner
     private async Task<ImmutableArray<RunResult>> BlockAsync(
         ITransaction session,
         IReadOnlyList<(CaseId Case, Command Command)> commands,
-        Unwritten? unwritten
+        Unwritten? unwritten,
+        SentCommit sent
     )
     {
+        if (await sent.HasArrivedAsync(session))
+            return sent.Results;
         var cases = new (CaseState? State, string UnitPath, byte[] Head)[commands.Count];
         long version = 0;
         await session.ReadAsync([
@@ -218,8 +225,10 @@ public sealed partial class CaseRunner
                 }
             );
         }
-        if (written.Count > 0)
-            await session.CommitAsync(OrdinarySteps.OfBlock(await Task.WhenAll(written)));
-        return results.ToImmutable();
+        var steps = await Task.WhenAll(written);
+        sent.Remember(results, steps.LastOrDefault()?.Head);
+        if (steps.Length > 0)
+            await session.CommitAsync(OrdinarySteps.OfBlock(steps));
+        return sent.Results;
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -72,12 +73,17 @@ public sealed partial class CaseRunner
     public async Task<Refusal?> HandleAllAsync(Func<ITransaction, Task<ManyCommands>> plan)
     {
         var changedTree = false;
+        var sent = new SentCommit();
         try
         {
-            var results = await PersistAsync(() => database.RunAsync(StepsAsync, alone: true), default);
+            var results = await PersistAsync(
+                () => database.RunAsync(StepsAsync, alone: true),
+                default,
+                lost: sent.Forget
+            );
             if (changedTree && TreeChanged is { } follow)
                 await follow();
-            await ToldAsync([.. results], default);
+            await ToldAsync(results, default);
             return null;
         }
         catch (RefusedException refused)
@@ -85,13 +91,16 @@ public sealed partial class CaseRunner
             return refused.Refusal;
         }
 
-        async Task<List<RunResult>> StepsAsync(ITransaction transaction)
+        async Task<ImmutableArray<RunResult>> StepsAsync(ITransaction transaction)
         {
             await AuditLog.NextAsync(transaction, 0);
+            if (await sent.HasArrivedAsync(transaction))
+                return sent.Results;
             var (commands, calls) = await plan(transaction);
             var shared = new SharedTransaction(transaction);
             var results = new List<RunResult>();
             ReferenceData? current = null;
+            byte[]? head = null;
             foreach (var (@case, command) in commands)
             {
                 var attempt = new Attempt(command) { Alone = true, ReferenceData = current };
@@ -100,9 +109,11 @@ public sealed partial class CaseRunner
                     throw new RefusedException(refused.Refusal);
                 current = attempt.LeftBehind ?? current;
                 changedTree |= attempt.ChangedTree;
+                head = attempt.Head ?? head;
             }
+            sent.Remember(results, head);
             await transaction.CommitAsync(calls);
-            return results;
+            return sent.Results;
         }
     }
 

@@ -255,6 +255,9 @@ public sealed partial class CaseRunner
         /// <summary>The reference data after the rows that were sent last; null: none were sent.</summary>
         public ReferenceData? LeftBehind { get; private set; }
 
+        /// <summary>The hash of the entry that was sent last; null: none was.</summary>
+        public byte[]? Head => sent?.Head;
+
         /// <summary>The rows that were sent last change posts or the tree.</summary>
         public bool ChangedTree { get; private set; }
 

@@ -210,7 +210,7 @@ public sealed partial class CaseRunner(
         return moved;
     }
 
-    private static async Task<bool> WasWrittenAsync(ITransaction session, CaseId id, int number, byte[] head)
+    internal static async Task<bool> WasWrittenAsync(ITransaction session, CaseId id, int number, byte[] head)
     {
         var written = false;
         await session.ReadAsync(

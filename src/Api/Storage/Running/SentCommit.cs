@@ -1,0 +1,29 @@
+using System.Collections.Immutable;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Storage.Running;
+
+/// <summary>
+/// What an act on several cases has last sent to the database. The connection may go before the answer comes.
+/// The next try then looks for one of its entries: the commit has stored all of them, or none.
+/// </summary>
+internal sealed class SentCommit
+{
+    private (CaseId Case, int Entry, byte[] Head)? witness;
+
+    public ImmutableArray<RunResult> Results { get; private set; } = [];
+
+    /// <param name="head">the hash of the last entry among the results</param>
+    public void Remember(IEnumerable<RunResult> results, byte[]? head)
+    {
+        Results = [.. results];
+        var last = Results.OfType<RunResult.Done>().LastOrDefault(done => done.Wrote);
+        witness = last is null || head is null ? null : (last.Case.Id, last.Entry, head);
+    }
+
+    /// <summary>A race was lost, so nothing of it was written.</summary>
+    public void Forget() => witness = null;
+
+    public async Task<bool> HasArrivedAsync(ITransaction transaction) =>
+        witness is var (@case, entry, head) && await CaseRunner.WasWrittenAsync(transaction, @case, entry, head);
+}
