@@ -84,6 +84,7 @@ public static class StorageRegistration
         services.AddSingleton<ScheduleStore>();
         services.AddSingleton<AnchorStore>();
         services.AddSingleton<ReroutingStore>();
+        services.AddSingleton<StrandedWorkStore>();
         services.AddSingleton<AccountStore>();
         services.AddSingleton<SessionStore>();
         services.AddSingleton<SignInLogStore>();

@@ -19,6 +19,7 @@ internal static class CasesRegistration
             .AddSingleton<CorrectionCommands>()
             .AddSingleton<CircleQueries>()
             .AddSingleton<JointRepairs>()
+            .AddSingleton<StrandedWork>()
             .AddSingleton<AnchorQueries>()
             .AddSingleton<ITakenList, CaseList>()
             .AddSingleton<ITakenList, DeadlineList>();

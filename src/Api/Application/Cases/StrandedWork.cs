@@ -1,0 +1,33 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Campaigns;
+
+namespace Procedures.Api.Application.Cases;
+
+/// <param name="Post">"Trưởng ban tổ chức, Đảng bộ xã A"</param>
+public sealed record StrandedHolderView(int Person, string Name, string Post, int Items);
+
+/// <summary>Tells the administrator of work whose holders cannot sign in.</summary>
+public sealed class StrandedWork(StrandedWorkStore store, Views views)
+{
+    public const int Most = 200;
+
+    public async Task<bool> AnyAsync(Viewer viewer) => viewer.Administrator && await store.AnyAsync();
+
+    public async Task<IReadOnlyList<StrandedHolderView>> HoldersAsync(Viewer viewer, Language language)
+    {
+        if (!viewer.Administrator)
+            return [];
+        var context = views.Context(viewer, language);
+        return (await store.HoldersAsync(Most)).ConvertAll(holder =>
+        {
+            var organisation = context.Organisations.NameOf(holder.Organisation, context.English);
+            return new StrandedHolderView(
+                holder.Person.Value,
+                holder.Name,
+                $"{context.Role(holder.Role)}, {organisation}",
+                holder.Items
+            );
+        });
+    }
+}
