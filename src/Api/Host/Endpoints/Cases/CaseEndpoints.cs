@@ -404,7 +404,7 @@ internal static class CaseEndpoints
             ? TypedResults.Ok(found)
             : Problems.Of(Refusal.NoSuchCase, http);
 
-    private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> Act(
+    private static async Task<Results<Ok<CaseView>, NoContent, ProblemHttpResult>> Act(
         string id,
         Asking asking,
         CaseCommands acts,
@@ -419,12 +419,13 @@ internal static class CaseEndpoints
         var result = await acts.DoAsync(asking.Viewer, @case, command, may, http.IdempotencyOf(asking.Viewer));
         if (result.Refusal is { } refusal)
             return Problems.Of(refusal, http);
+        // the act may have taken the case out of his reach
         return await reads.CaseAsync(asking.Viewer, @case, asking.Language) is { } after
             ? TypedResults.Ok(after)
-            : Problems.Of(Refusal.NoSuchCase, http);
+            : TypedResults.NoContent();
     }
 
-    private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> Reassign(
+    private static async Task<Results<Ok<CaseView>, NoContent, ProblemHttpResult>> Reassign(
         string id,
         ReassignRequest body,
         Asking asking,
@@ -463,7 +464,7 @@ internal static class CaseEndpoints
         );
     }
 
-    private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> Tick(
+    private static async Task<Results<Ok<CaseView>, NoContent, ProblemHttpResult>> Tick(
         string id,
         string code,
         DossierTickRequest body,
@@ -496,8 +497,10 @@ internal static class CaseEndpoints
         return TypedResults.Ok(new VerifyAnswer(report.Whole, report.Entries, report.BrokenAt));
     }
 
-    private static Task<Results<Ok<CaseView>, ProblemHttpResult>> Refused(Refusal refusal, HttpContext http) =>
-        Task.FromResult<Results<Ok<CaseView>, ProblemHttpResult>>(Problems.Of(refusal, http));
+    private static Task<Results<Ok<CaseView>, NoContent, ProblemHttpResult>> Refused(
+        Refusal refusal,
+        HttpContext http
+    ) => Task.FromResult<Results<Ok<CaseView>, NoContent, ProblemHttpResult>>(Problems.Of(refusal, http));
 
     internal static CaseId? Id(string text) =>
         Guid.TryParse(text, CultureInfo.InvariantCulture, out var id) ? new CaseId(id) : null;

@@ -216,7 +216,7 @@ internal static class WorkItemEndpoints
             ? TypedResults.Ok(found)
             : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<CompleteAnswer>, ProblemHttpResult>> Complete(
+    private static async Task<Results<Ok<CompleteAnswer>, NoContent, ProblemHttpResult>> Complete(
         string id,
         CompleteRequest request,
         Asking asking,
@@ -236,8 +236,9 @@ internal static class WorkItemEndpoints
         );
         if (result.Refusal is { } refusal)
             return Problems.Of(refusal, http);
+        // his part in a restricted case may have ended with this step
         if (await reads.CaseAsync(asking.Viewer, key.Case, asking.Language) is not { } after)
-            return Problems.Of(Refusals.NotFound, http);
+            return TypedResults.NoContent();
         var confirm =
             result.Answer?.ConfirmWorkItem is { } item
             && after.OpenWorkItems.FirstOrDefault(open => open.Id == new WorkItemKey(key.Case, item).ToString())
@@ -268,7 +269,7 @@ internal static class WorkItemEndpoints
             : Problems.Of(saving.Refusal!, http);
     }
 
-    private static async Task<Results<Ok<WorkItemView>, Ok<CaseView>, ProblemHttpResult>> Delegate(
+    private static async Task<Results<Ok<WorkItemView>, Ok<CaseView>, NoContent, ProblemHttpResult>> Delegate(
         string id,
         DelegateRequest request,
         Asking asking,
@@ -285,7 +286,7 @@ internal static class WorkItemEndpoints
             : Problems.Of(People.Unknown, http);
 
     /// <summary>Does it and shows the work item as it stands then; the case when the item is not there any more (taken back).</summary>
-    internal static async Task<Results<Ok<WorkItemView>, Ok<CaseView>, ProblemHttpResult>> Act(
+    internal static async Task<Results<Ok<WorkItemView>, Ok<CaseView>, NoContent, ProblemHttpResult>> Act(
         string id,
         Asking asking,
         WorkItemQueries reads,
@@ -303,6 +304,6 @@ internal static class WorkItemEndpoints
             return TypedResults.Ok(item);
         return await cases.CaseAsync(asking.Viewer, key.Case, asking.Language) is { } @case
             ? TypedResults.Ok(@case)
-            : Problems.Of(Refusals.NotFound, http);
+            : TypedResults.NoContent();
     }
 }
