@@ -75,10 +75,13 @@ public sealed class PlannedBlock(
                 );
                 break;
             // who could not get a case stands in the scope with the reason, and is counted apart
-            case RunResult.Refused refused:
-                var reason = refused.Other is { } other
-                    ? await OpenAlreadyAsync(row, other, read)
-                    : refused.Refusal.Sentence.Vi;
+            default:
+                var reason = result switch
+                {
+                    RunResult.Refused { Other: { } other } => await OpenAlreadyAsync(row, other, read),
+                    RunResult.Refused refused => refused.Refusal.Sentence.Vi,
+                    _ => "Quy trình của hồ sơ này đã ngừng sử dụng.",
+                };
                 excluded.Add(SubCaseStatements.Exclude.With(campaign.Id, campaign.Step, row.Row, reason));
                 counts.Change(planned, planned with { State = SubCaseRow.Excluded, Reason = reason });
                 break;

@@ -47,8 +47,13 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     );
     private const string Columns =
         "s.id, s.procedure, s.person, s.place, s.organisation, s.role, s.vi, s.en, s.occasion, s.data, s.since";
-    private const string Waits =
-        "s.dismissed_at is null and not exists (select 1 from openings o where o.procedure = s.procedure and o.subject_key = s.subject_key)";
+
+    // a retired procedure suggests nothing
+    private const string Waits = """
+        s.dismissed_at is null
+        and not exists (select 1 from openings o where o.procedure = s.procedure and o.subject_key = s.subject_key)
+        and exists (select 1 from definitions d where d.procedure = s.procedure and d.published)
+        """;
 
     // what was dismissed is not said again
     private static readonly Statement Put = new(
