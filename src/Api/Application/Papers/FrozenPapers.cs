@@ -37,14 +37,12 @@ public sealed class FrozenPapers(
         var directory = views.Context(reader, Language.Vietnamese).Organisations;
         var seesEveryRow =
             HolderOf(paper, seen) == seen.State.Id || reader.Sees(directory.ReachAt(paper.Issuer, paper.Date));
-        if (
-            IsFinal(paper)
-            && seesEveryRow
-            && await FreezeAsync(paper, seen, default) is { } frozen
-            && (frozen.IsOpen || seen.Drawings.Whole)
-        )
-            return JsonSerializer.Deserialize<PaperContent>(frozen.Content, CaseJson.Options)!;
-        return await printer.PrintAsync(paper, seen, reader);
+        if (!IsFinal(paper) || !seesEveryRow || await FreezeAsync(paper, seen, default) is not { } frozen)
+            return await printer.PrintAsync(paper, seen, reader);
+        var stored = JsonSerializer.Deserialize<PaperContent>(frozen.Content, CaseJson.Options)!;
+        return frozen.IsOpen || seen.Drawings.Whole
+            ? stored
+            : await printer.PrintAsync(paper, seen, reader, stored.Signature);
     }
 
     /// <summary>Freezes the papers of all cases that wait for it. It may stop anywhere, and run on several hosts at once.</summary>

@@ -15,11 +15,14 @@ namespace Procedures.Api.Application.Papers;
 
 /// <summary>What a paper says, and the rule values on which it stands. It is stored as JSON: its names never change.</summary>
 /// <param name="Assumed">values of which no text is known</param>
-public sealed record PaperContent(
-    string Html,
-    ImmutableArray<PaperGround> Grounds,
-    ImmutableArray<PaperGround> Assumed
-);
+public sealed record PaperContent(string Html, ImmutableArray<PaperGround> Grounds, ImmutableArray<PaperGround> Assumed)
+{
+    /// <summary>Null: it was stored without it.</summary>
+    public PaperSignature? Signature { get; init; }
+}
+
+/// <summary>What stands under a paper. Posts can be changed backwards, so an extract takes it from the stored paper.</summary>
+public sealed record PaperSignature(string Post, string? Name);
 
 /// <param name="Cited">false: no text is known for it, so the paper cannot cite it</param>
 public sealed record PaperGround(Text Words, string? Rule, bool Cited);
@@ -38,9 +41,16 @@ public sealed class PaperPrinter(
 )
 {
     /// <param name="reader">a paper that lists many cases has the rows that he may see</param>
-    public async Task<PaperContent> PrintAsync(CasePaper paper, FoundCase found, Viewer reader)
+    public async Task<PaperContent> PrintAsync(
+        CasePaper paper,
+        FoundCase found,
+        Viewer reader,
+        PaperSignature? signed = null
+    )
     {
         var (writer, type, context) = await PrepareAsync(paper, found, reader);
+        if (signed is not null)
+            writer.Signature = signed;
         if (paper.Correction is not null)
             return new(CorrectionSheet.Print(paper, writer.Write(), type, found.Drawing, context), [], []);
         return new(
@@ -55,7 +65,10 @@ public sealed class PaperPrinter(
                     .Assumed(type.TextOf(paper.Drawn.Template))
                     .Select(value => new PaperGround(value.Words, value.Rule, Cited: false)),
             ]
-        );
+        )
+        {
+            Signature = writer.Signature,
+        };
     }
 
     /// <summary>The words that a template may merge.</summary>

@@ -31,6 +31,12 @@ public sealed class PaperWriter(
 {
     private readonly Dictionary<string, object?> root = [];
 
+    public PaperSignature Signature
+    {
+        get => field ??= SignatureByPosts();
+        set;
+    }
+
     /// <summary>The rows of a paper that lists many cases.</summary>
     public IReadOnlyList<Dictionary<string, object?>> List { get; init; } = [];
 
@@ -214,6 +220,12 @@ public sealed class PaperWriter(
         }
     }
 
+    private PaperSignature SignatureByPosts()
+    {
+        var signer = new PaperSigner(paper, state, vietnamese.Organisations);
+        return new(signer.Post, signer.Holder is { } holder ? Name(holder.Person) : null);
+    }
+
     private Dictionary<string, object?> OfPaper()
     {
         var signer = new PaperSigner(paper, state, vietnamese.Organisations);
@@ -232,8 +244,8 @@ public sealed class PaperWriter(
             ("issuer", (organ ?? committee).ToUpperInvariant()),
             ("issuerName", $"{organ} {committee}".Trim()),
             ("bodyName", $"{signer.Body} {committee}".Trim()),
-            ("post", signer.Post),
-            ("signer", signer.Holder is { } holder ? Name(holder.Person) : null)
+            ("post", Signature.Post),
+            ("signer", Signature.Name)
         );
         // the head of a board signs in his own name, and that leaves no dotted line
         words["body"] = signer.Behalf;
