@@ -83,6 +83,9 @@ public sealed record Definition
     /// <summary>The nodes by id.</summary>
     public required FrozenDictionary<string, Node> Nodes { get; init; }
 
+    /// <summary>The nodes as the file has them.</summary>
+    internal DrawnNodes Sources { get; init; }
+
     /// <summary>The lines in the order of the file.</summary>
     public required ImmutableArray<Line> Lines { get; init; }
 

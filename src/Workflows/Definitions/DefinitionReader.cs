@@ -107,6 +107,9 @@ internal sealed class DefinitionReader(Source source)
                 .. Procedure["papers"].Items.Select(ReadPaper),
             ],
             Nodes = all,
+            Sources = new(
+                root["activities"].Json.ValueKind == JsonValueKind.Array ? root["activities"].Json.Clone() : default
+            ),
             Lines = lines,
             First = first,
             Map = map,

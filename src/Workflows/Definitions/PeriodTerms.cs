@@ -17,6 +17,12 @@ public sealed record DayOfPeriod(Term Day) : ComputedTerm
             )
             : Value.Empty;
 
+    /// <summary>The 31st stays the 31st, also when the first month has only 30 days.</summary>
+    internal override DateOnly? MonthsLater(IValues values, int months) =>
+        base.MonthsLater(values, months) is { } later && Whole(Day.Of(values)) is { } day
+            ? new(later.Year, later.Month, Math.Min(day, DateTime.DaysInMonth(later.Year, later.Month)))
+            : null;
+
     public override JsonNode ToJson() => new JsonObject { [Name] = Day.ToJson() };
 }
 

@@ -12,6 +12,15 @@ public abstract record Term
     /// <summary>The value; empty when something it needs is missing. Never throws for missing data.</summary>
     public abstract Value Of(IValues values);
 
+    /// <summary>Its day, some calendar months later. Null: it is no day, or that month is outside the calendar.</summary>
+    internal virtual DateOnly? MonthsLater(IValues values, int months)
+    {
+        if (Of(values).Day is not { } day)
+            return null;
+        var month = (long)day.Year * 12 + day.Month - 1 + months;
+        return month < 12 || month >= 12 * 10_000L ? null : day.AddMonths(months);
+    }
+
     /// <summary>Every path and rule it looks at.</summary>
     public abstract IEnumerable<Reference> References { get; }
 
@@ -184,15 +193,7 @@ public sealed record AddMonths(Term From, Term Months) : ComputedTerm
     internal override ImmutableArray<Term> Parts => [From, Months];
 
     public override Value Of(IValues values) =>
-        From.Of(values).Day is { } day && Whole(Months.Of(values)) is { } months
-            ? Value.Of(Later(day, months))
-            : Value.Empty;
-
-    private static DateOnly? Later(DateOnly day, int months)
-    {
-        var month = (long)day.Year * 12 + day.Month - 1 + months;
-        return month < 12 || month >= 12 * 10_000L ? null : day.AddMonths(months);
-    }
+        Whole(Months.Of(values)) is { } months ? Value.Of(From.MonthsLater(values, months)) : Value.Empty;
 }
 
 public sealed record AddDays(Term From, Term Days) : ComputedTerm

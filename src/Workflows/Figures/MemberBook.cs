@@ -89,7 +89,14 @@ public sealed class MemberBook
         var last = default((PersonId, DateOnly));
         foreach (var one in Stretches())
         {
-            if (!one.Counts || one.DecisionDate is not { } day || !period.Covers(day) || last == (one.Person, day))
+            // between the decision and the ceremony he is still an applicant
+            var awaitsCeremony = one.State == MemberStates.Applicant && one.To == DateOnly.MaxValue;
+            if (
+                !(one.Counts || awaitsCeremony)
+                || one.DecisionDate is not { } day
+                || !period.Covers(day)
+                || last == (one.Person, day)
+            )
                 continue;
             last = (one.Person, day);
             yield return (one, day);

@@ -57,6 +57,7 @@ namespace Procedures.Running;
 [JsonDerivedType(typeof(WorkItemRedrawn), "work-item-redrawn")]
 [JsonDerivedType(typeof(MigrationUndone), "migration-undone")]
 [JsonDerivedType(typeof(TakenBack), "taken-back")]
+[JsonDerivedType(typeof(TakeBackKept), "take-back-kept")]
 [JsonDerivedType(typeof(CampaignLaunched), "campaign-launched")]
 [JsonDerivedType(typeof(ScopeAdjusted), "scope-adjusted")]
 [JsonDerivedType(typeof(ProgressChanged), "progress-changed")]
@@ -113,6 +114,7 @@ public sealed record CaseEntry(
         var last =
             state.Last is { } act
             && act.Event != number
+            && !events.Any(@event => @event is TakeBackKept)
             && events.Any(@event => @event is not (Reminded or CommentAdded or CircleChanged))
                 ? null
                 : state.Last;

@@ -234,6 +234,9 @@ public sealed record WorkItemAssigned(
     string? Reason
 ) : CaseEvent
 {
+    /// <summary>The form is the same, so the item keeps its version: an open page and a draft stay good.</summary>
+    public bool KeepsForm { get; init; }
+
     public override CaseState ApplyTo(CaseState @case)
     {
         var item = @case.WorkItems[WorkItem];
@@ -246,7 +249,7 @@ public sealed record WorkItemAssigned(
                     Assignees = Assignees,
                     ClaimedBy = ClaimedBy,
                     DelegatedBy = DelegatedBy,
-                    Version = item.Version + 1,
+                    Version = KeepsForm ? item.Version : item.Version + 1,
                 }
             ),
         };
@@ -288,6 +291,9 @@ public sealed record SheetDisputed(
     Returned Returned
 ) : CaseEvent
 {
+    /// <summary>Nobody has disputed the figures, but the second person has left. The form starts with them again.</summary>
+    public JsonElement? Unconfirmed { get; init; }
+
     public override CaseState ApplyTo(CaseState @case)
     {
         var item = @case.WorkItems[WorkItem];
@@ -301,6 +307,7 @@ public sealed record SheetDisputed(
                     Assignees = First,
                     ClaimedBy = null,
                     Returned = Returned,
+                    Prefill = Unconfirmed ?? item.Prefill,
                     Version = item.Version + 1,
                 }
             ),
@@ -591,6 +598,9 @@ public sealed record CaseMigrated(
     ImmutableArray<string> Dropped
 ) : CaseEvent
 {
+    /// <summary>The nodes that are gone, and the steps that ask or do something else now. Null: the entry does not know which.</summary>
+    public ImmutableArray<string>? Redrawn { get; init; }
+
     /// <summary>The new version draws a circle around it.</summary>
     public bool HasCircle { get; init; }
 
@@ -665,4 +675,10 @@ public sealed record TakenBack(string Step, CaseState Before) : CaseEvent
                     )
             ),
         };
+}
+
+/// <summary>Nobody has acted in this entry: the case has only followed posts, a calendar or a version. The last completion can still be taken back.</summary>
+public sealed record TakeBackKept(LastCompletion Last) : CaseEvent
+{
+    public override CaseState ApplyTo(CaseState @case) => @case with { Last = Last };
 }

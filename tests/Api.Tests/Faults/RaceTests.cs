@@ -1,5 +1,8 @@
 using System.Net;
+using System.Net.Http.Json;
 using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
+using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Tests.Endpoints;
 
@@ -53,8 +56,12 @@ public sealed class RaceTests(AHost host) : IClassFixture<AHost>
         var act = await FirstActAsync();
         var client = await host.AsAsync(host.Secretary);
         var item = act.Path[..act.Path.LastIndexOf('/')];
-        // another tab takes the work in hand: the item is not the one this tab shows any more
-        await client.PostAsJsonAsync(item + "/claim", new { }).JsonAsync();
+        // the case goes to another cell and back: the form is not the one this tab shows any more
+        var administrator = await host.AsAsync(host.UserWith("administrator"));
+        foreach (var organisation in (int[])[DemoProvince.SectionalCell.Value, host.Cell])
+            await administrator
+                .PostAsJsonAsync($"/api/cases/{act.Case}/move", new { organisation, reason = "Chuyển nơi ở" })
+                .JsonAsync();
         await client.PutAsJsonAsync(item + "/draft", new { data = new { residence = "Thôn Bình An" } }).JsonAsync();
         await officials.SendAsync(act).ProblemAsync(409, "stale-version");
         var shown = await client.GetAsync(item).JsonAsync();

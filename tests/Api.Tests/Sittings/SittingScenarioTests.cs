@@ -255,6 +255,52 @@ public sealed class SittingScenarioTests(WalkedOffice office) : AtACommittee(off
         offered[0].Text("note").ShouldBe("Đã hoãn đến 27/04/2027");
     }
 
+    [Theory]
+    [InlineData(2, 7)]
+    [InlineData(3, 8)]
+    public async Task Whoever_leaves_after_a_restricted_item_is_prefilled_as_present_at_it(
+        int leavesBefore,
+        int present
+    )
+    {
+        await BeginAsync(subject: new(Official: 5, Post: "organisation-head@commune"));
+        var votes = await VotesAsync(3);
+        var inspector = Prepare.Holder(Roles.InspectionOfficer, SceneTree.Commune);
+        var opened = await Prepare.OpenAboutAsync("member-discipline", inspector, SceneTree.Cell, member: 5);
+        await Prepare.BringAsync(opened.Case, "screen");
+        await Prepare.StepAsync(opened.Case, new { conflicts = Array.Empty<object>() });
+        var discipline = await Prepare.BringAsync(opened.Case, "decision-vote");
+        var sitting = await SittingAsync(votes);
+        await PostAsync(
+                A,
+                $"/api/cases/{sitting.Case}/agenda",
+                new
+                {
+                    items = new[] { discipline },
+                    reason = "Đủ hồ sơ",
+                    before = 3,
+                }
+            )
+            .JsonAsync();
+
+        var leaving = new
+        {
+            rollChanges = new[]
+            {
+                new
+                {
+                    member = H,
+                    now = "left",
+                    before = leavesBefore,
+                },
+            },
+        };
+        await RecordAsync(sitting, Roll(8), leaving, Items(votes.Select(InBlock)));
+
+        var form = (await GetAsync(A, $"/api/work-items/{discipline}")).GetProperty("form").Items("fields");
+        form.Single(field => field.Text("id") == "present").Id("value").ShouldBe(present);
+    }
+
     [Fact]
     public async Task Scenario_7_Restricted()
     {

@@ -62,6 +62,8 @@ public sealed class TermTests
     [InlineData("{\"plain\":{\"value\":2026}}", "2026")]
     [InlineData("{\"dayOfPeriod\":{\"value\":3}}", "03/02/2027")]
     [InlineData("{\"dayOfPeriod\":{\"value\":31}}", "28/02/2027")]
+    [InlineData("{\"addMonths\":[{\"dayOfPeriod\":{\"value\":31}},1]}", "31/03/2027")]
+    [InlineData("{\"addMonths\":[{\"dayOfPeriod\":{\"value\":31}},2]}", "30/04/2027")]
     [InlineData("{\"firstWorkingDayOnOrAfter\":\"saturday\"}", "05/01/2026")]
     [InlineData("{\"firstWorkingDayOnOrAfter\":\"friday\"}", "02/01/2026")]
     [InlineData("{\"share\":[\"done\",\"total\"]}", "92,95 %")] // cut off: rounded it would be 92,96

@@ -351,13 +351,33 @@ public sealed class MigrationTests
     }
 
     [Fact]
-    public void An_act_of_before_is_not_taken_back_across_versions()
+    public void An_act_of_before_is_not_taken_back_across_a_version_that_asks_something_else()
     {
         var @case = Of(Two());
         var item = @case.Item("check").Id;
         @case.Completes("check");
-        CarryOver(@case, Two().Read(version: 2));
+
+        CarryOver(
+            @case,
+            Two(FifteenDays + ""","fields":[{"id":"note","type":"text","vi":"Ghi chú"}]""").Read(version: 2)
+        );
+
         @case.Refuses(new TakeBack(item) { By = Secretary }, "nothing-to-take-back");
+    }
+
+    [Fact]
+    public void An_act_of_before_is_taken_back_on_the_new_version_where_that_asks_the_same()
+    {
+        var @case = Of(Two());
+        var item = @case.Item("check").Id;
+        @case.Completes("check");
+        var second = Two().Read(version: 2);
+        CarryOver(@case, second);
+
+        @case.Does(new TakeBack(item) { By = Secretary });
+
+        @case.Item("check").Id.ShouldBe(item);
+        @case.State.DefinitionVersion.ShouldBe(second.VersionId);
     }
 
     [Fact]

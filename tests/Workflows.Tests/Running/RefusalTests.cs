@@ -61,9 +61,23 @@ public sealed class RefusalTests
     {
         var @case = Of(Procedure);
         var stale = @case.Completing("ask", "drop", comment: "Thôi", version: @case.Item("ask").Version);
-        @case.Does(new Claim(@case.Item("ask").Id) { By = Secretary });
+        @case.Does(new MoveCase(Organisations.ATree.Id(7), "Chuyển nơi ở", @case.Today) { By = Administrator });
+        @case.Does(new MoveCase(Organisations.ATree.Id(6), "Chuyển nhầm", @case.Today) { By = Administrator });
+
         @case.Refuses(stale, "stale-version");
         @case.Does(stale with { Version = @case.Item("ask").Version });
+    }
+
+    [Fact]
+    public void A_form_stays_good_when_only_its_holder_changes()
+    {
+        var @case = Of(Procedure);
+        var opened = @case.Completing("ask", "drop", comment: "Thôi", version: @case.Item("ask").Version);
+
+        @case.Does(new Claim(@case.Item("ask").Id) { By = Secretary });
+        @case.Does(new Release(@case.Item("ask").Id) { By = Secretary });
+
+        @case.Does(opened);
     }
 
     [Fact]

@@ -41,7 +41,8 @@ public sealed class StoredFormatTests
         InlineData("format-1-joined"),
         InlineData("format-1-corrected"),
         InlineData("format-1-sent"),
-        InlineData("format-1-discarded")
+        InlineData("format-1-discarded"),
+        InlineData("format-1-kept")
     ]
     public void A_case_that_an_earlier_release_wrote_still_folds_to_its_state(string format)
     {
@@ -81,6 +82,7 @@ public sealed class StoredFormatTests
             "format-1-corrected",
             "format-1-sent",
             "format-1-discarded",
+            "format-1-kept",
         }.SelectMany(format =>
             JsonSerializer.Deserialize<Stored>(File.ReadAllText(Fixture(format)), CaseJson.Options)!.Entries
         );
@@ -166,7 +168,8 @@ public sealed class StoredFormatTests
         InlineData("format-1-joined"),
         InlineData("format-1-corrected"),
         InlineData("format-1-sent"),
-        InlineData("format-1-discarded")
+        InlineData("format-1-discarded"),
+        InlineData("format-1-kept")
     ]
     public void Write_a_fixture(string format)
     {
@@ -187,6 +190,7 @@ public sealed class StoredFormatTests
             "format-1-scans" => Of(Scanned()),
             "format-1-corrected" => Of(Corrected()),
             "format-1-discarded" => Of(Discarded()),
+            "format-1-kept" => Of(Kept()),
             "format-1-sent" => Of(Sent()),
             _ => Of(Story()),
         };
@@ -398,6 +402,31 @@ public sealed class StoredFormatTests
         @case.On("04-03-2026").With(second).Does(carried);
         @case.Completes("examine");
         @case.Completes("other");
+        return @case;
+    }
+
+    /// <summary>Carried over to a version that asks the same. Its last step is taken back after that, and claimed.</summary>
+    private static ACase Kept()
+    {
+        var drawn = new Drawn().Task("ask").Task("tell").Finish("done").Lines("ask > tell, tell > done");
+        var @case = Of(drawn);
+        var item = @case.Item("ask").Id;
+        @case.Completes("ask");
+        var second = drawn.Read(version: 2);
+        var move = new MigrateCase(
+            @case.Definition,
+            second.VersionId,
+            ImmutableSortedDictionary<string, string>.Empty,
+            "Sửa mô tả"
+        )
+        {
+            By = Administrator,
+        };
+        @case.With(second).Does(move);
+        @case.Does(new TakeBack(item) { By = Secretary });
+        @case.Does(new Claim(item) { By = Secretary });
+        @case.Completes("ask");
+        @case.Completes("tell");
         return @case;
     }
 

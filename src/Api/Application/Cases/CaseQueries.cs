@@ -8,6 +8,7 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -60,7 +61,8 @@ public sealed class CaseQueries(
     DeadlineStore deadlines,
     Views views,
     DefinitionStore definitions,
-    MemberStore members
+    MemberStore members,
+    CaseDryRun dryRuns
 )
 {
     public async Task<CaseView?> CaseAsync(Viewer viewer, CaseId id, Language language)
@@ -69,7 +71,32 @@ public sealed class CaseQueries(
             return null;
         var context = await views.ContextAsync(viewer, language, found.State);
         var view = CaseViews.Of(found, context with { Members = ActorsOf(found) });
+        view = view with
+        {
+            May = view.May with { Interrupts = await FittingAsync(view.May.Interrupts, found, context) },
+        };
         return view.Votes.Count == 0 ? view : view with { Votes = await ComparedAsync(view.Votes, found.State) };
+    }
+
+    /// <summary>An event may have a condition, and only the engine can tell whether that holds today.</summary>
+    private async Task<List<InterruptView>> FittingAsync(
+        IEnumerable<InterruptView> events,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        var fitting = new List<InterruptView>();
+        foreach (var offered in events)
+        {
+            var hasCondition = found.Drawing.Interrupts.Any(drawn => drawn.Id == offered.Id && drawn.When is not null);
+            var raise = new RaiseInterrupt(offered.Id, "", context.Today)
+            {
+                By = CaseCommands.Actor(context.Viewer, found.State.Organisation, context),
+            };
+            if (!hasCondition || (await dryRuns.OfferInterruptAsync(found.State, raise)).Interrupt is not null)
+                fitting.Add(offered);
+        }
+        return fitting;
     }
 
     /// <summary>Whoever has acted in the case, by name. A helper holds no post, so the directory does not know him.</summary>
@@ -119,8 +146,7 @@ public sealed class CaseQueries(
         var changed = events
             .OfType<RegisterChanged>()
             .SelectMany(change => change.Effects)
-            .SelectMany(effect => new[] { effect.Of, (effect as HelperAssigned)?.Helper })
-            .OfType<PersonId>();
+            .SelectMany(RegisterSentences.PeopleIn);
         var corrected = events
             .OfType<StepCorrected>()
             .SelectMany(correction => FormChanges.Strangers(correction, found.Drawing, context));

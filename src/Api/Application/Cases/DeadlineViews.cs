@@ -62,6 +62,16 @@ internal static class DeadlineViews
                 $"Hạn {context.Day(deadline.Due)} đã qua trước khi mở hồ sơ",
                 $"Due on {context.Day(deadline.Due)}, before the case was opened"
             );
+        else if (
+            state == Late
+            && deadline.WorkItem is { } id
+            && @case.WorkItems.GetValueOrDefault(id)?.OpenedOn > deadline.Due
+            && deadline.Statutory
+        )
+            words = context.Say(
+                $"Hạn {context.Day(deadline.Due)} đã qua trước khi việc đến",
+                $"Due on {context.Day(deadline.Due)}, before the work came"
+            );
         return new DeadlineView(
             deadline.Id,
             deadline.Of,

@@ -77,6 +77,13 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
                 null,
                 stepOf.GetValueOrDefault(entered.WorkItem)
             ),
+            SheetDisputed { Unconfirmed: not null } unconfirmed => Line(
+                "vote-disputed",
+                $"Phiếu kiểm chưa được xác nhận, chuyển lại {People(unconfirmed.First)}.",
+                $"The count was not confirmed; it went back to {People(unconfirmed.First)}.",
+                unconfirmed.Reason,
+                stepOf.GetValueOrDefault(unconfirmed.WorkItem)
+            ),
             SheetDisputed disputed => Line(
                 "vote-disputed",
                 $"Người thứ hai không xác nhận phiếu kiểm, chuyển lại {People(disputed.First)}.",

@@ -6,6 +6,10 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>What a change of the register says to a reader of the history.</summary>
 internal static class RegisterSentences
 {
+    /// <summary>Whose names the sentence of an effect needs.</summary>
+    public static IEnumerable<PersonId> PeopleIn(RegisterEffect effect) =>
+        new[] { effect.Of, (effect as HelperAssigned)?.Helper }.OfType<PersonId>();
+
     public static Text Of(RegisterEffect effect, ViewContext context) =>
         effect switch
         {

@@ -66,7 +66,7 @@ public sealed class UndoCommands(
         var effects = voided.OfType<RegisterChanged>().SelectMany(change => change.Effects).ToArray();
         context = context with
         {
-            Members = await members.NamesAsync([.. effects.Select(effect => effect.Of).OfType<PersonId>().Distinct()]),
+            Members = await members.NamesAsync([.. effects.SelectMany(RegisterSentences.PeopleIn).Distinct()]),
         };
         var steps = found.State.Visits.Where(visit => visit.Value.Number >= first).OrderBy(visit => visit.Value.Number);
         var papers = CasePapers

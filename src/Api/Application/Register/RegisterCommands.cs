@@ -281,15 +281,17 @@ public sealed class RegisterCommands(
         }
         var after =
             decision.Posts.IsEmpty
+            && decision.Seats.IsEmpty
             && (directory.NameOf(person) is not { } name || added.IsEmpty || name == added[^1].Record.Name)
                 ? null
-                : directory.Replacing([], decision.Posts);
+                : directory.With(new TreeChange([], decision.Posts, decision.Seats));
         if (Check(guard, act, directory, after) is { } held)
             return (RegisterActResult.No(held), null);
         var at = added.IsEmpty ? record.Cell : added[^1].Cell;
         await session.CommitAsync([
             .. RegisterRows.Of(history, added, directory, now),
             .. decision.Posts.Select(RegisterRows.Of),
+            .. decision.Seats.Select(RegisterRows.Of),
             .. sameAs is null ? [] : await JoiningAsync(loader, person, sameAs.Id, now, facts.Cause),
             .. Routing(directory, after),
             .. proposal is { } followed

@@ -105,8 +105,19 @@ public sealed class DueWork(
     {
         try
         {
-            return await runner.HandleAsync(due.Case, new TimePassed(due.Deadline) { By = Actor.Clock }, cancel: cancel)
-                is RunResult.Done;
+            var result = await runner.HandleAsync(
+                due.Case,
+                new TimePassed(due.Deadline) { By = Actor.Clock },
+                cancel: cancel
+            );
+            if (result is RunResult.Refused refused)
+                log.LogError(
+                    "Deadline {Deadline} of case {Case} was refused as {Code}; it is tried again.",
+                    due.Deadline,
+                    due.Case,
+                    refused.Refusal.Code
+                );
+            return result is RunResult.Done;
         }
 #pragma warning disable CA1031 // one case that cannot go on must not hold up the deadlines of all others
         catch (Exception e) when (e is not OperationCanceledException)

@@ -1,6 +1,7 @@
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Definitions;
 using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;
 
@@ -17,7 +18,8 @@ internal static class SubCaseVerification
     /// <summary>What does not agree; null when all does.</summary>
     public static async Task<string?> RowAsync(IDatabase database, CaseState @case, CancellationToken cancel)
     {
-        string? fault = "is in no campaign's scope";
+        // whoever is taken out of the scope and added again gets a new case, which takes over the row
+        var fault = @case.Outcome == PeriodEnds.OutOfScope ? null : "is in no campaign's scope";
         await database.ReadAsync(cancel, new Query(ReadRow.With(@case.Id), row =>
             {
                 // the way follows the tree, and who was taken out of the scope stays out

@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
+using Procedures.Deadlines;
 using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Leading;
@@ -38,6 +39,8 @@ public sealed record LateItem(
 /// <summary>Defines late work for every figure, list and mail of leaders. Need-to-know cases and steps are never among it.</summary>
 public sealed class LateWorkStore(IDatabase database, ReferenceDataCache register)
 {
+    private const string CatchUpRule = "opening.catch-up";
+
     // The way is asked of both tables: the database begins with the late deadlines or with the unit's cases, whichever are fewer.
     private static readonly Statement ReadWithin = new(
         Select("d.unit_path >= $2 and d.unit_path < $3 and c.unit_path >= $2 and c.unit_path < $3"),
@@ -60,11 +63,11 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache registe
 
     /// <summary>What is late in the cases of a unit and below it, the oldest first.</summary>
     public Task<List<LateItem>> WithinAsync(string path, DateOnly today, CancellationToken cancel = default) =>
-        ReadAsync(ReadWithin.With(today, path, SubCaseStore.EndOf(path)), cancel);
+        ReadAsync(ReadWithin.With(today, path, SubCaseStore.EndOf(path)), today, cancel);
 
     /// <summary>What an urging was about and is still late.</summary>
     public Task<List<LateItem>> UrgedAsync(Urging urging, DateOnly today) =>
-        ReadAsync(ReadUrged.With(today, urging.Person, urging.Day), default);
+        ReadAsync(ReadUrged.With(today, urging.Person, urging.Day), today, default);
 
     /// <summary>A cheap number that changes when late work ends.</summary>
     public Task<long> VersionAsync(DateOnly today) => database.SingleAsync(CountPassed.With(today), row => row.Long(0));
@@ -74,7 +77,7 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache registe
             select c.id, c.number, c.subject_name, c.definition_version, c.organisation,
                 c.procedure, d.unit_path, c.subject_person, c.parent,
                 d.deadline, d."of", d.due, d.is_span, a.person, a.role, a.organisation, a.item,
-                coalesce((select name from persons where id = a.person), '')
+                coalesce((select name from persons where id = a.person), ''), w.opened_at
             from deadlines d
             join {CaseRows.ForAnybody} c on c.id = d.case_id
             left join work_items w on w.case_id = d.case_id and w.state = 'open' and w.{ByClass.Open}
@@ -85,7 +88,17 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache registe
             order by d.due, c.number, d.deadline, a.person
             """;
 
-    private async Task<List<LateItem>> ReadAsync(Call call, CancellationToken cancel)
+    /// <summary>Work that was late when it came counts against its holder only after he has had the time to catch up.</summary>
+    private bool HasJustArrived(LateItem item, DateOnly arrivedOn, DateOnly today)
+    {
+        if (arrivedOn <= item.Due)
+            return false;
+        var current = register.Current;
+        var time = current.Rules.At(CatchUpRule, today, current.Province).Duration.Duration;
+        return today <= DeadlineArithmetic.Due(arrivedOn, time, current.CalendarOf(item.Case.Organisation, today));
+    }
+
+    private async Task<List<LateItem>> ReadAsync(Call call, DateOnly today, CancellationToken cancel)
     {
         // a span that only watches, or that runs out by itself, is nobody's work
         var unattended = register
@@ -105,6 +118,8 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache registe
             if (items is not [.., var last] || last.Case.Id != row.Case(0) || last.Deadline != row.Int(9))
                 items.Add(ItemOf(row));
             if (row.PersonOrNull(13) is not { } person)
+                return;
+            if (HasJustArrived(items[^1], row.Instant(18).Day, today))
                 return;
             var holder = new LateHolder(person, row.Text(17), row.Text(14), row.Organisation(15), row.Int(16));
             items[^1] = items[^1] with { Holders = items[^1].Holders.Add(holder) };

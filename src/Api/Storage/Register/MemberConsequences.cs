@@ -41,6 +41,15 @@ public static class MemberConsequences
             yield break;
         if (DisablesAccount(before, after, directory, today))
             yield return Disable.With(after.Id, Ended + Credentials.NewStamp());
+        if (IsGone(before) != IsGone(after))
+            yield return ReroutingStore.Adding(
+                new(
+                    RoutingChangeKind.Presence,
+                    null,
+                    [after.Id],
+                    new("Sổ đảng viên đã thay đổi về người được giao việc.")
+                )
+            );
         if (IsGone(before) && after.IsMember)
             yield return Enable.With(after.Id);
 

@@ -80,6 +80,9 @@ public static class RegisterRows
     public static Call Of(Position post) =>
         PutPosition.With(post.Id, post.Person, post.Name, post.Organisation, post.Role, post.From, post.To);
 
+    public static Call Of(BodyMember seat) =>
+        StepStatements.PutSeat.With(seat.Organisation, seat.Body, seat.Person, seat.Name, seat.From, seat.To);
+
     /// <summary>The rows that a person's history gains, and what lists show of him from now on.</summary>
     public static IEnumerable<Call> Of(
         IEnumerable<MemberRow> history,

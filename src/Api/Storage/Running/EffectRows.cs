@@ -43,16 +43,7 @@ internal static class EffectRows
             foreach (var post in change.Posts)
                 rows.Add(RegisterRows.Of(post));
             foreach (var seat in change.Seats)
-                rows.Add(
-                    StepStatements.PutSeat.With(
-                        seat.Organisation,
-                        seat.Body,
-                        seat.Person,
-                        seat.Name,
-                        seat.From,
-                        seat.To
-                    )
-                );
+                rows.Add(RegisterRows.Of(seat));
             if (change.PeopleGoTo is not null)
                 peopleGo.Add((effect.Organisation!.Value, effect.From));
         }

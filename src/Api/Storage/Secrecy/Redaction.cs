@@ -291,6 +291,7 @@ internal sealed class Redaction
                     e.Mapping.Where(pair => secrets.HasStep(pair.Key) || secrets.HasStep(pair.Value))
                         .Select(pair => pair.Key)
                 ),
+                Redrawn = e.Redrawn?.RemoveAll(secrets.HasStep),
                 Asked = [.. e.Asked.Where(code => !secrets.HasPaper(code))],
                 Dropped = [.. e.Dropped.Where(code => !secrets.HasPaper(code))],
             },
@@ -300,6 +301,7 @@ internal sealed class Redaction
             CaseRewound e => secrets.HasStep(e.Step) ? null : e with { Before = Told(e.Before) },
             CaseReopened e => e with { Before = Told(e.Before) },
             TakenBack e => secrets.HasStep(e.Step) ? null : e with { Before = Told(e.Before) },
+            TakeBackKept e => secrets.HasStep(e.Last.Step) ? null : e,
             MigrationUndone e => e with { Before = Told(e.Before) },
             _ => @event,
         };

@@ -51,6 +51,13 @@ public sealed class ReroutingStore
         Str,
         Str
     );
+
+    // restricted work goes up to the next level when its post has nobody, and it must come back
+    private static readonly Statement Restricted = new(
+        $"select c.id from {CaseRows.ForSystem} c where {OpenBelow} and not c.{ByClass.Open}",
+        Str,
+        Str
+    );
     private static readonly Statement AboutPerson = new(
         $"select id from {CaseRows.ForSystem} where subject_person = $1 and status in ('running', 'suspended')",
         Int
@@ -125,6 +132,7 @@ public sealed class ReroutingStore
                     change.People.Select(person => Each(OfPersonThrough.With(person, change.Organisation)))
                 );
                 queries.Add(Each(Below(OnBehalf, change.Organisation!.Value)));
+                queries.Add(Each(Below(Restricted, change.Organisation!.Value)));
                 break;
             case RoutingChangeKind.Member:
                 queries.AddRange(change.People.Select(person => Each(AboutPerson.With(person))));

@@ -34,6 +34,9 @@ public sealed record MemberDecision(
     ImmutableArray<Text> Warnings
 )
 {
+    /// <summary>His seats that end with it, or that he holds again.</summary>
+    public ImmutableArray<BodyMember> Seats { get; init; } = [];
+
     internal static MemberDecision No(Refusal refusal) => new(refusal, [], [], new(""), []);
 }
 
@@ -65,9 +68,24 @@ public static class MemberActs
             return decision;
         var before = MemberTimeline.Of(facts.History, facts.Now);
         var after = MemberTimeline.Of([.. facts.History, .. decision.Added], facts.Now);
-        return after.FaultSince(before, facts.Directory) is { } fault
-            ? MemberDecision.No(Refusal.At(act.Since is null ? "cell" : "from", "invalid", fault))
-            : decision;
+        if (after.FaultSince(before, facts.Directory) is { } fault)
+            return MemberDecision.No(Refusal.At(act.Since is null ? "cell" : "from", "invalid", fault));
+        var seats = MemberSeats.Following(act.Person, before, after, facts.Directory);
+        return decision with
+        {
+            Seats = seats,
+            Warnings = [.. decision.Warnings, .. seats.Select(seat => WordsOf(seat, facts.Directory))],
+        };
+    }
+
+    private static Text WordsOf(BodyMember seat, OrganisationDirectory directory)
+    {
+        var vi = $"{directory.Bodies.NameOf(seat.Body).ToLowerInvariant()}, {directory.NameOf(seat.Organisation)}";
+        var en =
+            $"{directory.Bodies.NameOf(seat.Body, true).ToLowerInvariant()}, {directory.NameOf(seat.Organisation, true)}";
+        return seat.To is null
+            ? new($"Tiếp tục tham gia {vi}.", $"The seat is held again: {en}.")
+            : new($"Thôi tham gia {vi}.", $"The seat ends with it: {en}.");
     }
 
     /// <summary>Why a membership cannot have ended on a day; null: it can. Nobody is moved or recognised after his end.</summary>

@@ -103,6 +103,12 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
             var wasSo = before.On(stretch.From) is { IsMember: true } then && then.Cell == record.Cell;
             if (record.IsMember && !wasSo && FaultOfCell(stretch, directory) is { } fault)
                 return fault;
+            var wasMember = before.On(stretch.From) is { IsMember: true };
+            if (record.IsMember && !wasMember && stretch.From < record.JoinDate)
+                return new(
+                    $"{record.Name} vào Đảng ngày {record.Joined}; trước ngày đó chưa tính là đảng viên.",
+                    $"{record.Name} was admitted on {record.Joined}, and counts as no member before that day."
+                );
         }
         return null;
     }

@@ -112,9 +112,14 @@ public sealed class CorrectionRights(
             && (step.OnlyWith(field) ?? sent.Done.Outcome) == sent.Done.Outcome
         );
 
-    /// <summary>Files stay as they were sent, and so do rows that the system has filled in.</summary>
-    private static bool IsTyped(Field field) =>
-        field is { ReadOnly: false, Type: not FieldType.File } && field.Fields.All(IsTyped);
+    /// <summary>Files stay as they were sent, and so do rows that the system has filled in. A carried list has columns that people type.</summary>
+    private static bool IsTyped(Field field)
+    {
+        var columns = CarriedRows.KeyOf(field) is null
+            ? field.Fields
+            : field.Fields.RemoveAll(column => column.ReadOnly);
+        return field is { ReadOnly: false, Type: not FieldType.File } && columns.All(IsTyped);
+    }
 
     public bool IsAuthor(SentForm sent) => sent.Done.By == person;
 
@@ -174,9 +179,7 @@ public sealed class CorrectionRights(
             && FieldsOf(step, sent).Any(field => field.Id != step.EventDate);
         var endedOpenly =
             step.Outcome(sent.Done.Outcome) is { Unfinished: false } outcome && !outcome.Class.IsNeedToKnow();
-        var wasRedrawn = history.Any(entry =>
-            entry.Number > sent.Entry.Number && entry.Events.Any(@event => @event is CaseMigrated)
-        );
+        var wasRedrawn = Migrations.After(sent.Entry.Number, history).Any(migrated => migrated.HasRedrawn(step.Id));
         var isDueAgain = @case.WorkItems.Values.Any(item => item.Step == step.Id);
         return hasForm
             && endedOpenly

@@ -168,7 +168,12 @@ internal sealed partial class Run
                 : Values();
         try
         {
-            if (mention.Asks is { } condition && mention.References.All(reference => reference.Rows.IsEmpty))
+            // a branch asks about all rows at once, and only its answer counts
+            var isOfBranch = mention.Node is { } asker && definition.Nodes[asker] is FlowDecision or FlowSwitch;
+            if (
+                mention.Asks is { } condition
+                && (isOfBranch || mention.References.All(reference => reference.Rows.IsEmpty))
+            )
                 return condition.Holds(values).ToString();
             var paths = mention
                 .References.Where(reference => !reference.IsRule)

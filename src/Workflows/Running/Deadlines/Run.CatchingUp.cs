@@ -2,7 +2,7 @@ using Procedures.Deadlines;
 
 namespace Procedures.Running;
 
-/// <summary>Where the calendar opens the cases, nobody is late with work whose day came before its case existed.</summary>
+/// <summary>Nobody is late with work whose day came before he had it.</summary>
 internal sealed partial class Run
 {
     private const string CatchUpRule = "opening.catch-up";
@@ -29,5 +29,44 @@ internal sealed partial class Run
                 $"The day {deadline.Due:dd/MM/yyyy} passed before the case was opened, so it is counted anew: {counted.En}"
             ),
         };
+    }
+
+    /// <summary>
+    /// Gives an internal deadline a new day if it has passed when the work arrives: its whole length from today,
+    /// or the next working day in place of a fixed day.
+    /// </summary>
+    private Deadline InTimeOnArrival(Deadline deadline)
+    {
+        if (deadline.Statutory || deadline.Due >= Today)
+            return deadline;
+
+        var nextWorkingDay = Calendar.AddWorkingDays(Today, 1);
+        var counted = deadline.Length is { } length ? DeadlineArithmetic.Due(Today, length, Calendar) : nextWorkingDay;
+        var due = counted > Today ? counted : nextWorkingDay;
+        return deadline with
+        {
+            Start = Today,
+            Due = due,
+            Length = null,
+            Passed = false,
+            Explanation = new(
+                $"Hạn {deadline.Due:dd/MM/yyyy} đã qua trước khi việc đến nên được tính lại từ {Today:dd/MM/yyyy}",
+                $"The day {deadline.Due:dd/MM/yyyy} passed before the work came, so it is counted anew from {Today:dd/MM/yyyy}"
+            ),
+        };
+    }
+
+    /// <summary>Work that somebody else has reopened arrives anew.</summary>
+    private void GiveReopenedWorkTime(string reason)
+    {
+        foreach (
+            var deadline in State.Deadlines.Values.Where(own =>
+                own is { WorkItem: not null, Reminder: null, RestingWith: null }
+            )
+        )
+        {
+            if (InTimeOnArrival(deadline) is var inTime && inTime.Due != deadline.Due)
+                Emit(new DeadlineChanged(Afresh(inTime), "restarted", reason));
+        }
     }
 }

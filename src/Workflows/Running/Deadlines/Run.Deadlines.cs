@@ -89,7 +89,7 @@ internal sealed partial class Run
             deadline = Count(deadline with { Length = length });
             deadline = deadline with { OriginalDue = deadline.Due };
         }
-        Emit(new DeadlineChanged(Afresh(CaughtUp(deadline)), "started", null));
+        Emit(new DeadlineChanged(Afresh(InTimeOnArrival(CaughtUp(deadline))), "started", null));
         Attach(item, deadline.Id);
     }
 
@@ -208,10 +208,21 @@ internal sealed partial class Run
         {
             Remind(deadline);
             Pass(State.Deadlines[passed.Deadline]);
+            FollowRungs(deadline);
         }
         if (!State.IsClosed)
             Settle();
         return Accept(Nothing);
+    }
+
+    /// <summary>A day off may have moved a reminder without moving the due day. The timer then found nothing to do, and is set again.</summary>
+    private void FollowRungs(Deadline deadline)
+    {
+        var scheduled = Schedule(deadline);
+        if (events.Count > 0 || scheduled.Next == deadline.Next)
+            return;
+        Emit(new DeadlineChanged(scheduled, "kept", null));
+        KeepTakeBack();
     }
 
     /// <summary>Ends a deadline that needs a value which cannot be computed, and parks its token for an administrator.</summary>
@@ -302,24 +313,32 @@ internal sealed partial class Run
         var handlers =
             item is not null
                 ? item.Assignees.Where(one => item.ClaimedBy is null || one.Person == item.ClaimedBy).ToImmutableArray()
-            : span is not null ? [.. span.Who.SelectMany(who => Assignees(who, null)).DistinctBy(one => one.Person)]
+            : span is not null
+                ?
+                [
+                    .. span
+                        .Who.SelectMany(who => Look.Try(() => Assignees(who, null).ToArray(), out _) ?? [])
+                        .DistinctBy(one => one.Person),
+                ]
             : [];
-        var found = rung.To.SelectMany(to =>
-            to switch
-            {
-                "handler" => handlers.Select(one => new Recipient(one.Person, one.Name, "handler")),
-                "head" => handlers
-                    .Select(one => one.Organisation)
-                    .Distinct()
-                    .SelectMany(place => Heads(place))
-                    .Select(one => new Recipient(one.Person, one.Name, "head")),
-                _ when to.Split('@') is [var role, var of] => (
-                    PlaceOf(of, handlers.FirstOrDefault()?.Organisation) is { } place ? Holders(role, place) : []
-                ).Select(one => new Recipient(one.Person, one.Name, to)),
-                _ => (CasePerson(CasePersonPath(to)) ?? []).Select(one => new Recipient(one.Person, one.Name, to)),
-            }
-        );
+        // where the rules cannot name somebody, the others are reminded all the same
+        var found = rung.To.SelectMany(to => Look.Try(() => RecipientsNamed(to, handlers).ToArray(), out _) ?? []);
         return [.. found.DistinctBy(one => one.Person)];
+    }
+
+    private IEnumerable<Recipient> RecipientsNamed(string to, ImmutableArray<Assignee> handlers)
+    {
+        var people = to switch
+        {
+            "handler" => handlers,
+            "head" => handlers.Select(handler => handler.Organisation).Distinct().SelectMany(place => Heads(place)),
+            _ when to.Split('@') is [var role, var of] => PlaceOf(of, handlers.FirstOrDefault()?.Organisation)
+                is { } place
+                ? Holders(role, place)
+                : [],
+            _ => CasePerson(CasePersonPath(to)) ?? [],
+        };
+        return people.Select(person => new Recipient(person.Person, person.Name, to));
     }
 
     private ImmutableArray<Assignee> Heads(OrganisationId place) =>
@@ -559,6 +578,13 @@ internal sealed partial class Run
     /// <summary>The calendar or a rule changed: every running deadline is counted again; those that move leave a line in the case.</summary>
     internal Decision Recount(RecountDeadlines recount)
     {
+        RecountRunning(recount.Reason);
+        KeepTakeBack();
+        return Accept(Nothing);
+    }
+
+    private void RecountRunning(string reason)
+    {
         foreach (
             var deadline in State.Deadlines.Values.Where(one =>
                 one.RestingWith is null && one.Length is not null && (!State.IsClosed || Outlives(one))
@@ -578,10 +604,9 @@ internal sealed partial class Run
                     new DeadlineChanged(
                         Afresh(counted with { Passed = counted.Due < Today && deadline.Passed }),
                         "recounted",
-                        recount.Reason
+                        reason
                     )
                 );
         }
-        return Accept(Nothing);
     }
 }

@@ -244,6 +244,7 @@ internal sealed partial class Run
             IsHandler() || State.WorkItems.Values.Any(item => IsOnBehalf(definition.Step(item.Step))),
             Refusal.NotAllowed
         );
+        RecountRunning("Nhập sau");
         SkipMissedReminders();
         AwaitClosing();
         return RerouteWork(new RerouteWork("Nhập sau") { By = by });

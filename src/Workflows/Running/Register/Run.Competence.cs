@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Steps;
@@ -65,6 +66,24 @@ internal sealed partial class Run
         && (prefill ?? State.WorkItems.Values.FirstOrDefault(item => item.Step == step)?.Prefill) is { } form
             ? Value.At(form, field)
             : Value.Empty;
+
+    /// <summary>Where a field names the place of the matter and nobody has given it, it is the committee for which the opener works.</summary>
+    private JsonElement WithOpenersCommittee(JsonElement given)
+    {
+        if (
+            definition.MatterAt?.Split('.') is not [_, var field]
+            || !Value.At(given, field).IsEmpty
+            || by.Organisation is not { } office
+        )
+            return given;
+        var tree = facts.Organisations;
+        if (!tree.IsWithin(State.Organisation, office, Today) || OrganisationTypes.IsCell(tree.TypeAt(office, Today)))
+            return given;
+        return FormFields.Over(
+            given,
+            JsonSerializer.SerializeToElement(new Dictionary<string, int> { [field] = office.Value })
+        );
+    }
 
     private bool reading;
 

@@ -96,7 +96,7 @@ internal sealed partial class Run
         start[VoteSheetFields.MeetingDate] = Value.Of(day).ToJson();
         if (!sitting.HasResults)
             return;
-        new ItemSheet(look with { Typed = sitting.Form }, link.Item).FillHead(start, new Errors([]));
+        new ItemSheet(look with { Typed = sitting.Form }, link.Item, isBefore: true).FillHead(start, new Errors([]));
         // whoever confirms is let into the circle, so the holder chooses him anew
         start.Remove(VoteSheetFields.SecondPerson);
     }

@@ -108,6 +108,8 @@ internal sealed partial class Run
         }
 
         var answered = member with { Answer = answer.Answer, Remark = Blank(answer.Remark), OnPaper = onPaper };
+        if (answered == member)
+            return Accept(Nothing);
         round = round with { Members = round.Members.Replace(member, answered) };
         ChangeRound(
             item,
@@ -132,6 +134,67 @@ internal sealed partial class Run
         RequireReason(stop.Reason);
         EndRound(item, new("Thôi xin ý kiến bằng văn bản.", "Stopped asking in writing."), Blank(stop.Reason));
         return Accept(Nothing);
+    }
+
+    /// <summary>The round follows the holders of the vote. A member who has lost his seat is asked no more, and his answer does not count.</summary>
+    private void FollowAskedMembers(WorkItem item)
+    {
+        var round = item.InWriting!;
+        var step = definition.Step(item.Step);
+        var seated = BaseOf(step.Voters!, Today).Counted.Select(member => member.Member).ToHashSet();
+        var gone = round.Members.RemoveAll(member => seated.Contains(member.Person));
+        var holders = Assignees(step, State.Tokens[item.Token]);
+        if (gone.IsEmpty && holders.SequenceEqual(round.Holders))
+            return;
+
+        var names = string.Join(", ", gone.Select(member => member.Name));
+        Text words = gone.IsEmpty
+            ? new("Người theo dõi việc xin ý kiến đã thay đổi.", "Somebody else keeps the asking now.")
+            : new(
+                $"Đồng chí {names} không còn trong tập thể được hỏi; ý kiến đã gửi, nếu có, không được tính.",
+                $"{names} no longer sits in the body that is asked. An answer that was given does not count."
+            );
+        round = round with { Holders = holders, Members = round.Members.RemoveRange(gone) };
+        ChangeRound(item, round, words);
+        if (State.Status == CaseStatus.Running && round.Members.All(asked => asked.Answer is not null))
+            CountAnswers(State.WorkItems[item.Id], Today < round.Until ? Today : round.Until);
+    }
+
+    /// <summary>Nobody can answer in a suspended case, so the members get those working days back.</summary>
+    private void ProlongRounds(DateOnly suspendedOn)
+    {
+        foreach (
+            var item in State.WorkItems.Values.Where(open =>
+                open.InWriting?.Until >= suspendedOn && suspendedOn < Today
+            )
+        )
+        {
+            var until = Calendar.AddWorkingDays(Today, Calendar.WorkingDaysBetween(suspendedOn, item.InWriting!.Until));
+            if (until <= item.InWriting.Until)
+                continue;
+            EndClosingOf(item);
+            ChangeRound(
+                item,
+                item.InWriting with
+                {
+                    Until = until,
+                },
+                new(
+                    $"Hạn cho ý kiến lùi đến {until:dd/MM/yyyy} vì hồ sơ đã tạm dừng.",
+                    $"The case was suspended, so the members may answer until {until:dd/MM/yyyy}."
+                )
+            );
+            Remember(until.AddDays(1), WrittenRound.Closing, item);
+        }
+    }
+
+    private void EndClosingOf(WorkItem item)
+    {
+        var closings = State.Deadlines.Values.Where(timer =>
+            timer.Reminder == WrittenRound.Closing && timer.WorkItem == item.Id
+        );
+        foreach (var closing in closings)
+            End(closing, null, null);
     }
 
     private void CloseRound(Deadline closing)
@@ -222,12 +285,7 @@ internal sealed partial class Run
 
     private void EndRound(WorkItem item, Text words, string? reason = null)
     {
-        foreach (
-            var closing in State.Deadlines.Values.Where(timer =>
-                timer.Reminder == WrittenRound.Closing && timer.WorkItem == item.Id
-            )
-        )
-            End(closing, null, null);
+        EndClosingOf(item);
         var step = definition.Step(item.Step);
         var token = State.Tokens[item.Token];
         var ordinary = item with

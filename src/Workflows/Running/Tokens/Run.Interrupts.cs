@@ -227,6 +227,7 @@ internal sealed partial class Run
     private void Relocate(OrganisationId to, string reason, DateOnly on)
     {
         Emit(new CaseMoved(State.Organisation, to, reason, on));
+        RecountRunning(reason);
         foreach (var item in State.WorkItems.Values.Where(item => item is { Pending: null, InWriting: null }))
         {
             Emit(
@@ -296,6 +297,7 @@ internal sealed partial class Run
             )
         )
             Emit(new DeadlineChanged(AfterRest(deadline, since), "resumed", resume.Reason));
+        ProlongRounds(since);
         // A wait whose day came meanwhile goes on at once.
         foreach (var wait in State.Deadlines.Values.Where(one => one.IsWait))
             PassWait(wait);

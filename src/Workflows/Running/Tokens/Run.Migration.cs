@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Steps;
@@ -29,6 +30,7 @@ internal sealed partial class Run
         var due = State.Deadlines.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.Due);
         // what everybody has read is no secret again
         var isEased = State.Class < migrate.From.Class;
+        var redrawn = DrawnNodes.Redrawn(migrate.From, definition);
         Emit(
             new CaseMigrated(
                 State.DefinitionVersion,
@@ -48,10 +50,11 @@ internal sealed partial class Run
             )
             {
                 HasCircle = definition.HasCircle && !isEased,
+                Redrawn = redrawn,
             }
         );
         foreach (var token in State.Tokens.Values)
-            CarryOver(token, places[token.Node], migrate.Reason);
+            CarryOver(token, places[token.Node], !redrawn.Contains(token.Node), migrate.Reason);
         foreach (var asked in State.Deadlines.Values.Where(one => one.AwaitsSupplement))
         {
             if (
@@ -78,6 +81,8 @@ internal sealed partial class Run
             TellHandlers(late, due[late.Id]);
         if (State.Status == CaseStatus.Running)
             Settle();
+        if (redrawn.IsEmpty && State.Dossier.Keys.SequenceEqual(before!.Dossier.Keys) && State.Class == before.Class)
+            KeepTakeBack();
         return Accept(Nothing);
     }
 
@@ -115,6 +120,7 @@ internal sealed partial class Run
             )
         )
             TellHandlers(back, withdrawn[back.Id], facts.NoticeReaders(entry));
+        KeepTakeBack();
         return Accept(Nothing);
     }
 
@@ -160,7 +166,8 @@ internal sealed partial class Run
         return place;
     }
 
-    private void CarryOver(Token token, string place, string reason)
+    /// <param name="isSame">the new version has not changed the token's node</param>
+    private void CarryOver(Token token, string place, bool isSame, string reason)
     {
         if (!State.Tokens.ContainsKey(token.Id))
             return;
@@ -179,33 +186,14 @@ internal sealed partial class Run
         {
             if (place != token.Node)
                 Emit(new TokenPlaced(token with { Node = place }));
-            // the same piece of work: what was saved stays, whoever has an old form open is told that it changed
-            var keeps = item.Pending is not null && step.IsConfirmed && place == item.Step;
-            var assignees = keeps ? item.Assignees : Assignees(step, State.Tokens[token.Id]);
-            var mine = assignees.Any(one => one.Person == item.ClaimedBy);
-            Emit(
-                new WorkItemRedrawn(
-                    item with
-                    {
-                        Step = place,
-                        Version = item.Version + 1,
-                        Assignees = assignees,
-                        ClaimedBy = mine ? item.ClaimedBy : null,
-                        DelegatedBy = mine ? item.DelegatedBy : null,
-                        Pending = keeps ? item.Pending : null,
-                        InWriting = null,
-                        Bodies = BodiesFor(step),
-                        Part = step.Part(item.Part)?.Id,
-                        Together = RowOf(step, State.Tokens[token.Id], item.Together),
-                    },
-                    item.Step
-                )
-            );
+            Redraw(item, step, isSame && place == item.Step);
             foreach (
                 var mail in State.Deadlines.Values.Where(one =>
                     one.WorkItem == item.Id
                     && one.Reminder is { } named
                     && named != Deadline.Review
+                    && named != WrittenRound.Closing
+                    && !(isSame && named == Deadline.ByItself)
                     && step.Reminders.All(drawn => drawn.Id != named.Split(':')[0])
                 )
             )
@@ -245,6 +233,62 @@ internal sealed partial class Run
         }
     }
 
+    /// <summary>It is the same piece of work, and what was saved stays. Whoever has the form of a changed step open is told that it changed.</summary>
+    private void Redraw(WorkItem item, HumanStep step, bool isSame)
+    {
+        var token = State.Tokens[item.Token];
+        var isOwnStep = step.Id == item.Step;
+        if (
+            item.InWriting is not null
+            && !(
+                isOwnStep
+                && step.Voters is not null
+                && WaitingVote.MayBeOpen(State, step, VoteSheetFields.WrittenOpinion)
+            )
+        )
+        {
+            EndClosingOf(item);
+            item = item with { InWriting = null };
+            Emit(
+                new WrittenRoundChanged(
+                    item,
+                    new(
+                        "Thôi xin ý kiến bằng văn bản: phiên bản mới của quy trình không còn việc biểu quyết này.",
+                        "Stopped asking in writing: the new version of the procedure does not have this vote."
+                    )
+                )
+            );
+        }
+        if (item.Pending is { } sheet && !(isOwnStep && step.IsConfirmed))
+        {
+            const string Reason = "Phiên bản mới của quy trình đã thay đổi bước này.";
+            Emit(
+                new SheetDisputed(item.Id, default, Reason, sheet.First, new(item.Step, by.Name, Reason, now))
+                {
+                    Unconfirmed = JsonElement.Parse(sheet.Data),
+                }
+            );
+            item = State.WorkItems[item.Id];
+        }
+
+        var staysWithHolders = item.Pending is not null || item.InWriting is not null || isOwnStep && IsPlaced(item);
+        var assignees = staysWithHolders ? item.Assignees : Assignees(step, token);
+        // work that was lent stays with the borrower while its lender has it
+        var staysClaimed = assignees.Any(holder => holder.Person == (item.DelegatedBy ?? item.ClaimedBy));
+        var redrawn = item with
+        {
+            Step = step.Id,
+            Version = isSame ? item.Version : item.Version + 1,
+            Assignees = staysClaimed && item.DelegatedBy is not null ? item.Assignees : assignees,
+            ClaimedBy = staysClaimed ? item.ClaimedBy : null,
+            DelegatedBy = staysClaimed ? item.DelegatedBy : null,
+            Bodies = isSame ? item.Bodies : BodiesFor(step),
+            Part = step.Part(item.Part)?.Id,
+            Together = item.InWriting is null ? RowOf(step, token, item.Together) : null,
+        };
+        Emit(new WorkItemRedrawn(redrawn, item.Step));
+    }
+
     /// <summary>A deadline that is drawn as it was stays, with all its rests and extensions; another one is counted from the same start.</summary>
     private void CarryDeadlineOver(Deadline own, HumanStep step, string reason)
     {
@@ -254,6 +298,8 @@ internal sealed partial class Run
             return;
         }
         var values = Values();
+        if (step.Part(own.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id)?.Part : null)?.Due is { } ofPart)
+            drawn = drawn with { Rule = null, From = null, Due = ofPart };
         var start = (drawn.When.FirstOrDefault(start => start.When.Holds(values))?.From ?? drawn.From)?.Of(values).Day
             ?? own.Start;
         var length = drawn is { Rule: null, Due: null } ? drawn.LengthFor(values) : null;

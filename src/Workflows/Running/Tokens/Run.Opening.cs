@@ -43,7 +43,7 @@ internal sealed partial class Run
                 HasCircle = definition.HasCircle,
             }
         );
-        prefill = open.Data;
+        prefill = WithOpenersCommittee(open.Data);
         RefuseUnless(
             MayStart(),
             new Refusal(

@@ -81,7 +81,7 @@ internal sealed partial class Run
                 CloseItem(item, reason);
         UndoRegister(entry);
 
-        var earlier = facts.StateBefore(entry);
+        var earlier = OnThisVersion(facts.StateBefore(entry));
         var issuedSince = State.Papers.Skip(earlier.Papers.Count).Where(paper => !paper.Lapsed).ToArray();
         var restored = earlier with
         {
@@ -101,6 +101,8 @@ internal sealed partial class Run
         };
         Emit(new CaseRewound(step, entry, reason, restored));
         Lapse(OwnPaperCodes(issuedSince), [], reason);
+        RecountRunning(reason);
+        GiveReopenedWorkTime(reason);
         SkipMissedReminders();
         AwaitClosing();
     }

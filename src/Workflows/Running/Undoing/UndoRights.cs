@@ -57,7 +57,11 @@ public sealed class UndoRights(
             || @case.Parent?.AnswersClosed is not null
         )
             return Refusal.CaseClosed;
-        return Since(visit.Number).Any(@event => @event is CampaignLaunched or CaseMigrated or PapersHandedOver)
+        // the earlier state may stand at any node, so none may be gone
+        var hasOtherDrawing = Migrations
+            .After(visit.Number, history)
+            .Any(migrated => migrated.HasRedrawn(step) || !migrated.Redrawn!.Value.All(definition.Nodes.ContainsKey));
+        return hasOtherDrawing || Since(visit.Number).Any(@event => @event is CampaignLaunched or PapersHandedOver)
             ? new(
                 "cannot-reopen",
                 "Sau bước này hồ sơ đã phát động đợt, nhập vào hồ sơ khác hoặc đổi phiên bản quy trình, nên không mở lại từ đây được.",

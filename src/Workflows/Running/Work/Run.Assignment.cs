@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Who has a work item: claim, release, lend, reassign, route again; and taking back one's own last act.</summary>
+/// <summary>Who has a work item: claim, release, lend, reassign, route again.</summary>
 internal sealed partial class Run
 {
     private WorkItem Open(int id)
@@ -19,7 +19,7 @@ internal sealed partial class Run
         var item = Open(claim.WorkItem);
         RightTo(item, definition.Step(item.Step));
         if (item.ClaimedBy != by.Person)
-            Emit(new WorkItemAssigned(item.Id, "claimed", item.Assignees, by.Person, item.DelegatedBy, null));
+            Emit(Assigned(item.Id, "claimed", item.Assignees, by.Person, item.DelegatedBy, null));
         return Accept(Nothing);
     }
 
@@ -30,13 +30,9 @@ internal sealed partial class Run
             item.ClaimedBy is not null && (item.ClaimedBy == by.Person || item.DelegatedBy == by.Person),
             Refusal.NotYours
         );
-        // posts may have changed hands since it was taken
-        var assignees =
-            IsPlaced(item) && item.DelegatedBy is null
-                ? item.Assignees
-                : Assignees(definition.Step(item.Step), State.Tokens[item.Token]);
+        var assignees = AssigneesAfterRelease(item);
         Emit(
-            new WorkItemAssigned(
+            Assigned(
                 item.Id,
                 "released",
                 assignees,
@@ -48,13 +44,35 @@ internal sealed partial class Run
         return Accept(Nothing);
     }
 
+    /// <summary>Posts may have changed hands since it was taken. Work that somebody has by name stays his.</summary>
+    private ImmutableArray<Assignee> AssigneesAfterRelease(WorkItem item)
+    {
+        var isLent = item.DelegatedBy is { } lender && lender != item.ClaimedBy;
+        var withoutBorrower = item with
+        {
+            Assignees = item.Assignees.RemoveAll(holder => isLent && holder.Person == item.ClaimedBy),
+        };
+        return item.Pending is not null || IsPlaced(withoutBorrower)
+            ? withoutBorrower.Assignees
+            : Assignees(definition.Step(item.Step), State.Tokens[item.Token]);
+    }
+
+    private static WorkItemAssigned Assigned(
+        int item,
+        string act,
+        ImmutableArray<Assignee> assignees,
+        PersonId? claimedBy,
+        PersonId? delegatedBy,
+        string? reason
+    ) => new(item, act, assignees, claimedBy, delegatedBy, reason) { KeepsForm = true };
+
     internal Decision Lend(Delegate lend)
     {
         var item = Open(lend.WorkItem);
         RightTo(item, definition.Step(item.Step));
         RequireReason(lend.Reason);
         Emit(
-            new WorkItemAssigned(
+            Assigned(
                 item.Id,
                 "delegated",
                 [.. item.Assignees.Where(one => one.Person != lend.To), Colleague(item, lend.To)],
@@ -78,7 +96,7 @@ internal sealed partial class Run
             Refusal.At("to", Refusal.OwnGrant.Code, Refusal.OwnGrant.Sentence)
         );
         RequireReason(reassign.Reason);
-        Emit(new WorkItemAssigned(item.Id, "reassigned", [Colleague(item, reassign.To)], null, null, reassign.Reason));
+        Emit(Assigned(item.Id, "reassigned", [Colleague(item, reassign.To)], null, null, reassign.Reason));
         return Accept(Nothing);
     }
 
@@ -104,6 +122,7 @@ internal sealed partial class Run
         if (State.Circle is not null && Excluded.Contains(to))
             RefuseUnless(false, Refusal.At("to", "involved", Refusal.Involved(NameOf(to)).Sentence));
         RefuseUnless(to != Concerned, Refusal.PersonConcerned);
+        RefuseUnless(to != item.Pending?.EnteredBy, Refusal.At("to", OwnCount.Code, OwnCount.Sentence));
         RefuseUnless(
             facts.HasAccount(to),
             Refusal.At(
@@ -144,22 +163,36 @@ internal sealed partial class Run
         }
         if (reroute.Moved && MovedAway() is { } cell && FollowsTo(cell, reroute.Reason))
             return Accept(Nothing);
-        foreach (var item in State.WorkItems.Values.Where(item => item is { Pending: null, InWriting: null }))
-        {
-            var step = definition.Step(item.Step);
-            foreach (var told in step.FollowRoll(new Look(this, step, item)))
-                Emit(told);
-            if (item.ClaimedBy is null && IsPlaced(item))
-                continue;
-            var assignees = Assignees(definition.Step(item.Step), State.Tokens[item.Token]);
-            if (
-                item.ClaimedBy is { } taker ? StillMay(taker, item, assignees) : assignees.SequenceEqual(item.Assignees)
-            )
-                continue;
-            Emit(new WorkItemAssigned(item.Id, "rerouted", assignees, null, null, reroute.Reason));
-            FollowSheet(item);
-        }
+        FollowPeople(reroute.Reason);
+        KeepTakeBack();
         return Accept(Nothing);
+    }
+
+    private void FollowPeople(string reason)
+    {
+        foreach (var item in State.WorkItems.Values.Where(open => State.Waits(open.Id)))
+        {
+            if (item.Pending is not null)
+                FollowSecondPerson(item);
+            else if (item.InWriting is not null)
+                FollowAskedMembers(item);
+            else
+                FollowHolders(item, reason);
+        }
+    }
+
+    private void FollowHolders(WorkItem item, string reason)
+    {
+        var step = definition.Step(item.Step);
+        foreach (var told in step.FollowRoll(new Look(this, step, item)))
+            Emit(told);
+        if (item.ClaimedBy is null && IsPlaced(item))
+            return;
+        var assignees = Assignees(step, State.Tokens[item.Token]);
+        if (item.ClaimedBy is { } taker ? StillMay(taker, item, assignees) : assignees.SequenceEqual(item.Assignees))
+            return;
+        Emit(Assigned(item.Id, "rerouted", assignees, null, null, reason));
+        FollowSheet(item);
     }
 
     /// <summary>A campaign still waits for this organisation. After a merger it waits for the successor's own case alone.</summary>
@@ -199,16 +232,6 @@ internal sealed partial class Run
             Refusal.At("text", "invalid", new("Đề nghị viết ý kiến.", "Write the comment."))
         );
         Emit(new CommentAdded(comment.Text.Trim()));
-        return Accept(Nothing);
-    }
-
-    internal Decision TakeBack(TakeBack takeBack)
-    {
-        RefuseUnless(
-            State.Last is { } last && last.By == by.Person && last.WorkItem == takeBack.WorkItem,
-            Refusal.NothingToTakeBack
-        );
-        Emit(new TakenBack(State.Last!.Step, facts.StateBefore(State.Last.Event)));
         return Accept(Nothing);
     }
 }

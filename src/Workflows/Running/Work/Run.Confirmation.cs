@@ -10,6 +10,12 @@ internal sealed partial class Run
 {
     private const string SecondPerson = VoteSheetFields.SecondPerson;
 
+    private static readonly Refusal OwnCount = new(
+        "second-person",
+        "Người kiểm phiếu thứ hai phải là người khác với người đã nhập số phiếu.",
+        "The second person must be somebody else than the one who entered the counts."
+    );
+
     private PersonId? CheckSecondPerson(HumanStep step, JsonElement data, Errors errors)
     {
         if (Value.At(data, SecondPerson).Whole is not { } id)
@@ -69,19 +75,31 @@ internal sealed partial class Run
         );
     }
 
+    /// <summary>Whoever can no longer sign in gives the confirmation up. Without anybody left, the sheet goes back with its figures.</summary>
+    private void FollowSecondPerson(WorkItem item)
+    {
+        const string Reason = "Người xác nhận không còn tài khoản. Đề nghị chọn người khác.";
+        var left = item.Assignees.RemoveAll(holder => !facts.HasAccount(holder.Person));
+        if (left.Length == item.Assignees.Length)
+            return;
+        if (!left.IsEmpty)
+        {
+            Emit(Assigned(item.Id, "rerouted", left, null, null, Reason));
+            return;
+        }
+        var returned = new Returned(item.Step, Actor.Clock.Name, Reason, now);
+        Emit(
+            new SheetDisputed(item.Id, default, Reason, item.Pending!.First, returned)
+            {
+                Unconfirmed = JsonElement.Parse(item.Pending.Data),
+            }
+        );
+        FollowHolders(State.WorkItems[item.Id], Reason);
+    }
+
     private Decision Confirm(WorkItem item, HumanStep step, PendingSheet pending, CompleteWorkItem done, string how)
     {
-        RefuseUnless(
-            by.Person != pending.EnteredBy,
-            Refusal.At(
-                SecondPerson,
-                "second-person",
-                new(
-                    "Người kiểm phiếu thứ hai phải là người khác với người đã nhập số phiếu.",
-                    "The second person must be somebody else than the one who entered the counts."
-                )
-            )
-        );
+        RefuseUnless(by.Person != pending.EnteredBy, Refusal.At(SecondPerson, OwnCount.Code, OwnCount.Sentence));
         switch (done.Outcome)
         {
             case "dispute":
@@ -95,6 +113,7 @@ internal sealed partial class Run
                         new Returned(step.Id, by.Name, done.Comment!, now)
                     )
                 );
+                FollowHolders(State.WorkItems[item.Id], "Người giữ chức danh đã thay đổi.");
                 return Accept(new Answer("dispute", null));
             case "confirm":
                 var data = JsonElement.Parse(pending.Data);

@@ -17,7 +17,11 @@ internal sealed partial class Run
         look = look with { Typed = JsonSerializer.SerializeToElement(Drawn(look.Step)) };
         var meeting = confirms ? null : MeetingOf(look);
         var prefill = CarriedRows.Restore(look.Step.Fields, Prefill(look, meeting), Values());
-        look = look with { Typed = typed is { } draft && !confirms ? WithReadOnly(look.Step, draft) : prefill };
+
+        look = look with { Typed = confirms ? prefill : WithReadOnly(look.Step, typed ?? prefill) };
+        // a read-only field is shown as it will be stored: computed from the form as it is filled
+        if (!confirms)
+            prefill = WithReadOnlyOf(look.Step, prefill, look.Typed);
         var directory = new RunDirectory(this, step.DayOfEvent(look));
         var asked = look.Step with { Fields = step.Sheet(look) };
         var late = LateDeadline(item, step);
@@ -117,8 +121,23 @@ internal sealed partial class Run
     {
         var form = typed.ValueKind == JsonValueKind.Object ? JsonNode.Parse(typed.GetRawText())!.AsObject() : [];
         foreach (var field in step.Fields.Where(field => field is { ReadOnly: true, Prefill: not null }))
-            form[field.Id] = field.Prefill!.Of(Values(step, typed)).ToJson();
+        {
+            if (field.Prefill!.Of(Values(step, JsonSerializer.SerializeToElement(form))) is { IsEmpty: false } computed)
+                form[field.Id] = computed.ToJson();
+            else
+                form.Remove(field.Id);
+        }
         return JsonSerializer.SerializeToElement(form);
+    }
+
+    private static JsonElement WithReadOnlyOf(HumanStep step, JsonElement form, JsonElement computed)
+    {
+        var fields = form.EnumerateObject()
+            .Where(field => !IsComputed(field))
+            .Concat(computed.EnumerateObject().Where(IsComputed));
+        return JsonSerializer.SerializeToElement(fields.ToDictionary(field => field.Name, field => field.Value));
+
+        bool IsComputed(JsonProperty field) => step.Field(field.Name) is { ReadOnly: true, Prefill: not null };
     }
 
     internal OfferedInterrupt OfferInterrupt(InterruptCommand command)

@@ -9,7 +9,8 @@ namespace Procedures.Steps;
 /// <summary>Fills in the form of a vote from the form of its sitting.</summary>
 /// <param name="look">at the vote, with the sitting's form as what is typed</param>
 /// <param name="number">the item's number on the agenda</param>
-internal sealed class ItemSheet(Look look, int number)
+/// <param name="isBefore">the item is restricted: it has no number, and comes before the one with this number</param>
+internal sealed class ItemSheet(Look look, int number, bool isBefore = false)
 {
     private readonly SittingRoll roll = new(look.Typed);
 
@@ -21,7 +22,7 @@ internal sealed class ItemSheet(Look look, int number)
         foreach (var field in (string[])[MeetingDate, Place, MinutesKeptAt, GradedFields.Tellers])
             form[field] = Value.At(look.Typed, field).ToJson();
 
-        var inRoom = roll.PresentAt(number);
+        var inRoom = roll.PresentAt(number, isBefore);
         foreach (var duty in (string[])[Chair, MinutesTaker, SecondPerson])
             form[duty] = HolderOf(duty, inRoom, errors)?.Value;
 

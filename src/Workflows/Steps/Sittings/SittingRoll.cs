@@ -31,10 +31,16 @@ internal sealed class SittingRoll(JsonElement form)
 
     public bool Lists(PersonId person) => Rows(MeetingFields.Roll).Any(row => MemberIn(row) == person);
 
-    public HashSet<PersonId> PresentAt(int item)
+    /// <param name="isBefore">it is a restricted item, which was taken before the one with this number</param>
+    public HashSet<PersonId> PresentAt(int item, bool isBefore = false)
     {
         var present = AtFirst.ToHashSet();
-        foreach (var change in Changes.Where(change => change.Before <= item))
+        // whoever left before the numbered item has stayed for the restricted one
+        foreach (
+            var change in Changes.Where(change =>
+                change.Before < item || change.Before == item && (change.Came || !isBefore)
+            )
+        )
             Apply(change, present);
         return present;
     }

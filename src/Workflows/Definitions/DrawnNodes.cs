@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Steps;
+
+namespace Procedures.Definitions;
+
+/// <summary>The activities of a drawing as JSON, to tell which of them another version has changed.</summary>
+internal readonly record struct DrawnNodes(JsonElement Activities)
+{
+    /// <summary>A node may differ in these, and still asks and does the same.</summary>
+    private static readonly string[] BesideTheForm =
+    [
+        "metadata",
+        "nodeId",
+        "name",
+        "version",
+        "customProperties",
+        "en",
+        "instructions",
+        "who",
+        "deadline",
+        "reminders",
+    ];
+
+    /// <summary>The ids of the nodes that the next version has dropped, and of the steps whose forms it has changed.</summary>
+    public static ImmutableArray<string> Redrawn(Definition version, Definition next)
+    {
+        var before = version.Sources.ById();
+        var after = next.Sources.ById();
+        var redrawn = version.Nodes.Values.Where(node =>
+            !next.Nodes.ContainsKey(node.Id) || node is HumanStep && !IsSame(node.Id)
+        );
+        return [.. redrawn.Select(node => node.Id).Order(StringComparer.Ordinal)];
+
+        bool IsSame(string id) =>
+            before.TryGetValue(id, out var was)
+            && after.TryGetValue(id, out var now)
+            && Contains(was, now)
+            && Contains(now, was);
+    }
+
+    private static bool Contains(JsonElement node, JsonElement other) =>
+        other
+            .EnumerateObject()
+            .Where(part => !BesideTheForm.Contains(part.Name) && part.Value.ValueKind != JsonValueKind.Null)
+            .All(part => node.TryGetProperty(part.Name, out var own) && JsonElement.DeepEquals(own, part.Value));
+
+    private Dictionary<string, JsonElement> ById()
+    {
+        var nodes = new Dictionary<string, JsonElement>();
+        foreach (var activity in Activities.ValueKind == JsonValueKind.Array ? Activities.EnumerateArray() : [])
+        {
+            if (Value.TextAt(activity, "id") is { } id)
+                nodes[id] = activity;
+        }
+        return nodes;
+    }
+}
