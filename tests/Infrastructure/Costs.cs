@@ -9,7 +9,8 @@ public static class Costs
         Programs = "processes of our program",
         Peers = "other processes",
         Days = "days simulated",
-        Pages = "pages loaded in a browser";
+        Pages = "pages loaded in a browser",
+        StormActs = "acts of the storm";
 
     private static readonly ConcurrentDictionary<(string Cost, string Payer), int> Counts = [];
 

@@ -10,7 +10,9 @@ internal sealed class ServedRoute(RouteEndpoint endpoint)
 
     public string Pattern { get; } = "/" + endpoint.RoutePattern.RawText!.Trim('/');
     public bool IsPage => endpoint.Metadata.GetMetadata<ComponentTypeMetadata>() is not null;
-    public bool IsRead => endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods.Contains("GET") == true;
+    public IReadOnlyList<string> Methods => endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? [];
+
+    public bool IsRead => Methods.Contains("GET");
 
     /// <summary>The more exact ones first, without the fallback that takes every address.</summary>
     public static ServedRoute[] Of(IServiceProvider services) =>

@@ -82,5 +82,5 @@ internal static partial class PageRules
     [GeneratedRegex(
         @"#\d|(?<![\w/@.-])[a-z]{2,}(-[a-z]{2,}|[A-Z][a-z]+)+\b|\{[\w""]|\b\d{4}-\d\d-\d\d\b|\b(true|false|null)\b"
     )]
-    private static partial Regex RawCode();
+    public static partial Regex RawCode();
 }

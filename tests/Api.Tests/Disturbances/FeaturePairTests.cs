@@ -1,0 +1,261 @@
+using System.Text.Json;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Storms;
+using Procedures.Figures;
+
+namespace Procedures.Api.Tests.Disturbances;
+
+/// <summary>Two features that each work alone, and the right value when they meet.</summary>
+public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<SharedOffice>
+{
+    private const string Officer = "tochuc.xa01";
+    private const int Commune = 2;
+
+    private DateOnly Today => shared.Office.Today;
+
+    [Fact]
+    public async Task A_mistyped_mark_is_corrected_until_the_next_list_is_sent()
+    {
+        var announced = Today.AddDays(-35);
+        var exam = await shared.OpenAsync("chuyenvien.tinh", "recruitment", organisation: 1);
+        await shared.SendAsync(
+            exam,
+            new
+            {
+                method = "written",
+                positions = new[]
+                {
+                    new
+                    {
+                        title = "Văn thư",
+                        kind = "civil-servant",
+                        places = 1,
+                    },
+                },
+            }
+        );
+        await shared.SendAsync(exam, new { meetingDate = announced });
+        await shared.SendAsync(exam, new { signedOn = announced });
+        await shared.SendAsync(exam, new { signedOn = announced, closesOn = announced.AddDays(30) });
+        var candidate = new
+        {
+            code = "A",
+            name = "Thí sinh Mẫu",
+            birthDate = "1998-03-10",
+            idNumber = "MA",
+            position = "Văn thư",
+            appliedOn = announced,
+        };
+        await shared.SendAsync(exam, new { rows = new[] { candidate } });
+        await shared.SendAsync(
+            exam,
+            new
+            {
+                keptElsewhere = true,
+                rows = new[]
+                {
+                    new
+                    {
+                        code = "A",
+                        general = 40,
+                        language = 20,
+                    },
+                },
+            }
+        );
+
+        (
+            await CorrectAsync(
+                "round-one",
+                new
+                {
+                    code = "A",
+                    general = 41,
+                    language = 20,
+                }
+            )
+        ).ShouldBeDone();
+        await shared.SendAsync(exam, new { rows = new[] { new { code = "A", written = "9,5" } } });
+        (await CorrectAsync("round-two", new { code = "A", written = 95 })).ShouldBeDone();
+
+        exam.Case.Visits["round-two"].Data.Items("rows")[0].GetProperty("points").GetDecimal().ShouldBe(95);
+        (
+            await CorrectAsync(
+                "round-one",
+                new
+                {
+                    code = "A",
+                    general = 42,
+                    language = 20,
+                }
+            )
+        ).IsDone.ShouldBeFalse();
+
+        Task<Reply> CorrectAsync(string step, object row) =>
+            CorrectingActs.CorrectAsync(
+                exam,
+                exam.Case.Visits[step].By,
+                step,
+                new() { ["rows"] = JsonSerializer.SerializeToNode(new[] { row }) }
+            );
+    }
+
+    [Fact]
+    public async Task An_appointment_by_hand_is_to_the_openers_committee_shows_its_term_and_tells_of_a_holder_without_account()
+    {
+        const int Member = 237;
+        var admission = await AdmissionAsync("Vi Văn Mẫu Một", until: "submit-to-body");
+        var entry = await shared.OpenAsync(Officer, "cadre-entry", Commune);
+        var plans = (await shared.FormAsync(entry)).Fields.Single(field => field.Text("id") == "plans");
+        var term = plans.Items("fields").Single(column => column.Text("id") == "term").Items("options")[0].Text("id");
+        var plan = new
+        {
+            member = Member,
+            title = "head",
+            term,
+            approvedOn = "2025-03-31",
+            termUntil = "2030-06-30",
+        };
+        await shared.SendAsync(
+            entry,
+            new
+            {
+                tenures = Array.Empty<int>(),
+                endings = Array.Empty<int>(),
+                plans = new[] { plan },
+            }
+        );
+        await shared.SendAsync(entry);
+
+        var cell = (await shared.Office.Get<MemberStore>().FindAsync(ReadScope.ForSystem, new(Member), Today))!
+            .Record
+            .Cell;
+        var appointment = await shared.OpenAsync(Officer, "appointment", cell.Value, new { id = Member });
+        (await ValueAsync(appointment, "office")).GetInt32().ShouldBe(Commune);
+        await shared.SendAsync(
+            appointment,
+            new
+            {
+                title = "head",
+                inPostSince = "2021-03-01",
+                retiresOn = "2044-06-01",
+            }
+        );
+        await shared.BringAsync(appointment, "decision");
+
+        var lastDay = $"{Today.AddYears(5).AddDays(-1):O}";
+        (await ValueAsync(appointment, "lastDay")).GetString().ShouldBe(lastDay);
+        await (await shared.FormAsync(appointment, new { firstDay = Today.AddDays(1) })).SaveAsync();
+        (await ValueAsync(appointment, "lastDay")).GetString().ShouldBe($"{Today.AddYears(5):O}");
+        await shared.SendAsync(appointment, new { firstDay = Today });
+        appointment.Case.Visits["decision"].Data.Text("lastDay").ShouldBe(lastDay);
+
+        var administrator = admission.Staff.Administrator;
+        var holder = admission.Item()!.Assignees.ShouldHaveSingleItem();
+        holder.Person.Value.ShouldBe(Member);
+        (await shared.PageAsync(administrator, "/work")).ShouldContain("Có việc đang chờ người chưa có tài khoản");
+        (await shared.PageAsync(administrator, "/administration/trouble")).ShouldContain(
+            $"{holder.Name} (Trưởng ban tổ chức"
+        );
+        (await shared.PageAsync(await shared.UserAsync(Officer), $"/cases/{admission.Case.Id}")).ShouldContain(
+            "Người nhận chưa có tài khoản"
+        );
+
+        (
+            await admission.AdministerAsync("/api/users", new { person = Member, userName = "truongban.moi" })
+        ).ShouldBeDone();
+        (await shared.PageAsync(administrator, "/work")).ShouldNotContain("chưa có tài khoản");
+    }
+
+    [Fact]
+    public async Task An_admission_counts_as_decided_from_its_decision()
+    {
+        var before = await DecidedAsync();
+
+        var admission = await AdmissionAsync("Vi Văn Mẫu Hai", until: "ceremony");
+        (await DecidedAsync()).ShouldBe(before + 1);
+
+        await shared.SendAsync(admission);
+        (await DecidedAsync()).ShouldBe(before + 1);
+
+        async Task<int> DecidedAsync() =>
+            (
+                await shared.Turn.GetAsync(
+                    await shared.UserAsync(Officer),
+                    $"/api/figures?unit={Commune}&period={Today.Year}"
+                )
+            )
+                .Rows("lines")
+                .Single(line => line.Text("id") == Figure.AdmittedDecided)
+                .GetProperty("n")
+                .GetInt32();
+    }
+
+    [Fact]
+    public async Task The_invitation_to_a_sitting_of_tomorrow_is_not_late_when_it_arrives()
+    {
+        var sitting = await shared.OpenAsync("vanthu.xa01", "committee-sitting", Commune);
+
+        await shared.SendAsync(sitting, new { body = "standing-committee", plannedOn = Today.AddDays(1) });
+        await shared.BringAsync(sitting, "sit");
+
+        var deadline = (await shared.FormAsync(sitting)).View.GetProperty("deadline");
+        deadline.Text("due").ShouldBe($"{Today.AddDays(1):O}");
+        deadline.GetRawText().ShouldContain("đã qua trước khi việc đến");
+    }
+
+    [Fact]
+    public async Task A_retired_procedure_suggests_nothing_until_it_is_used_again()
+    {
+        var officer = await shared.UserAsync(Officer);
+        var before = await SuggestedAsync();
+
+        (
+            await shared.Turn.AdministerAsync("/api/designer/procedures/card/stop", new { reason = Turn.Reason })
+        ).ShouldBeDone();
+        var retired = await SuggestedAsync();
+        (await shared.Turn.AdministerAsync("/api/designer/procedures/card/use-again")).ShouldBeDone();
+
+        before.ShouldContain(shared.Office.Reference.Definitions.Latest("card")!.Name.Vi);
+        retired.ShouldBe(before.Where(name => name != shared.Office.Reference.Definitions.Latest("card")!.Name.Vi));
+        (await SuggestedAsync()).ShouldBe(before);
+
+        async Task<string[]> SuggestedAsync() =>
+            [.. (await shared.Turn.GetAsync(officer, "/api/suggestions")).Rows().Select(row => row.Text("procedure"))];
+    }
+
+    [Fact]
+    public async Task A_launch_of_a_retired_procedure_ends_and_says_why_nobody_got_a_case()
+    {
+        var campaign = await shared.OpenAsync("chuyenvien.tinh", "screening-campaign", organisation: 1);
+        await shared.BringAsync(campaign, "screenings");
+        (
+            await campaign.AdministerAsync("/api/designer/procedures/screening/stop", new { reason = Turn.Reason })
+        ).ShouldBeDone();
+
+        await shared.SendAsync(campaign);
+
+        var rows = await shared.Office.ReadAsync(
+            "select distinct state, reason from sub_cases where step = 'screenings'",
+            row => (row.Text(0), row.Text(1))
+        );
+        rows.ShouldBe([("excluded", "Quy trình của hồ sơ này đã ngừng sử dụng.")]);
+    }
+
+    private async Task<Turn> AdmissionAsync(string name, string until)
+    {
+        var admission = await shared.OpenAsync(
+            "bithu.thon6",
+            "admission",
+            organisation: 17,
+            new { name, birthDate = "1996-03-10" }
+        );
+        await shared.BringAsync(admission, until);
+        return admission;
+    }
+
+    private async Task<JsonElement> ValueAsync(Turn turn, string id) =>
+        (await shared.FormAsync(turn)).Fields.Single(field => field.Text("id") == id).GetProperty("value");
+}

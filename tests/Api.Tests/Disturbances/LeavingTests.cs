@@ -1,0 +1,128 @@
+using System.Text.Json;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Storms;
+using Procedures.Running;
+
+namespace Procedures.Api.Tests.Disturbances;
+
+/// <summary>Somebody dies or is expelled while votes of the province's standing committee wait.</summary>
+public sealed class LeavingTests(SharedOffice shared) : IClassFixture<SharedOffice>
+{
+    [Theory]
+    [InlineData(347, "deceased")]
+    [InlineData(348, "expelled")]
+    public async Task Whoever_leaves_the_Party_leaves_his_seat_until_that_is_undone(int member, string state)
+    {
+        var seated = await BaseAsync(await VoteAsync());
+
+        await EndAsync(member, state);
+
+        var vote = await VoteAsync();
+        (await BaseAsync(vote)).ShouldBe(seated.Except([member]));
+        (await (await shared.FormAsync(vote, new { chair = member })).SendOnceAsync()).WrongFields.ShouldContain(
+            "chair"
+        );
+        (await SittingActs.AskAsync(vote)).ShouldBeDone();
+        vote.Item()!
+            .InWriting!.Members.Select(asked => asked.Person.Value)
+            .ShouldBe(seated.Except([member]), ignoreOrder: true);
+
+        await UndoAsync(member);
+        (await BaseAsync(await VoteAsync())).ShouldBe(seated, ignoreOrder: true);
+    }
+
+    [Fact]
+    public async Task A_written_round_ends_without_the_last_silent_member_when_he_dies()
+    {
+        var vote = await VoteAsync();
+        (await SittingActs.AskAsync(vote)).ShouldBeDone();
+        var members = vote.Item()!.InWriting!.Members;
+        await SittingActs.AnswerAsync(vote, members.Length - 1, WrittenRound.Agree);
+
+        await EndAsync(members[^1].Person.Value, "deceased");
+
+        var counts = JsonElement.Parse(vote.Item()!.Pending!.Data);
+        counts.GetProperty("for").GetInt32().ShouldBe(members.Length - 1);
+        (await vote.GetAsync(vote.Staff.ProvincialOfficer, $"{vote.CasePath}/history")).Body.ShouldContain(
+            $"{members[^1].Name} không còn trong tập thể"
+        );
+        await UndoAsync(members[^1].Person.Value);
+    }
+
+    [Fact]
+    public async Task A_sheet_goes_back_with_its_figures_when_its_second_person_dies()
+    {
+        var vote = await VoteAsync();
+        var form = await shared.FormAsync(vote, new { place = "Hội trường số 2" });
+        (await form.SendOnceAsync()).ShouldBeDone();
+        var second = vote.Item()!.Pending!.Second.Value;
+
+        await EndAsync(second, "deceased");
+
+        vote.Item()!.Pending.ShouldBeNull();
+        vote.Staff.HoldersOf(vote.Item()!).ShouldContain(form.Holder);
+        (await shared.FormAsync(vote))
+            .Fields.Single(field => field.Text("id") == "place")
+            .Text("value")
+            .ShouldBe("Hội trường số 2");
+        await UndoAsync(second);
+    }
+
+    [Fact]
+    public async Task Nobody_is_counted_before_his_admission_or_before_his_cell_was_founded()
+    {
+        var cell = (
+            await shared.NoteAsync(
+                "/api/organisations",
+                new
+                {
+                    name = "Chi bộ thôn Mới",
+                    type = "cell",
+                    parent = 3,
+                    from = "2026-01-02",
+                }
+            )
+        ).ShouldBeDone().GetProperty("organisation");
+
+        var tooEarly = await shared.NoteAsync("/api/members", Newcomer(cell: 22, from: "2025-08-01"));
+        var intoNoCell = await shared.NoteAsync("/api/members/237/move", new { to = cell, from = "2025-09-01" });
+
+        tooEarly.Body.ShouldContain("vào Đảng ngày 03/01/2026");
+        intoNoCell.Body.ShouldContain("thành lập ngày 02/01/2026");
+        (await shared.NoteAsync("/api/members", Newcomer(cell: 22, from: "2026-01-03"))).ShouldBeDone();
+
+        static object Newcomer(int cell, string from) =>
+            new
+            {
+                name = "Lò Thị Mới Vào",
+                birthDate = "03/04/1996",
+                cell,
+                from,
+                joinDate = "03/01/2026",
+                state = "probationary",
+                admissionDecisionNo = "1-QĐ/ĐU",
+                decisionDate = "02/01/2026",
+            };
+    }
+
+    private async Task<Turn> VoteAsync()
+    {
+        var turn = await shared.OpenAsync("chuyenvien.tinh", "recruitment", organisation: 1);
+        await shared.SendAsync(turn, new { name = $"Kỳ thi {turn.Case.Number}" });
+        return turn;
+    }
+
+    private async Task<int[]> BaseAsync(Turn vote) =>
+        [
+            .. (await shared.FormAsync(vote))
+                .View.GetProperty("vote")
+                .Items("counted")
+                .Select(voter => voter.GetProperty("member").GetInt32()),
+        ];
+
+    private async Task EndAsync(int member, string state) =>
+        (await shared.NoteAsync($"/api/members/{member}/end", new { state })).ShouldBeDone();
+
+    private async Task UndoAsync(int member) =>
+        (await shared.NoteAsync($"/api/members/{member}/undo-end", new { })).ShouldBeDone();
+}

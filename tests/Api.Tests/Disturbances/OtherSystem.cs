@@ -1,0 +1,26 @@
+using System.Net;
+using System.Text.Json;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Tests.Storms;
+using Procedures.Api.Tests.Systems;
+using Procedures.Running;
+
+namespace Procedures.Api.Tests.Disturbances;
+
+/// <summary>The archive that the drawing "filing" asks.</summary>
+internal static class OtherSystem
+{
+    public static Task ConnectAsync(Office office) =>
+        office.Get<DefinitionStore>().ImportAsync(ConnectedHost.Drawing, publish: true);
+
+    /// <summary>The tests of service accounts check its token and its signature. Here only the answer counts.</summary>
+    public static async Task<Reply> AnswerAsync(Turn turn)
+    {
+        var data = JsonSerializer.SerializeToElement(new { shelf = "Kệ 7" });
+        var answer = new AnswerFromSystem(turn.Item()!.Id, data) { By = Actor.Clock };
+        var result = await turn.Office.Get<CaseRunner>().HandleAsync(turn.Case.Id, answer);
+        await turn.Desk.FollowAsync(turn.Case.Id);
+        return new(result is RunResult.Done ? HttpStatusCode.OK : HttpStatusCode.Conflict, "");
+    }
+}

@@ -1,0 +1,79 @@
+using Procedures.Running;
+
+namespace Procedures.Api.Tests.Storms;
+
+/// <summary>What must hold of every change of a case.</summary>
+internal sealed class CaseChecks(Office office, CaseChange change)
+{
+    private readonly CaseState after = change.After;
+
+    public async Task RunAsync()
+    {
+        if (change.Before is { } before)
+            CheckNothingVanishes(before);
+        CheckNewWorkIsInTime();
+        await CheckVotersAsync();
+    }
+
+    private void CheckNothingVanishes(CaseState before)
+    {
+        // the history has a sentence for each of these
+        if (change.Events.Any(@event => @event is TakenBack or CaseRewound or MigrationUndone or CaseReopened))
+            return;
+        foreach (var step in before.Visits.Keys.Except(after.Visits.Keys))
+            Report("a finished step vanishes", step);
+
+        foreach (var was in before.WorkItems.Values)
+        {
+            if (after.WorkItems.GetValueOrDefault(was.Id) is not { } now)
+                continue;
+            if (AnswersOf(now) < AnswersOf(was) && !Has<WrittenRoundChanged>())
+                Report("written answers vanish", was.Step);
+            if (was.Pending is not null && now.Pending is null && !Has<SheetDisputed>())
+                Report("a sheet that waits for its second person vanishes", was.Step);
+            if (was.Sitting is not null && now.Sitting is null)
+                Report("a place on an agenda vanishes", was.Step);
+        }
+
+        static int AnswersOf(WorkItem item) => item.InWriting?.Members.Count(member => member.Answer is not null) ?? 0;
+    }
+
+    private void CheckNewWorkIsInTime()
+    {
+        foreach (var entry in change.Entries)
+        {
+            var started = entry.Events.OfType<DeadlineChanged>().Where(changed => changed.Change == "started");
+            foreach (var deadline in started.Select(changed => changed.Deadline))
+            {
+                if (deadline is { WorkItem: not null, Reminder: null, Statutory: false } && deadline.Due < entry.At.Day)
+                    Report(
+                        "work is late when it arrives",
+                        $"{deadline.Of} came on {entry.At.Day:O} and is due on {deadline.Due:O}"
+                    );
+            }
+        }
+    }
+
+    private async Task CheckVotersAsync()
+    {
+        var votes = change.Events.OfType<WorkItemCompleted>().Where(done => done.Vote is not null).ToArray();
+        if (votes.Length == 0)
+            return;
+        var leavers = await PeopleChecks.LeaversAsync(office);
+        foreach (var vote in votes)
+        {
+            foreach (var person in vote.Vote!.Counted.Intersect(leavers))
+            {
+                // the vote itself may be what ends his membership
+                if (person != after.Subject.Person && await PeopleChecks.HadLeftAsync(office, person, vote.On))
+                    Report("somebody who has left is in the base of a vote", $"{person} at {vote.Step} on {vote.On:O}");
+            }
+        }
+    }
+
+    private bool Has<T>()
+        where T : CaseEvent => change.Events.OfType<T>().Any();
+
+    private void Report(string kind, string detail) =>
+        office.Findings.Add(kind, $"{after.Procedure} {after.Number}: {detail}");
+}

@@ -1,0 +1,75 @@
+using System.Text.Json;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Storage.Cases;
+using Procedures.Running;
+
+namespace Procedures.Api.Tests.Storms;
+
+/// <summary>Remembers how each numbered paper read when it was issued, and reads it again later.</summary>
+internal sealed class IssuedPapers(Office office)
+{
+    private readonly List<Remembered> papers = [];
+
+    private sealed record Remembered(CaseId Case, PersonId Reader, string Knows, PrintedPaperView Printed);
+
+    public async Task NoteAsync(CaseChange change)
+    {
+        foreach (var entry in change.Entries.Where(entry => entry.Person is not null))
+        {
+            var numbers = entry.Events.OfType<PaperIssued>().Select(issued => issued.Paper.Number).ToArray();
+            if (numbers.Length == 0)
+                continue;
+            var viewer = new Staff(office).ViewerOf(entry.Person!.Value);
+            var view = await office.Get<CaseQueries>().CaseAsync(viewer, change.After.Id, Language.Vietnamese);
+            foreach (var paper in view?.Papers.Where(paper => !paper.Lapsed && numbers.Contains(paper.Number)) ?? [])
+            {
+                if (await PrintAsync(change.After.Id, viewer.Person, paper.Id) is { } printed)
+                    papers.Add(
+                        new(
+                            change.After.Id,
+                            viewer.Person,
+                            await KnowledgeAsync(change.After.Id, viewer.Person),
+                            printed
+                        )
+                    );
+            }
+        }
+    }
+
+    public async Task CompareAsync(Dice dice, int count)
+    {
+        foreach (var (@case, reader, knew, then) in dice.Shuffle(papers).Take(count))
+        {
+            // whoever may know more or less of the case by now gets another extract
+            if (await KnowledgeAsync(@case, reader) != knew)
+                continue;
+            if (await PrintAsync(@case, reader, then.Paper.Id) is not { } now || now.Html == then.Html)
+                continue;
+            var from = Math.Max(0, then.Html.AsSpan().CommonPrefixLength(now.Html) - 60);
+            office.Findings.Add(
+                $"an issued paper changes: {then.Paper.Name}",
+                $"{then.CaseNumber} said “{string.Concat(then.Html.Skip(from).Take(200))}” and says “{string.Concat(now.Html.Skip(from).Take(200))}”"
+            );
+        }
+    }
+
+    private async Task<string> KnowledgeAsync(CaseId @case, PersonId reader)
+    {
+        var seen = (
+            await office.Get<CaseStore>().FindAsync(new Staff(office).ViewerOf(reader).ForReads(), @case)
+        )?.Drawings;
+        return JsonSerializer.Serialize(
+            new
+            {
+                seen?.Whole,
+                seen?.Only,
+                Disclosed = seen?.Whole == true ? null : seen?.Disclosed,
+            }
+        );
+    }
+
+    private Task<PrintedPaperView?> PrintAsync(CaseId @case, PersonId reader, string paper) =>
+        office.Get<PaperQueries>().OneAsync(new Staff(office).ViewerOf(reader), @case, paper, Language.Vietnamese);
+}

@@ -1,0 +1,108 @@
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Tests.Storms;
+
+/// <summary>Whoever has left holds nothing, and all work has somebody.</summary>
+internal sealed class PeopleChecks(Turn turn)
+{
+    private readonly Findings findings = turn.Office.Findings;
+
+    /// <summary>Those whose latest row in the register says that they have left.</summary>
+    public static async Task<HashSet<PersonId>> LeaversAsync(Office office)
+    {
+        var states = string.Join(", ", MemberStates.All.Where(HasLeft).Select(state => $"'{state}'"));
+        return [.. await office.ReadAsync($"select id from persons where state in ({states})", row => row.Person(0))];
+    }
+
+    public static async Task<bool> HadLeftAsync(Office office, PersonId person, DateOnly day) =>
+        await office.Get<MemberStore>().FindAsync(ReadScope.ForSystem, person, day) is { } found
+        && HasLeft(found.Record.State);
+
+    public async Task RunAsync()
+    {
+        await CheckLeaversAsync();
+        await CheckWorkHasSomebodyAsync();
+        CheckTree();
+    }
+
+    private static bool HasLeft(string state) => MemberStates.HasEnded(state) || state == MemberStates.Elsewhere;
+
+    private async Task CheckLeaversAsync()
+    {
+        var work = (
+            from @case in turn.Desk.Cases.Open
+            from item in @case.WorkItems.Values
+            from assignee in item.Assignees
+            select (assignee.Person, Words: $"{@case.Procedure} {item.Step} as {assignee.How}")
+        ).ToLookup(held => held.Person, held => held.Words);
+
+        foreach (var person in await LeaversAsync(turn.Office))
+        {
+            // the last administrator stays one until somebody takes over
+            var posts = turn.Tree.PostsOf(person, turn.Today).Where(post => post.Role != Roles.Administrator).ToArray();
+            var seats = turn.Tree.SeatsOf(person, turn.Today).ToArray();
+            var holdsWork = work[person].Any() && !turn.Staff.CanSignIn(person);
+            if (posts.Length + seats.Length == 0 && !holdsWork || !await HadLeftAsync(turn.Office, person, turn.Today))
+                continue;
+            findings.AddUnless(posts.Length == 0, "somebody who has left holds a post", () => $"{posts[0]}");
+            findings.AddUnless(seats.Length == 0, "somebody who has left holds a seat", () => $"{seats[0]}");
+            findings.AddUnless(!holdsWork, "somebody who has left holds work", () =>
+                $"{person}: {work[person].First()}"
+            );
+        }
+    }
+
+    private async Task CheckWorkHasSomebodyAsync()
+    {
+        var stranded = (
+            from @case in turn.Desk.Cases.Open
+            from item in @case.WorkItems.Values
+            where !turn.Staff.HoldersOf(item).Any() && !turn.About(@case.Id).Drawing.Step(item.Step).IsUnattended
+            select (Case: @case, Item: item)
+        ).ToArray();
+        if (stranded.Length == 0)
+            return;
+
+        var list = await turn.Office.OpenPageAsync(turn.Staff.Administrator, "/administration/trouble", _ => { });
+        foreach (var (@case, item) in stranded)
+        {
+            // restricted work is in no list of the administrator's, but its post stands among those without an account
+            var isRestricted =
+                @case.Class.IsNeedToKnow() || turn.About(@case.Id).Drawing.Step(item.Step).Class.IsNeedToKnow();
+            var isListed =
+                item.Assignees.Any(assignee => list.Find($"a[href$='/{assignee.Person}']") is not null)
+                || isRestricted && await IsAmongPostsAsync(item.Assignees[0]);
+            findings.AddUnless(isListed, "work has nobody who can sign in, and the administrator is not told", () =>
+                $"{@case.Procedure} {item.Step}: {string.Join(", ", item.Assignees)}"
+            );
+        }
+    }
+
+    private async Task<bool> IsAmongPostsAsync(Assignee assignee) =>
+        (await turn.GetAsync(turn.Staff.Administrator, $"/api/posts?organisation={assignee.Organisation}"))
+            .Rows()
+            .Any(post =>
+                post.GetProperty("person").ToString() == $"{assignee.Person}" && post.Text("account") != "enabled"
+            );
+
+    private void CheckTree()
+    {
+        foreach (var organisation in turn.Tree.All)
+        {
+            foreach (var row in organisation.Parents.Where(row => row.Value is not null))
+            {
+                var parent = turn.Tree.Get(row.Value!.Value);
+                findings.AddUnless(
+                    row.From >= parent.Founded,
+                    "an organisation hangs below one that is not founded yet",
+                    () => $"{organisation.Name} from {row.From:O}, below {parent.Name} of {parent.Founded:O}"
+                );
+            }
+        }
+    }
+}

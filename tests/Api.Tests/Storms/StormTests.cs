@@ -1,0 +1,136 @@
+using System.Diagnostics;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Storms;
+
+/// <summary>docs/developers/storm.md says how to run more seeds, and what to do with a failure.</summary>
+public sealed class StormTests(PostgresServer postgres)
+{
+    private const int ShortStorm = 800;
+
+    private static readonly string Kept = Path.Combine(Repository.Root, "tests", "Api.Tests", "Storms", "Kept");
+
+    public static TheoryData<string> KeptScripts =>
+        [.. new DirectoryInfo(Kept).GetFiles("*.moves").Select(file => file.Name)];
+
+    /// <summary>Each seed, and whether it runs on PostgreSQL. The last ones do.</summary>
+    public static TheoryData<int, bool> Seeds
+    {
+        get
+        {
+            var count = Setting("SEEDS", 2);
+            var onPostgres = Setting("POSTGRES", Math.Max(1, count / 10));
+            var seeds = new TheoryData<int, bool>();
+            for (var index = 0; index < count; index++)
+                seeds.Add(Setting("FIRST", 101) + index, index >= count - onPostgres);
+            return seeds;
+        }
+    }
+
+    [Fact]
+    public async Task A_short_storm_sends_every_writing_route_and_finds_nothing()
+    {
+        await using var office = await Office.OpenAsync();
+        var desk = await Desk.OfAsync(office);
+
+        await BlowAsync(desk, seed: 1, ShortStorm);
+
+        var unsent = office
+            .Routes.Where(route => !route.IsPage && LeftOut.ReasonFor(route.Pattern) is null)
+            .SelectMany(
+                route => route.Methods.Except(["GET", "HEAD"]),
+                (route, method) => (Route: route, Method: method)
+            )
+            .Where(writing => !desk.Sent.Any(sent => sent.Method == writing.Method && writing.Route.Takes(sent.Path)))
+            .Select(writing => $"{writing.Method} {writing.Route.Pattern}");
+        var unreachable = PageActs.Pages(office.Routes).Where(page => PageActs.EntranceOf(page, office.Routes) is null);
+        unsent
+            .Concat(unreachable.Select(page => page.Pattern))
+            .ShouldBeEmpty("Make each an act of the storm, or name it in LeftOut.");
+    }
+
+    [Fact]
+    public async Task A_seed_replays_exactly_and_so_does_its_script()
+    {
+        await using var first = await Office.OpenAsync();
+        await using var second = await Office.OpenAsync();
+        var storm = new Storm(await Desk.OfAsync(first));
+        var replay = new Storm(await Desk.OfAsync(second));
+
+        await storm.BlowAsync(seed: 2, acts: 250);
+        await replay.ReplayAsync(storm.Script.Select(move => Move.Parse($"{move}")));
+
+        var events = await storm.EventsAsync();
+        events.Count.ShouldBeGreaterThan(100);
+        foreach (var (again, once) in (await replay.EventsAsync()).Zip(events))
+            again.ShouldBe(once);
+        (await replay.EventsAsync()).Count.ShouldBe(events.Count);
+    }
+
+    [Fact]
+    public async Task A_failing_script_shrinks_to_the_moves_that_it_needs()
+    {
+        Move[] script = [.. Enumerable.Range(1, 500).Select(seed => new Move("work", seed, $"case {seed % 7}"))];
+        Move[] needed = [script[16], script[303], script[499]];
+        var shrinker = new Shrinker(moves => Task.FromResult(!needed.Except(moves).Any()), mostReplays: 60);
+
+        (await shrinker.ShrinkAsync(script)).ShouldBe(needed);
+    }
+
+    /// <summary>Scripts that once found a fault.</summary>
+    [Theory]
+    [MemberData(nameof(KeptScripts))]
+    public async Task A_kept_script_finds_nothing(string name)
+    {
+        await using var office = await Office.OpenAsync();
+        var script = await File.ReadAllLinesAsync(Path.Combine(Kept, name));
+
+        await new Storm(await Desk.OfAsync(office)).ReplayAsync(script.Select(Move.Parse));
+
+        office.Findings.All.ShouldBeEmpty();
+    }
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    [Trait("part", "storm")]
+    public async Task A_year_of_storm_finds_nothing(int seed, bool onPostgres)
+    {
+        await using var office = await OpenAsync(onPostgres);
+
+        await BlowAsync(await Desk.OfAsync(office), seed, Setting("ACTS", 7_000));
+    }
+
+    private static int Setting(string name, int usual) =>
+        int.TryParse(Environment.GetEnvironmentVariable(name), out var given) ? given : usual;
+
+    private async Task<Office> OpenAsync(bool onPostgres) =>
+        await Office.OpenAsync(onPostgres ? await postgres.NewDatabaseAsync() : null);
+
+    private async Task BlowAsync(Desk desk, int seed, int acts)
+    {
+        var storm = new Storm(desk);
+        var began = Stopwatch.GetTimestamp();
+        await storm.BlowAsync(seed, acts);
+        var report = new StormReport(seed, storm, desk);
+        await report.WriteAsync(Stopwatch.GetElapsedTime(began));
+        if (desk.Office.Findings.All is not [var first, ..] findings)
+            return;
+
+        var shrinker = new Shrinker(
+            moves => FindsAsync(moves, first.Kind, desk.Office.Line is not null),
+            Setting("REPLAYS", 40)
+        );
+        var shortest = await shrinker.ShrinkAsync([.. storm.Script.Take(first.Move)]);
+        var file = await report.KeepAsync(shortest);
+        Assert.Fail(
+            $"Seed {seed}:\n{string.Join('\n', findings.AsEnumerable())}\nThe {shortest.Length} moves in {file} lead to the first finding."
+        );
+    }
+
+    private async Task<bool> FindsAsync(Move[] script, string kind, bool onPostgres)
+    {
+        await using var office = await OpenAsync(onPostgres);
+        await new Storm(await Desk.OfAsync(office)).ReplayAsync(script);
+        return office.Findings.All.Any(finding => finding.Kind == kind);
+    }
+}
