@@ -37,12 +37,15 @@ public sealed class FrozenPapers(
         var directory = views.Context(reader, Language.Vietnamese).Organisations;
         var seesEveryRow =
             HolderOf(paper, seen) == seen.State.Id || reader.Sees(directory.ReachAt(paper.Issuer, paper.Date));
-        if (!IsFinal(paper) || !seesEveryRow || await FreezeAsync(paper, seen, default) is not { } frozen)
+        if (!IsFinal(paper))
             return await printer.PrintAsync(paper, seen, reader);
-        var stored = JsonSerializer.Deserialize<PaperContent>(frozen.Content, CaseJson.Options)!;
-        return frozen.IsOpen || seen.Drawings.Whole
+        var frozen = seesEveryRow
+            ? await FreezeAsync(paper, seen, default)
+            : await store.FindAsync(HolderOf(paper, seen), KeyOf(paper), default);
+        var stored = ContentOf(frozen);
+        return stored is not null && seesEveryRow && (frozen!.IsOpen || seen.Drawings.Whole)
             ? stored
-            : await printer.PrintAsync(paper, seen, reader, stored.Signature);
+            : await printer.PrintAsync(paper, seen, reader, stored?.Signature);
     }
 
     /// <summary>Freezes the papers of all cases that wait for it. It may stop anywhere, and run on several hosts at once.</summary>
@@ -82,13 +85,15 @@ public sealed class FrozenPapers(
         var (holder, key) = (HolderOf(seenPaper, seen), KeyOf(seenPaper));
         var anybody = views.ProvinceReader();
         var listed = await printer.CountListedAsync(seenPaper, seen, anybody);
-        if (await store.FindAsync(holder, key, cancel) is { } frozen && frozen.Listed >= listed)
+        var frozen = await store.FindAsync(holder, key, cancel);
+        if (frozen?.Listed >= listed)
             return frozen;
 
         var whole = (await cases.FindAsync(ReadScope.ForSystem, seen.State.Id, cancel))!;
         if (PapersOf(whole).FirstOrDefault(paper => KeyOf(paper) == key) is not { } original)
             return null;
-        var content = await printer.PrintAsync(original, whole, anybody);
+        // a list that has gained a row keeps its signer
+        var content = await printer.PrintAsync(original, whole, anybody, ContentOf(frozen)?.Signature);
         var json = JsonSerializer.Serialize(content, CaseJson.Options);
         return await store.AddAsync(
             new(holder, key, listed, await IsOpenAsync(content, key, whole, anybody), json),
@@ -106,11 +111,14 @@ public sealed class FrozenPapers(
             return true;
         if (PapersOf(told).FirstOrDefault(paper => KeyOf(paper) == key) is not { } known)
             return false;
-        var extract = await printer.PrintAsync(known, told, anybody);
+        var extract = await printer.PrintAsync(known, told, anybody, content.Signature);
         return extract.Html == content.Html
             && extract.Grounds.SequenceEqual(content.Grounds)
             && extract.Assumed.SequenceEqual(content.Assumed);
     }
+
+    private static PaperContent? ContentOf(FrozenPaper? frozen) =>
+        frozen is null ? null : JsonSerializer.Deserialize<PaperContent>(frozen.Content, CaseJson.Options);
 
     private ImmutableList<CasePaper> PapersOf(FoundCase found) =>
         CasePapers.Of(found.Entries, found.Drawing, views.Context(views.ProvinceReader(), Language.Vietnamese));

@@ -21,6 +21,12 @@ internal sealed class IssuedPapers(Office office)
             var numbers = entry.Events.OfType<PaperIssued>().Select(issued => issued.Paper.Number).ToArray();
             if (numbers.Length == 0)
                 continue;
+            // each case of a list takes the list's number in a step of its own, and the list grows by its row
+            var joined = entry
+                .Events.OfType<PaperIssued>()
+                .Where(issued => issued.Again)
+                .Select(issued => (issued.Paper.Code, (string?)issued.Paper.Number));
+            papers.RemoveAll(known => joined.Contains((known.Printed.Paper.Code, known.Printed.Paper.Number)));
             var viewer = new Staff(office).ViewerOf(entry.Person!.Value);
             var view = await office.Get<CaseQueries>().CaseAsync(viewer, change.After.Id, Language.Vietnamese);
             foreach (var paper in view?.Papers.Where(paper => !paper.Lapsed && numbers.Contains(paper.Number)) ?? [])
