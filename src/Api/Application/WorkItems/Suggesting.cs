@@ -193,7 +193,7 @@ public sealed class Suggesting(
                     suggestions.KeyOf(subject, suggestion.Occasion),
                     subject.Person,
                     place,
-                    PostOf(suggestion, register.Directory, now.Day)
+                    PostOf(suggestion, subject, register.Directory, now.Day)
                 )
             );
         return found;
@@ -213,9 +213,20 @@ public sealed class Suggesting(
     private static IReadOnlyCollection<(Subject, OrganisationId)> Subjects(IEnumerable<MemberRecord> block) =>
         [.. block.Select(record => (SubjectValues.Of(record), record.Cell))];
 
-    /// <summary>Where nobody holds the post, whoever stands in for it is told.</summary>
-    private static Suggestion PostOf(Suggestion suggestion, OrganisationDirectory directory, DateOnly today) =>
-        directory.Holders(suggestion.Role, suggestion.At, today) is [{ How: not Holder.AsSubstitute } holder, ..]
+    /// <summary>Where nobody holds the post, or only the person concerned, whoever stands in for it is told.</summary>
+    private static Suggestion PostOf(
+        Suggestion suggestion,
+        Subject subject,
+        OrganisationDirectory directory,
+        DateOnly today
+    ) =>
+        directory.Holders(
+            suggestion.Role,
+            suggestion.At,
+            today,
+            subject.Person is { } person ? new HashSet<PersonId> { person } : null
+        )
+            is [{ How: not Holder.AsSubstitute } holder, ..]
             ? suggestion with
             {
                 Role = holder.Role,

@@ -44,8 +44,10 @@ internal sealed partial class Run
             }
         );
         prefill = WithOpenersCommittee(open.Data);
+        // a suggestion was made to a post that could start the case that morning, and it stays good for the day
+        var isSuggested = open.Occasion is not null && by.Person is { } opener && !Excluded.Contains(opener);
         RefuseUnless(
-            MayStart(),
+            isSuggested || MayStart(),
             new Refusal(
                 "may-not-start",
                 "Đồng chí không được mở hồ sơ theo quy trình này tại tổ chức này.",
