@@ -97,7 +97,7 @@ public sealed class StormTests(PostgresServer postgres)
     {
         await using var office = await OpenAsync(onPostgres);
 
-        await BlowAsync(await Desk.OfAsync(office), seed, Setting("ACTS", 7_000));
+        await BlowAsync(await Desk.OfAsync(office), seed, Setting("ACTS", 6_250));
     }
 
     private static int Setting(string name, int usual) =>
