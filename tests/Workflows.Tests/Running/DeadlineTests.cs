@@ -342,4 +342,27 @@ public sealed class DeadlineTests
         @case.TimePasses();
         @case.Events.OfType<Reminded>().ShouldHaveSingleItem();
     }
+
+    [Fact]
+    public void A_span_that_has_passed_stays_passed_when_an_earlier_step_is_reopened()
+    {
+        var @case = Of(
+            new Drawn()
+                .Task("a")
+                .Task("b")
+                .Finish("done")
+                .Lines("a > b, b > done")
+                .With(
+                    "spans",
+                    """[{"id":"all","vi":"Cả việc","rule":"sla.admission.opinions","from":"today","until":"b","ladder":"ladder.internal","who":[{"role":"cell-secretary","of":"cell"}]}]"""
+                )
+        );
+        @case.Completes("a");
+        @case.On("30-06-2026").TimePasses();
+
+        @case.Does(new ReopenFrom("a", "Làm lại") { By = Officer });
+
+        @case.Waiting.ShouldBe("a");
+        @case.State.Deadlines.Values.ShouldHaveSingleItem().Passed.ShouldBeTrue();
+    }
 }

@@ -253,8 +253,10 @@ internal sealed partial class Run
     /// <summary>What fell due while the case was closed is not reminded of now.</summary>
     private void SkipMissedReminders()
     {
+        // a restored deadline keeps the later timer of its sent reminders, so its day may have gone by without a timer
         var missed = State.Deadlines.Values.Where(deadline =>
-            deadline is { Reminder: null, IsWait: false, RestingWith: null } && deadline.Next < now
+            deadline is { Reminder: null, IsWait: false, RestingWith: null }
+            && (deadline.Next < now || !deadline.Passed && deadline.Due < Today)
         );
         foreach (var deadline in missed)
         {
