@@ -26,6 +26,9 @@ internal sealed partial class Storm(Desk desk)
 
     public List<Move> Script { get; } = [];
 
+    /// <summary>Is called right after a move that has led to a finding.</summary>
+    public Func<Finding, Move, Task>? OnFinding { get; init; }
+
     /// <summary>Every act happens at least once. A long storm lasts a year.</summary>
     public async Task BlowAsync(int seed, int acts)
     {
@@ -107,11 +110,13 @@ internal sealed partial class Storm(Desk desk)
     {
         Script.Add(move);
         desk.Office.Findings.Move = Script.Count;
-        if (move == Move.Night)
-        {
-            await PassNightAsync();
-            return;
-        }
+        await (move == Move.Night ? PassNightAsync() : ActAsync(move));
+        if (OnFinding is not null && desk.Office.Findings.All is [.., var last] && last.Move == Script.Count)
+            await OnFinding(last, move);
+    }
+
+    private async Task ActAsync(Move move)
+    {
         var about = move.Case is null ? null : desk.Cases.Find(move.Case);
         // a shortened script may never have opened the case
         if (move.Case is not null && about is null)

@@ -1,17 +1,18 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json;
 using Procedures.Running;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Storms;
 
 /// <summary>The files that a storm leaves in <c>artifacts/storms</c>.</summary>
-internal sealed class StormReport(int seed, Storm storm, Desk desk)
+internal sealed class StormReport(int seed, Desk desk)
 {
     private static readonly string Folder = Path.Combine(Repository.Root, "artifacts", "storms");
 
     /// <summary>How quick it was, how far it came, and a hash of all its events.</summary>
-    public async Task WriteAsync(TimeSpan took)
+    public async Task WriteAsync(Storm storm, TimeSpan took)
     {
         var acts = storm.Script.Count(move => move != Move.Night);
         var events = await storm.EventsAsync();
@@ -31,6 +32,25 @@ internal sealed class StormReport(int seed, Storm storm, Desk desk)
         await File.WriteAllLinesAsync(Path.Combine(Folder, $"{seed}.txt"), lines);
         if (Environment.GetEnvironmentVariable("EVENTS") == "write")
             await File.WriteAllLinesAsync(Path.Combine(Folder, $"{seed}.events"), events);
+    }
+
+    /// <summary>Writes the finding with the history of the cases that it or its move names. It also copies a SQLite database.</summary>
+    public async Task KeepEvidenceAsync(Finding finding, Move move)
+    {
+        var lines = new List<string> { $"{finding}", $"{desk.Office.Today:O} {move}" };
+        foreach (var @case in desk.Cases.All)
+        {
+            var label = desk.Cases.LabelOf(@case.Id);
+            if (label != move.Case && !finding.Detail.Contains(label) && !finding.Detail.Contains($"{@case.Id}"))
+                continue;
+            var entries = (await desk.Cases.ReadAsync(@case.Id)).Entries;
+            lines.AddRange(["", label, .. entries.Select(entry => JsonSerializer.Serialize(entry, CaseJson.Options))]);
+        }
+        Directory.CreateDirectory(Folder);
+        var file = Path.Combine(Folder, $"{seed}-{finding.Move}");
+        await File.WriteAllLinesAsync($"{file}.txt", lines);
+        if (desk.Office.Line is null)
+            await desk.Office.CopyToAsync($"{file}.db");
     }
 
     /// <returns>the path of the file</returns>

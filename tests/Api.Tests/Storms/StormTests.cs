@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using Procedures.Tests;
 
@@ -13,28 +14,15 @@ public sealed class StormTests(PostgresServer postgres)
     public static TheoryData<string> KeptScripts =>
         [.. new DirectoryInfo(Kept).GetFiles("*.moves").Select(file => file.Name)];
 
-    /// <summary>Each seed, and whether it runs on PostgreSQL. The last ones do.</summary>
-    public static TheoryData<int, bool> Seeds
-    {
-        get
-        {
-            var count = Setting("SEEDS", 2);
-            var onPostgres = Setting("POSTGRES", Math.Max(1, count / 10));
-            var seeds = new TheoryData<int, bool>();
-            for (var index = 0; index < count; index++)
-                seeds.Add(Setting("FIRST", 101) + index, index >= count - onPostgres);
-            return seeds;
-        }
-    }
-
     [Fact]
     public async Task A_short_storm_sends_every_writing_route_and_finds_nothing()
     {
         await using var office = await Office.OpenAsync();
         var desk = await Desk.OfAsync(office);
 
-        await BlowAsync(desk, seed: 1, ShortStorm);
+        var failure = await BlowAsync(desk, seed: 1, ShortStorm);
 
+        failure.ShouldBeNull();
         var unsent = office
             .Routes.Where(route => !route.IsPage && LeftOut.ReasonFor(route.Pattern) is null)
             .SelectMany(
@@ -90,14 +78,23 @@ public sealed class StormTests(PostgresServer postgres)
         office.Findings.All.ShouldBeEmpty();
     }
 
-    [Theory]
-    [MemberData(nameof(Seeds))]
+    /// <summary>Each core runs one seed at a time. The slow ones on PostgreSQL come first.</summary>
+    [Fact]
     [Trait("part", "storm")]
-    public async Task A_year_of_storm_finds_nothing(int seed, bool onPostgres)
+    public async Task A_year_of_storm_finds_nothing()
     {
-        await using var office = await OpenAsync(onPostgres);
+        var (first, count) = (Setting("FIRST", 101), Setting("SEEDS", 2));
+        var onPostgres = Setting("POSTGRES", Math.Max(1, count / 10));
+        var failures = new ConcurrentBag<string>();
 
-        await BlowAsync(await Desk.OfAsync(office), seed, Setting("ACTS", 6_250));
+        await Parallel.ForEachAsync(Enumerable.Range(first, count), async (seed, _) =>
+        {
+            await using var office = await OpenAsync(onPostgres: seed < first + onPostgres);
+            if (await BlowAsync(await Desk.OfAsync(office), seed, Setting("ACTS", 6_250)) is { } failure)
+                failures.Add(failure);
+        });
+
+        Assert.True(failures.IsEmpty, string.Join("\n\n", failures.Order()));
     }
 
     private static int Setting(string name, int usual) =>
@@ -106,15 +103,16 @@ public sealed class StormTests(PostgresServer postgres)
     private async Task<Office> OpenAsync(bool onPostgres) =>
         await Office.OpenAsync(onPostgres ? await postgres.NewDatabaseAsync() : null);
 
-    private async Task BlowAsync(Desk desk, int seed, int acts)
+    /// <returns>what it has found, in words; null when nothing was wrong</returns>
+    private async Task<string?> BlowAsync(Desk desk, int seed, int acts)
     {
-        var storm = new Storm(desk);
+        var report = new StormReport(seed, desk);
+        var storm = new Storm(desk) { OnFinding = report.KeepEvidenceAsync };
         var began = Stopwatch.GetTimestamp();
         await storm.BlowAsync(seed, acts);
-        var report = new StormReport(seed, storm, desk);
-        await report.WriteAsync(Stopwatch.GetElapsedTime(began));
+        await report.WriteAsync(storm, Stopwatch.GetElapsedTime(began));
         if (desk.Office.Findings.All is not [var first, ..] findings)
-            return;
+            return null;
 
         var shrinker = new Shrinker(
             moves => FindsAsync(moves, first.Kind, desk.Office.Line is not null),
@@ -122,9 +120,7 @@ public sealed class StormTests(PostgresServer postgres)
         );
         var shortest = await shrinker.ShrinkAsync([.. storm.Script.Take(first.Move)]);
         var file = await report.KeepAsync(shortest);
-        Assert.Fail(
-            $"Seed {seed}:\n{string.Join('\n', findings.AsEnumerable())}\nThe {shortest.Length} moves in {file} lead to the first finding."
-        );
+        return $"Seed {seed}:\n{string.Join('\n', findings.AsEnumerable())}\nThe {shortest.Length} moves in {file} lead to the first finding.";
     }
 
     private async Task<bool> FindsAsync(Move[] script, string kind, bool onPostgres)

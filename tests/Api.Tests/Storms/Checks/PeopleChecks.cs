@@ -38,7 +38,7 @@ internal sealed class PeopleChecks(Turn turn)
             from @case in turn.Desk.Cases.Open
             from item in @case.WorkItems.Values
             from assignee in item.Assignees
-            select (assignee.Person, Words: $"{@case.Procedure} {item.Step} as {assignee.How}")
+            select (assignee.Person, Words: $"{turn.Desk.Cases.LabelOf(@case.Id)} {item.Step} as {assignee.How}")
         ).ToLookup(held => held.Person, held => held.Words);
 
         foreach (var person in await LeaversAsync(turn.Office))
@@ -78,7 +78,7 @@ internal sealed class PeopleChecks(Turn turn)
                 item.Assignees.Any(assignee => list.Find($"a[href$='/{assignee.Person}']") is not null)
                 || isRestricted && await IsAmongPostsAsync(item.Assignees[0]);
             findings.AddUnless(isListed, "work has nobody who can sign in, and the administrator is not told", () =>
-                $"{@case.Procedure} {item.Step}: {string.Join(", ", item.Assignees)}"
+                $"{turn.Desk.Cases.LabelOf(@case.Id)} {item.Step}: {string.Join(", ", item.Assignees)}"
             );
         }
     }
