@@ -1,5 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Organisations;
+using Procedures.Running;
 
 namespace Procedures.Api.Tests.Endpoints;
 
@@ -90,6 +96,23 @@ public sealed class VoteTests(AHost host) : IClassFixture<AHost>
         var back = await client.GetAsync($"/api/work-items/{item.Text("id")}").JsonAsync();
         back.Text("state").ShouldBe("open");
         back.GetProperty("returned").Text("reason").ShouldBe("Đếm lại được 13 phiếu tán thành.");
+    }
+
+    [Fact]
+    public async Task The_second_person_finds_his_work_although_his_post_as_teller_has_ended()
+    {
+        var (_, client, item) = await UntilAsync("cell-vote");
+        await client.CompleteAsync(item, Sheet(item, 14, 3, 17), null).JsonAsync();
+        var id = new CaseId(Guid.Parse(item.GetProperty("case").Text("id")));
+        var cases = host.Factory.Services.GetRequiredService<CaseStore>();
+        var state = (await cases.FindAsync(ReadScope.ForSystem, id))!.State;
+        var second = state.WorkItems.Values.Single(open => open.Pending is not null).Assignees.Single();
+
+        var formerTeller = new ReadScope(second.Person, [], false) { Lost = [(Roles.Teller, state.Organisation)] };
+
+        (await cases.FindAsync(formerTeller, id)).ShouldNotBeNull();
+        var inbox = await host.Factory.Services.GetRequiredService<InboxStore>().MineAndQueueAsync(formerTeller);
+        inbox.Items.ShouldContain(entry => entry.Case == id);
     }
 
     [Fact]

@@ -129,7 +129,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
         Long
     );
     private static readonly Statement ReadCircle = new(
-        "select w.class, a.role, a.organisation from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.case_id = $1 and a.person = $2",
+        "select w.class, a.role, a.organisation, a.how from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.case_id = $1 and a.person = $2",
         Case,
         Int
     );
@@ -159,7 +159,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
             ),
             new Query(ReadCircle.With(id, scope.Person), row =>
             {
-                if (!scope.Lost.Contains((row.Text(1), row.Organisation(2))))
+                if (IsStillHis(row, scope))
                     (worked, knowsSecret) = (true, knowsSecret || ((Confidentiality)row.Int(0)).IsNeedToKnow());
             })
         );
@@ -312,13 +312,16 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
         var knows = false;
         await read([
             new Query(ReadCircle.With(@case.Id, person), row =>
-                knows |=
-                    ((Confidentiality)row.Int(0)).IsNeedToKnow()
-                    && !scope.Lost.Contains((row.Text(1), row.Organisation(2)))
+                knows |= ((Confidentiality)row.Int(0)).IsNeedToKnow() && IsStillHis(row, scope)
             ),
         ]);
         return knows ? null : seen;
     }
+
+    /// <summary>Work that came through a post ends with that post.</summary>
+    /// <param name="work">a row of <see cref="ReadCircle"/></param>
+    private static bool IsStillHis(Row work, ReadScope scope) =>
+        work.Text(3) == WorkItemAssigneeRow.ByName || !scope.Lost.Contains((work.Text(1), work.Organisation(2)));
 
     /// <summary>An open work item with what the person has typed into it.</summary>
     public async Task<FoundWorkItem?> WorkItemAsync(

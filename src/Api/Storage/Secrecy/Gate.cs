@@ -78,7 +78,9 @@ internal static class Gate
     {
         var rows = db.WorkItemAssignees.Where(row => row.Person == scope.Person);
         foreach (var (role, organisation) in scope.Lost)
-            rows = rows.Where(row => row.Role != role || row.Organisation != organisation);
+            rows = rows.Where(row =>
+                row.How == WorkItemAssigneeRow.ByName || row.Role != role || row.Organisation != organisation
+            );
         return rows;
     }
 

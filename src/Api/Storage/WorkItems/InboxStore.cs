@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -22,8 +23,8 @@ public sealed class InboxStore(IDatabase database)
 
     // work that came through a post ends with it, what was done and what waits alike; $2 holds the posts that he has lost
     private static readonly string Kept = KeptBy("a");
-    private const string KeptDone =
-        "($2 = '' or not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and $2 like '%|' || a.role || '@' || a.organisation || '|%'))";
+    private static readonly string KeptDone =
+        $"($2 = '' or not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and not {Kept}))";
 
     private const string DraftAt =
         "(select d.at from drafts d where d.case_id = w.case_id and d.item = w.item and d.person = $1)";
@@ -301,7 +302,7 @@ public sealed class InboxStore(IDatabase database)
     /// <summary>That work which came through a post is still his: <see cref="LostBy"/> is parameter $2.</summary>
     /// <param name="assignee">the alias of the table</param>
     internal static string KeptBy(string assignee) =>
-        $"($2 = '' or $2 not like '%|' || {assignee}.role || '@' || {assignee}.organisation || '|%')";
+        $"($2 = '' or {assignee}.how = '{WorkItemAssigneeRow.ByName}' or $2 not like '%|' || {assignee}.role || '@' || {assignee}.organisation || '|%')";
 
     private static ManyStatement LoadOf(string boxes) =>
         new(

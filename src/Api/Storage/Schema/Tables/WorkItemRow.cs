@@ -55,6 +55,9 @@ internal sealed record WorkItemAssigneeRow
         Taken = "taken",
         Past = "past";
 
+    /// <summary>A value of <see cref="How"/>: the case names him, so the work does not depend on a post.</summary>
+    public const string ByName = "person";
+
     public CaseId CaseId { get; init; }
     public int Item { get; init; }
     public PersonId Person { get; init; }
