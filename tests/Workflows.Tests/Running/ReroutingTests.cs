@@ -112,6 +112,19 @@ public sealed class ReroutingTests
     }
 
     [Fact]
+    public void Work_that_is_given_back_is_not_kept_for_a_lender_who_has_lost_it()
+    {
+        var @case = Of(Procedure, Changed);
+        var item = @case.Item("a").Id;
+        @case.Does(new Delegate(item, Clerk.Person!.Value, "Nghỉ phép") { By = Secretary });
+
+        @case.On("03-03-2026").Does(new Release(item) { By = Clerk });
+
+        @case.Item("a").ClaimedBy.ShouldBeNull();
+        @case.Completes("a", by: Newcomer);
+    }
+
+    [Fact]
     public void Released_work_goes_to_the_people_of_that_day()
     {
         var @case = Of(

@@ -31,16 +31,9 @@ internal sealed partial class Run
             Refusal.NotYours
         );
         var assignees = AssigneesAfterRelease(item);
-        Emit(
-            Assigned(
-                item.Id,
-                "released",
-                assignees,
-                item.ClaimedBy == by.Person ? item.DelegatedBy : by.Person,
-                null,
-                null
-            )
-        );
+        var lender = item.ClaimedBy == by.Person ? item.DelegatedBy : by.Person;
+        var isStillHis = assignees.Any(assignee => assignee.Person == lender);
+        Emit(Assigned(item.Id, "released", assignees, isStillHis ? lender : null, null, null));
         return Accept(Nothing);
     }
 
