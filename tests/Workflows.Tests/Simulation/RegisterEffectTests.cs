@@ -275,6 +275,33 @@ public sealed class RegisterEffectTests
     }
 
     [Fact]
+    public void An_effect_that_lacks_a_value_is_refused_in_words()
+    {
+        var @case = Drawn(
+                """{ "kind": "moved-to-cell", "each": "decide.elected", "of": "member", "cell": "decide.cell", "from": "today" }"""
+            )
+            .OpenedAboutTheCell();
+
+        Sentence(@case.Tries("decide", data: Elected(3)))
+            .ShouldStartWith("Hồ sơ còn thiếu thông tin để ghi thay đổi của Đảng viên 0003");
+    }
+
+    [Theory]
+    [InlineData("""{ "kind": "organisation-dissolved", "organisation": "case.organisation", "from": "today" }""")]
+    [InlineData("""{ "kind": "seats-set", "body": { "value": "cell-committee" }, "from": "today" }""")]
+    public void A_case_about_a_cell_that_has_merged_does_not_change_the_successor(string effect)
+    {
+        var @case = Drawn(effect).OpenedAboutTheCell().On("2026-01-12");
+        var tree = @case.Province.Organisations;
+        var merged = tree.Get(SceneTree.Cell) with { Dissolved = Today, Successor = SceneTree.OtherCell };
+        @case.Province.Reorganise(tree.With(new TreeChange([merged], [], [])), "Sáp nhập");
+        @case.State.Organisation.ShouldBe(SceneTree.OtherCell);
+        var holder = new Actor(@case.State.WorkItems.Values.Single().Assignees[0].Person, "");
+
+        Sentence(@case.Tries("decide", by: holder)).ShouldContain("nay không còn hoạt động");
+    }
+
+    [Fact]
     public void A_new_cell_is_founded_below_the_committee_that_decides()
     {
         var @case = Drawn(

@@ -196,6 +196,7 @@ internal sealed partial class Run
             .SelectMany(effect => Rows(effect, values, id))
             .Where(row => row.Effect.When?.Holds(row.Values) != false)
             .Select(row => Read(row.Effect, row.Values))
+            .OfType<RegisterEffect>()
             .Select(effect => KeyValuePair.Create(JsonSerializer.Serialize(effect, CaseJson.Options), effect))
             .DistinctBy(effect => effect.Key)
             .ToDictionary();

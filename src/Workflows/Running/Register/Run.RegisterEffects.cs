@@ -61,7 +61,12 @@ internal sealed partial class Run
                 .Where(one => one.Effect.When?.Holds(one.Values) != false)
         )
         {
-            if (Resolved(Read(effect, row)) is not { } found)
+            if (Read(effect, row) is not { } read)
+            {
+                GoBackTo(before);
+                return ([], new(null, Incomplete(effect, row), null, null));
+            }
+            if (Resolved(read) is not { } found)
                 continue;
             // the register may have been told of the death before the case
             if (
@@ -72,7 +77,7 @@ internal sealed partial class Run
             var barred = BarredBy(found);
             if (
                 (
-                    barred is null ? SentTwice(found, effects) ?? Apply(found)
+                    barred is null ? SentTwice(found, effects) ?? HitsSuccessor(found) ?? Apply(found)
                     : State.Subject.Kind == Subject.OrganisationKind ? SpeakWithInspection
                     : Refusal.SpeakFirst.Sentence
                 ) is
@@ -116,6 +121,40 @@ internal sealed partial class Run
             )
             : null;
 
+    /// <summary>A case follows its ended organisation to the successor. It must not dissolve, rename or elect that one instead.</summary>
+    private Text? HitsSuccessor(RegisterEffect effect)
+    {
+        if (
+            effect is not (OrganisationDissolved or OrganisationChanged or SeatsSet)
+            || ((TreeEffect)effect).Organisation != State.Organisation
+            || State.Subject is not { Kind: Subject.OrganisationKind, Organisation: { } own }
+            || own == State.Organisation
+            || facts.Organisations.SuccessorAt(own, Today) is null
+        )
+            return null;
+        var ownEffects = EventsSince(1).OfType<RegisterChanged>().SelectMany(change => change.Effects);
+        if (ownEffects.OfType<OrganisationDissolved>().Any(dissolved => dissolved.Organisation == own))
+            return null;
+        var (name, successor) = (State.Subject.Name, facts.Organisations.NameOf(State.Organisation));
+        return new(
+            $"Hồ sơ này là của {name}, nay không còn hoạt động, nên không áp dụng cho {successor} được. Đề nghị thu hồi hồ sơ.",
+            $"This case is about {name}, which has ended. It cannot change {successor}. Withdraw the case."
+        );
+    }
+
+    private Text Incomplete(Effect effect, IValues row)
+    {
+        var named =
+            effect.Values.GetValueOrDefault("of") is { } of && !IsOrganisation(of, effect.Each)
+                ? of.Of(row).Whole
+                : null;
+        var name = named is { } person ? NameOf(new PersonId(person)) : State.Subject.Name;
+        return new(
+            $"Hồ sơ còn thiếu thông tin để ghi thay đổi của {name} vào danh sách. Đề nghị bổ sung ở bước đã nhập.",
+            $"The case lacks a value that the register needs for {name}. Add it in the step where it is entered."
+        );
+    }
+
     /// <summary>What a later step will do to the register as things stand today, or why it could not be done. Nothing is changed.</summary>
     internal (ImmutableArray<RegisterEffect> Effects, Text? Trouble) Foresee(string step, IValues values)
     {
@@ -130,12 +169,9 @@ internal sealed partial class Run
                 later.Effects.Where(effect => effect.On is null || effect.On == later.Outcomes[0].Id),
                 values
             );
-            return (effects, hindrance?.Sentence);
-        }
-        // the form does not say yet where, or from when
-        catch (JsonException)
-        {
-            return ([], null);
+            // until the step is due, a form may still say where, or from when
+            var isEarly = hindrance is { Effect: null } && State.WorkItems.Values.All(item => item.Step != step);
+            return (effects, isEarly ? null : hindrance?.Sentence);
         }
         finally
         {
@@ -153,9 +189,10 @@ internal sealed partial class Run
         "Speak with the inspection commission before you go on."
     );
 
+    /// <param name="Effect">null: a value that it needs is missing</param>
     /// <param name="At">where whom it is about was typed in this very form</param>
     /// <param name="Barred">about whom something else is under way</param>
-    private sealed record Hindrance(RegisterEffect Effect, Text Sentence, string? At, PersonId? Barred);
+    private sealed record Hindrance(RegisterEffect? Effect, Text Sentence, string? At, PersonId? Barred);
 
     private (
         Facts Facts,
@@ -403,7 +440,8 @@ internal sealed partial class Run
     private string NameOf(PersonId? person) =>
         person is { } id ? Record(id)?.Name ?? facts.Organisations.NameOf(id) ?? "" : "";
 
-    private RegisterEffect Read(Effect effect, IValues values)
+    /// <summary>Null when a value that it needs is missing.</summary>
+    private RegisterEffect? Read(Effect effect, IValues values)
     {
         // The discriminator has to come first.
         var json = new JsonObject { ["kind"] = effect.Kind };
@@ -419,7 +457,14 @@ internal sealed partial class Run
             else
                 json[name == "of" && IsOrganisation(term, effect.Each) ? "organisation" : name] = value.ToJson();
         }
-        return json.Deserialize<RegisterEffect>(CaseJson.Options)!;
+        try
+        {
+            return json.Deserialize<RegisterEffect>(CaseJson.Options);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
     }
 
     /// <summary>Who is on a roster: the members named in rows, or those who were there before the last election.</summary>
