@@ -12,7 +12,7 @@ internal sealed record Finding(string Kind, string Detail, int Move)
 /// <summary>What was wrong in an office: the first finding of each kind.</summary>
 internal sealed class Findings
 {
-    private const int LongestDetail = 900;
+    private const int LongestDetail = 2_000;
 
     private readonly ConcurrentDictionary<string, Finding> first = [];
 

@@ -26,8 +26,8 @@ internal sealed partial class Storm(Desk desk)
 
     public List<Move> Script { get; } = [];
 
-    /// <summary>Is called right after a move that has led to a finding.</summary>
-    public Func<Finding, Move, Task>? OnFinding { get; init; }
+    /// <summary>Is called right after a move that has led to findings.</summary>
+    public Func<Finding[], Move, Task>? OnFindings { get; init; }
 
     /// <summary>Every act happens at least once. A long storm lasts a year.</summary>
     public async Task BlowAsync(int seed, int acts)
@@ -111,8 +111,9 @@ internal sealed partial class Storm(Desk desk)
         Script.Add(move);
         desk.Office.Findings.Move = Script.Count;
         await (move == Move.Night ? PassNightAsync() : ActAsync(move));
-        if (OnFinding is not null && desk.Office.Findings.All is [.., var last] && last.Move == Script.Count)
-            await OnFinding(last, move);
+        var found = Array.FindAll(desk.Office.Findings.All, finding => finding.Move == Script.Count);
+        if (found.Length > 0 && OnFindings is not null)
+            await OnFindings(found, move);
     }
 
     private async Task ActAsync(Move move)

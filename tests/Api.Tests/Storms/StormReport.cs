@@ -34,20 +34,21 @@ internal sealed class StormReport(int seed, Desk desk)
             await File.WriteAllLinesAsync(Path.Combine(Folder, $"{seed}.events"), events);
     }
 
-    /// <summary>Writes the finding with the history of the cases that it or its move names. It also copies a SQLite database.</summary>
-    public async Task KeepEvidenceAsync(Finding finding, Move move)
+    /// <summary>Writes the findings of one move, with the history of the cases that they or the move name. It also copies a SQLite database.</summary>
+    public async Task KeepEvidenceAsync(Finding[] findings, Move move)
     {
-        var lines = new List<string> { $"{finding}", $"{desk.Office.Today:O} {move}" };
+        var words = string.Join('\n', findings.AsEnumerable());
+        var lines = new List<string> { words, $"{desk.Office.Today:O} {move}" };
         foreach (var @case in desk.Cases.All)
         {
             var label = desk.Cases.LabelOf(@case.Id);
-            if (label != move.Case && !finding.Detail.Contains(label) && !finding.Detail.Contains($"{@case.Id}"))
+            if (label != move.Case && !words.Contains(label) && !words.Contains($"{@case.Id}"))
                 continue;
             var entries = (await desk.Cases.ReadAsync(@case.Id)).Entries;
             lines.AddRange(["", label, .. entries.Select(entry => JsonSerializer.Serialize(entry, CaseJson.Options))]);
         }
         Directory.CreateDirectory(Folder);
-        var file = Path.Combine(Folder, $"{seed}-{finding.Move}");
+        var file = Path.Combine(Folder, $"{seed}-{findings[0].Move}");
         await File.WriteAllLinesAsync($"{file}.txt", lines);
         if (desk.Office.Line is null)
             await desk.Office.CopyToAsync($"{file}.db");

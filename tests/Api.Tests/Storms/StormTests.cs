@@ -107,7 +107,7 @@ public sealed class StormTests(PostgresServer postgres)
     private async Task<string?> BlowAsync(Desk desk, int seed, int acts)
     {
         var report = new StormReport(seed, desk);
-        var storm = new Storm(desk) { OnFinding = report.KeepEvidenceAsync };
+        var storm = new Storm(desk) { OnFindings = report.KeepEvidenceAsync };
         var began = Stopwatch.GetTimestamp();
         await storm.BlowAsync(seed, acts);
         await report.WriteAsync(storm, Stopwatch.GetElapsedTime(began));
