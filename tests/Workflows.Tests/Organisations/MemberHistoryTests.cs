@@ -138,6 +138,19 @@ public class MemberHistoryTests
     }
 
     [Fact]
+    public void A_change_that_is_dated_too_early_holds_from_the_first_day_on_which_it_is_possible()
+    {
+        var removed = Someone with { State = MemberStates.Out };
+        var rows = new List<MemberRow> { new(removed, new(2025, 7, 1), null, At(2025, 7, 1), "import") };
+        Add(rows, new PersonBecameApplicant(new(2026, 2, 4), Id(6)), At(2026, 2, 4));
+
+        Add(rows, new HelperAssigned(Person(8), new(2025, 12, 1)), At(2026, 2, 4));
+
+        MemberHistory.AsOf(rows, new(2026, 2, 3), At(2026, 2, 4)).ShouldBe(removed);
+        MemberHistory.AsOf(rows, new(2026, 2, 4), At(2026, 2, 4))!.Helper.ShouldBe(Person(8));
+    }
+
+    [Fact]
     public void A_change_that_cannot_happen_from_the_state_is_refused_with_a_sentence()
     {
         var official = Someone with { State = MemberStates.Official };

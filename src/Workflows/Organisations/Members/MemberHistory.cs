@@ -85,8 +85,11 @@ public static class MemberHistory
         {
             if (begins > effect.Last)
                 break;
+            // a change that is dated too early holds from the first day on which it is possible
+            if (told is null && effect.MayApply(record) is not null)
+                continue;
+            var changed = told is null ? effect.Apply(record) : effect.CarryInto(record, told);
             told ??= record;
-            var changed = begins == start ? effect.Apply(record) : effect.CarryInto(record, told);
             // A new state may reach back before the first known day (he applied earlier); a detail of it (who helps him) does not carry the state back with it.
             Add(
                 added,
