@@ -53,6 +53,22 @@ public sealed class RegisterEffectTests
     }
 
     [Fact]
+    public void An_election_that_is_entered_late_seats_a_member_only_until_he_left()
+    {
+        var @case = Drawn(
+                """{ "kind": "membership-ended", "of": "decide.person", "state": { "value": "left" }, "from": "today", "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
+                """{ "kind": "seats-set", "body": { "value": "cell-committee" }, "rows": "decide.elected", "from": { "value": "2026-01-05" }, "when": { "field": "decide.elected", "op": "is-not-empty" } }"""
+            )
+            .OpenedAboutTheCell();
+        @case.On("2026-02-10").Does("decide", "again", data: """{ "person": 5 }""");
+
+        @case.On("2026-06-01").Does("decide", data: Elected(1, 2, 5));
+
+        Seats(@case, new(2026, 2, 9)).ShouldBe([1, 2, 5]);
+        Seats(@case, new(2026, 2, 10)).ShouldBe([1, 2]);
+    }
+
+    [Fact]
     public void An_election_that_was_not_ratified_gives_the_seats_back_to_those_who_sat_there_before()
     {
         var @case = Drawn(

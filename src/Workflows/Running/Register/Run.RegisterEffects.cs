@@ -89,24 +89,13 @@ internal sealed partial class Run
             }
             effects.Add(found);
         }
-        foreach (var ending in EndsOfPosts(effects).ToArray())
+        foreach (var ending in EndsOfPosts(effects).Concat(EndsOfLateSeats(effects)).ToArray())
         {
             if (Apply(ending) is null)
                 effects.Add(ending);
         }
         return (effects.ToImmutable(), null);
     }
-
-    /// <summary>Whoever leaves the Party or the province leaves his posts and seats, also where the drawing forgets to say so.</summary>
-    private IEnumerable<RegisterEffect> EndsOfPosts(IReadOnlyCollection<RegisterEffect> effects) =>
-        from leaving in effects.OfType<MemberEffect>()
-        where leaving is MembershipEnded or StruckOffProbationary or MovedOut
-        let person = leaving.Of ?? Concerned
-        where !effects.Any(other => other is PostEnded { Everywhere: true } && (other.Of ?? Concerned) == person)
-        let ending = new PostEnded(leaving.From, Everywhere: true) { Of = person, Organisation = State.Organisation }
-        let change = ending.Change(TreeLook.Of(facts.Organisations, now))
-        where change.Posts.Length + change.Seats.Length > 0
-        select ending;
 
     /// <summary>One decision that sends somebody to two cells on the same day.</summary>
     private Text? SentTwice(RegisterEffect effect, IEnumerable<RegisterEffect> before) =>
