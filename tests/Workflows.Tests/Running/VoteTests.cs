@@ -177,6 +177,29 @@ public sealed class VoteTests
     }
 
     [Fact]
+    public void A_committee_that_has_lost_the_case_cannot_ask_its_members_in_writing()
+    {
+        var @case = Of(
+            new Drawn()
+                .Vote(
+                    "decide",
+                    """{"body":"proposer","threshold":"competence","quorum":"quorum.committee","who":[{"role":"committee-secretary","of":"grassroots"}]}"""
+                )
+                .Finish("done")
+                .Lines("decide > done, decide.not-reached > done, decide.no-meeting > done")
+        );
+        var cellOfOtherCommune = new OrganisationId(14);
+        @case.Does(new MoveCase(cellOfOtherCommune, "Chuyển sinh hoạt", @case.Today) { By = CommitteeSecretary });
+
+        @case
+            .Refuses(
+                new AskInWriting(@case.Item("decide").Id, CaseJson.Empty) { By = CommitteeSecretary },
+                "not-in-writing"
+            )
+            .Sentence.Vi.ShouldStartWith("Thẩm quyền đã chuyển");
+    }
+
+    [Fact]
     public void When_another_body_became_competent_the_counts_do_not_count_and_the_case_goes_to_it()
     {
         var @case = Unopened(

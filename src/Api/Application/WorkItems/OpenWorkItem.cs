@@ -100,6 +100,7 @@ internal sealed class OpenWorkItem(
         && item is { Pending: null, InWriting: null, MustBeDiscussed: false }
         && @case.Subject.Person != Viewer
         && WaitingVote.MayBeOpen(@case, step, VoteSheetFields.WrittenOpinion)
+        && (WaitingVote.SeatWhenOpened(item, step)?.Organisation ?? vote.Organisation) == vote.Organisation
         && WrittenRound.MayAsk(Viewer, vote.Organisation, context.Organisations, context.Today);
 
     private FormSources Sources(FormDraft? draft, bool demo) =>

@@ -40,14 +40,7 @@ internal sealed partial class Run
     private Seat? SeatOfVote(WorkItem item)
     {
         var step = definition.Step(item.Step);
-        if (!WaitingVote.MayJoin(State, step))
-            return null;
-        return (step.CompetentAs, item.Bodies) switch
-        {
-            (Places.Proposer, { Proposer: { } proposer, ProposerBody: { } body }) => new(proposer, body),
-            (Places.Decider, { } bodies) => new(bodies.Decider, bodies.DeciderBody),
-            _ => SeatOf(step),
-        };
+        return WaitingVote.MayJoin(State, step) ? WaitingVote.SeatWhenOpened(item, step) ?? SeatOf(step) : null;
     }
 
     private Accepted VoteAtSitting(WorkItem item, HumanStep step, CompleteWorkItem done, SittingCall call)

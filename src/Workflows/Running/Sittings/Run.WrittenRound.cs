@@ -28,6 +28,12 @@ internal sealed partial class Run
         "This needs a vote at a sitting. It cannot be asked in writing."
     );
 
+    private static readonly Refusal CompetenceMoved = new(
+        NotInWriting.Code,
+        "Thẩm quyền đã chuyển sang cấp ủy khác từ khi việc này mở, nên chưa xin ý kiến bằng văn bản được.",
+        "Another committee has become competent since this work opened. It cannot be asked in writing now."
+    );
+
     internal Decision AskInWriting(AskInWriting ask)
     {
         var item = Open(ask.WorkItem);
@@ -39,6 +45,7 @@ internal sealed partial class Run
             NotInWriting
         );
         var seat = SeatOfVote(item)!.Value;
+        RefuseUnless(SeatOf(step)?.Organisation == seat.Organisation, CompetenceMoved);
         RefuseUnless(
             by.Person is { } asker && WrittenRound.MayAsk(asker, seat.Organisation, facts.Organisations, Today),
             Refusal.NotAllowed

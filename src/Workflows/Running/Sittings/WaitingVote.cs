@@ -1,4 +1,5 @@
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Steps;
 
 namespace Procedures.Running;
@@ -25,6 +26,15 @@ public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
     /// <summary>Whether members may show their hands, or answer by name.</summary>
     public static bool MayBeOpen(CaseState @case, HumanStep step, string form) =>
         step is Vote vote && IsAt(vote) && vote.Permits(form) && !IsRestricted(@case, step);
+
+    /// <summary>The body that was competent when the work opened; null where the competence table does not name the body.</summary>
+    public static Seat? SeatWhenOpened(WorkItem item, HumanStep step) =>
+        (step.CompetentAs, item.Bodies) switch
+        {
+            (Places.Proposer, { Proposer: { } proposer, ProposerBody: { } body }) => new(proposer, body),
+            (Places.Decider, { } bodies) => new(bodies.Decider, bodies.DeciderBody),
+            _ => null,
+        };
 
     public static OfferResult Look(CaseState @case, Definition definition, Facts facts, int workItem, Instant now)
     {
