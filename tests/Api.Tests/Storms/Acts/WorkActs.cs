@@ -114,6 +114,10 @@ internal static class WorkActs
         if (await OpenFormAsync(turn) is not { } form)
             return;
         if (turn.Dice.Pick(form.Data.Select(field => field.Key)) is { } field)
+        {
+            // a day in a text is written as people write it, or a page that repeats it would seem to show a code
+            var isDate = form.Fields.Any(asked => asked.Text("id") == field && asked.Text("type") == "date");
+            var format = isDate ? "O" : "dd/MM/yyyy";
             form.Data[field] = turn.Dice.OneOf<JsonNode?>(
                 null,
                 "",
@@ -121,10 +125,11 @@ internal static class WorkActs
                 -1,
                 0,
                 9999,
-                $"{turn.Today.AddDays(40):O}",
-                "1990-01-01",
+                turn.Today.AddDays(40).ToString(format),
+                new DateOnly(1990, 1, 1).ToString(format),
                 turn.Anybody.Value
             );
+        }
         await form.SendOnceAsync();
     }
 
