@@ -61,6 +61,23 @@ public abstract class SuggestionTests
     }
 
     [Fact]
+    public async Task Nobody_sees_or_dismisses_a_suggestion_about_himself()
+    {
+        await using var host = await StartAsync();
+        var (due, _) = await PublishAsync(host);
+        await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
+        var (officer, suggested) = (As(host, Roles.OrganisationOfficer, DemoProvince.MainCommittee), SuggestedBy(host));
+        var waiting = await WaitingAsync(suggested, officer);
+        var own = waiting.Single(item => item.Words.StartsWith(due.Name, StringComparison.Ordinal));
+
+        var concerned = officer with { Person = due.Id };
+
+        (await WaitingAsync(suggested, concerned)).ShouldBe(waiting.Except([own]));
+        (await suggested.CountAsync(concerned)).ShouldBe(await suggested.CountAsync(officer) - 1);
+        (await suggested.DismissAsync(concerned, own.Id, "Không cần.")).ShouldNotBeNull().Code.ShouldBe("already-done");
+    }
+
+    [Fact]
     public async Task Whoever_leaves_it_says_why_and_what_no_longer_holds_goes_by_itself()
     {
         await using var host = await StartAsync();

@@ -55,7 +55,7 @@ public sealed class SuggestedWork(
             && long.TryParse(last, System.Globalization.CultureInfo.InvariantCulture, out var id)
                 ? id
                 : 0;
-        var found = await suggestions.OfAsync(PostsOf(viewer), after, size + 1, cancel);
+        var found = await suggestions.OfAsync(viewer.Person, PostsOf(viewer), after, size + 1, cancel);
         var definitions = registers.Current.Definitions;
         return new(
             [
@@ -76,7 +76,7 @@ public sealed class SuggestedWork(
     }
 
     public Task<int> CountAsync(Viewer viewer, CancellationToken cancel = default) =>
-        viewer.Posts.IsEmpty ? Task.FromResult(0) : suggestions.CountAsync(PostsOf(viewer), cancel);
+        viewer.Posts.IsEmpty ? Task.FromResult(0) : suggestions.CountAsync(viewer.Person, PostsOf(viewer), cancel);
 
     /// <summary>Opens the case for which it was made.</summary>
     public async Task<ActResult> OpenAsync(
@@ -115,9 +115,11 @@ public sealed class SuggestedWork(
             : Gone;
     }
 
-    /// <summary>Null for whoever does not hold the post: for him there is none.</summary>
+    /// <summary>Null for the person concerned, and for whoever does not hold the post: for him there is none.</summary>
     private async Task<StoredSuggestion?> FindAsync(Viewer viewer, long id, CancellationToken cancel) =>
-        await suggestions.FindAsync(id, cancel) is { } found && viewer.Holds(found.Role, found.Organisation)
+        await suggestions.FindAsync(id, cancel) is { } found
+        && viewer.Holds(found.Role, found.Organisation)
+        && found.Person != viewer.Person
             ? found
             : null;
 

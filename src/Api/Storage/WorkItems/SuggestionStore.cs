@@ -89,16 +89,18 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         Day
     );
     private static readonly Statement Read = new(
-        $"select {Columns} from suggestions s where s.organisation = $1 and s.role = $2 and s.id > $3 and {Waits} order by s.id limit $4",
+        $"select {Columns} from suggestions s where s.organisation = $1 and s.role = $2 and s.id > $3 and coalesce(s.person, 0) <> $5 and {Waits} order by s.id limit $4",
         Int,
         Str,
         Long,
+        Int,
         Int
     );
     private static readonly Statement Count = new(
-        $"select count(*) from suggestions s where s.organisation = $1 and s.role = $2 and {Waits}",
+        $"select count(*) from suggestions s where s.organisation = $1 and s.role = $2 and coalesce(s.person, 0) <> $3 and {Waits}",
         Int,
-        Str
+        Str,
+        Int
     );
     private static readonly Statement One = new(
         $"select {Columns} from suggestions s where s.id = $1 and {Waits}",
@@ -164,8 +166,9 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     public Task DropAsync(IEnumerable<StoredSuggestion> groundless) =>
         database.WriteAsync([.. groundless.Select(suggestion => DropOne.With(suggestion.Id))]);
 
-    /// <summary>What waits for the holders of these posts, the oldest first.</summary>
+    /// <summary>What waits for a holder of these posts, the oldest first. Nobody decides on a suggestion about himself.</summary>
     public async Task<ImmutableArray<StoredSuggestion>> OfAsync(
+        PersonId holder,
         IEnumerable<(OrganisationId Organisation, string Role)> posts,
         long after,
         int count,
@@ -178,7 +181,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
             [
                 .. posts
                     .Distinct()
-                    .Select(post => new Query(Read.With(post.Organisation, post.Role, after, count), row =>
+                    .Select(post => new Query(Read.With(post.Organisation, post.Role, after, count, holder), row =>
                         found.Add(Of(row))
                     )),
             ]
@@ -187,6 +190,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     }
 
     public async Task<int> CountAsync(
+        PersonId holder,
         IEnumerable<(OrganisationId Organisation, string Role)> posts,
         CancellationToken cancel
     )
@@ -197,7 +201,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
             [
                 .. posts
                     .Distinct()
-                    .Select(post => new Query(Count.With(post.Organisation, post.Role), row =>
+                    .Select(post => new Query(Count.With(post.Organisation, post.Role, holder), row =>
                         count += (int)row.Long(0)
                     )),
             ]
