@@ -232,6 +232,28 @@ public sealed class PeriodTests
     }
 
     [Fact]
+    public void A_case_that_waits_for_the_competent_body_follows_its_cell_into_a_cell_that_is_founded_later()
+    {
+        var @case = new AProcedure()
+            .Node("start", "Elsa.Start")
+            .Node(
+                "decide",
+                "Procedures.Task",
+                """{ "who": [ { "role": "committee-secretary", "of": "decider" } ], "outcomes": [ { "id": "done", "vi": "Xong" } ] }"""
+            )
+            .Finish("over")
+            .Lines("start -> decide", "decide.done -> over")
+            .OpenedAbout()
+            .On("2026-03-02");
+        var tree = @case.Province.Organisations;
+        var merged = tree.Get(SceneTree.Cell) with { Dissolved = Day("2026-02-28"), Successor = new(22) };
+
+        @case.Province.Reorganise(tree.With(new TreeChange([merged, NewCell(22, "2026-03-01")], [], [])), "Sáp nhập");
+
+        @case.State.Organisation.ShouldBe(new(22));
+    }
+
+    [Fact]
     public void A_cell_with_a_day_of_its_own_meets_on_it()
     {
         var scene = SceneTree.Build(new ScenarioScene(), Shipped.Tables);

@@ -9,8 +9,11 @@ namespace Procedures.Running;
 internal sealed partial class Run
 {
     /// <summary>What the competence table says on that day for the case, after the ballots so far.</summary>
-    internal Competence CompetenceOn(DateOnly on)
+    internal Competence CompetenceOn(DateOnly day)
     {
+        // a case that has followed a merger is older than its organisation, and so are its dates
+        var founded = facts.Organisations.Get(State.Organisation).Founded;
+        var on = day < founded && State.OpenedAt.Day < founded ? founded : day;
         var table = facts.Competence.For(
             definition.Matter,
             PlaceOfMatter(),

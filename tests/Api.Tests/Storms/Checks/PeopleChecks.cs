@@ -28,6 +28,7 @@ internal sealed class PeopleChecks(Turn turn)
         await CheckLeaversAsync();
         await CheckWorkHasSomebodyAsync();
         CheckTree();
+        CheckCasesFollowMergers();
     }
 
     private static bool HasLeft(string state) => MemberStates.HasEnded(state) || state == MemberStates.Elsewhere;
@@ -89,6 +90,16 @@ internal sealed class PeopleChecks(Turn turn)
             .Any(post =>
                 post.GetProperty("person").ToString() == $"{assignee.Person}" && post.Text("account") != "enabled"
             );
+
+    private void CheckCasesFollowMergers()
+    {
+        foreach (var @case in turn.Desk.Cases.Open)
+            findings.AddUnless(
+                turn.Tree.SuccessorAt(@case.Organisation, turn.Today) is null,
+                "an open case stays in an organisation that has merged",
+                () => turn.Desk.Cases.LabelOf(@case.Id)
+            );
+    }
 
     private void CheckTree()
     {
