@@ -344,6 +344,20 @@ public sealed class DeadlineTests
     }
 
     [Fact]
+    public void A_recount_that_gives_the_same_day_still_takes_the_new_length()
+    {
+        var @case = Of(WithOverdueRoad);
+        var right = @case.DeadlineOf("host");
+        var ofOldRule = right with { Length = right.Length! with { Amount = 17 }, Explanation = new("17 ngày") };
+        var stored = @case.State with { Deadlines = @case.State.Deadlines.SetItem(right.Id, ofOldRule) };
+
+        var recounted = @case.Decide(new RecountDeadlines("Đổi quy định") { By = Actor.Clock }, stored);
+
+        var deadline = recounted.ShouldBeOfType<Accepted>().State.Deadlines[right.Id];
+        (deadline.Due, deadline.Length, deadline.Explanation).ShouldBe((right.Due, right.Length, right.Explanation));
+    }
+
+    [Fact]
     public void A_span_that_has_passed_stays_passed_when_an_earlier_step_is_reopened()
     {
         var @case = Of(

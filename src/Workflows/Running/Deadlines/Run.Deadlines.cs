@@ -607,6 +607,9 @@ internal sealed partial class Run
                         reason
                     )
                 );
+            // a new length and new days off may give the same day, but the explanation names the length
+            else if (length != deadline.Length)
+                Emit(new DeadlineChanged(counted, "kept", null));
         }
     }
 }
