@@ -80,10 +80,14 @@ public sealed class RatingSheetJourney(Browser browser)
         await Box(2, "tieFor").FillAsync("5");
         await official.PressAsync("Ghi kết quả");
         await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync("đồng chí đưa 1 đồng chí xuống mức dưới");
+        await Assertions.Expect(page.Locator("select[name^='f.tellers']")).ToHaveCountAsync(2);
+        await KeepsTypingAsync();
         await page.LeaveAsync(() =>
             page.GetByRole(AriaRole.Button, new() { Name = "Đưa 1 đồng chí xuống mức dưới" }).ClickAsync()
         );
         await SendAsync("Chờ xác nhận");
+        var keptInBrowser = await page.EvaluateAsync<string[]>("() => Object.keys(localStorage)");
+        keptInBrowser.ShouldNotContain(place => place.StartsWith("typed:", StringComparison.Ordinal));
 
         ILocator Row(int at) => page.Locator("tr:not(.below)", new() { HasText = Names[at] });
         ILocator Box(int at, string field) => Row(at).Locator($"[name$='.{field}']");
@@ -124,6 +128,16 @@ public sealed class RatingSheetJourney(Browser browser)
             await official.PressAsync("Ghi kết quả");
             (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
             await Assertions.Expect(page.Locator("main")).ToContainTextAsync(said);
+        }
+
+        // a refused sheet knows the draft that its sending has saved
+        async Task KeepsTypingAsync()
+        {
+            var saving = await page.RunAndWaitForResponseAsync(
+                () => page.Locator("#f-comment").FillAsync("Hai đồng chí bằng nhau."),
+                answer => answer.Url.Contains("/draft", StringComparison.Ordinal)
+            );
+            saving.Status.ShouldBe(200);
         }
 
         async Task LosesNothingAsync(IPage typing)

@@ -117,7 +117,7 @@ function keep(form) {
     // by the server, which also knows the rows and fields that this page does not show yet
     const { code } = await send(address, kept.entries, draft.value);
     // what the page before sent as it was left came after this one was read
-    if (code === "stale-version") location.reload();
+    if (code === "stale-version") location.replace(here + location.search);
     if (code !== "saved") return;
     store.removeItem(place);
     location.replace(`${here}?done=${kept.files ? "restored-but-files" : "restored"}`);
@@ -170,6 +170,8 @@ function showLate(form) {
 if (me) {
   document.querySelectorAll("form[data-late]").forEach(showLate);
   document.querySelectorAll("form[data-typed]").forEach(keep);
+  // a sheet that was sent and has no open row needs no copy in this browser
+  if (document.querySelector("form[data-finished]") && shelf.read(localStorage, placeOf(here))?.submitted) localStorage.removeItem(placeOf(here));
   keepSent([...document.querySelectorAll("main form[method=post]:not([data-typed], [data-late])")].filter(form => !form.querySelector("[type=password]")));
   deliver();
 } else shelf.put(sessionStorage, "signed-out", true);

@@ -347,7 +347,8 @@ public abstract class BulkCompletionPageBase : PortalPage
             && quota.Groups.ElementAtOrDefault(group) is { } over
         )
             typed = typed.MovedDown(quota, over.Over);
-        await Drafts.SaveAsync(Viewer, sheet, typed.ToDraft(), null);
+        // a refusal shows the form again, which must carry the version of this draft
+        Kept = await Drafts.SaveAsync(Viewer, sheet, typed.ToDraft(), null);
         if (
             act is ["open", var id]
             && Sheet!.Rows.FirstOrDefault(row => row.IsOpen && row.Key.ToString() == id) is { } alone
