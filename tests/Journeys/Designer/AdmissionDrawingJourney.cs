@@ -9,7 +9,7 @@ public sealed class MouseJourney(Browser browser, DemoApp shared) : IClassFixtur
 {
     private const string OrganisationOfficer = "tochuc.trungtam";
 
-    [Fact, Trait("part", "drawing")]
+    [Fact, Trait("part", "designer")]
     public async Task Every_kind_of_step_is_drawn_with_the_mouse_published_and_a_case_begins()
     {
         var url = await shared.UrlAsync();
@@ -22,7 +22,7 @@ public sealed class MouseJourney(Browser browser, DemoApp shared) : IClassFixtur
         await Assertions.Expect(official.Page.Locator("main")).ToContainTextAsync(small.Step("opinion").Name);
     }
 
-    [Fact, Trait("part", "drawing")]
+    [Fact, Trait("part", "designer")]
     public async Task A_small_election_of_a_cell_is_drawn_tried_out_published_and_held_by_an_official()
     {
         var url = await shared.UrlAsync();

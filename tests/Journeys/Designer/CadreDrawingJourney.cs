@@ -13,7 +13,7 @@ public sealed class CadreDrawingJourney(Browser browser, DemoApp shared) : IClas
     public static TheoryData<string> Drawn =>
         [.. (Environment.GetEnvironmentVariable("DRAW") ?? "working-regulations,appointment").Split(',')];
 
-    [Theory, MemberData(nameof(Drawn)), Trait("part", "drawing")]
+    [Theory, MemberData(nameof(Drawn)), Trait("part", "designer")]
     public async Task What_is_drawn_and_exported_says_the_same_as_the_shipped_file(string procedure)
     {
         var shipped = Blueprint.Of(procedure);

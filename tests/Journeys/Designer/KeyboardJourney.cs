@@ -8,7 +8,7 @@ namespace Procedures.Journeys.Designer;
 [Trait("needs", "browser")]
 public sealed class KeyboardJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
 {
-    [Fact, Trait("part", "drawing")]
+    [Fact, Trait("part", "designer")]
     public async Task Every_kind_of_step_is_drawn_published_and_begun_with_the_keyboard_alone()
     {
         var url = await shared.UrlAsync();
