@@ -168,6 +168,25 @@ public sealed class ReroutingTests
         Who(@case, "help").ShouldBe("150 person");
     }
 
+    [Theory]
+    [InlineData("""{"role":"cell-secretary","of":"cell"}""", 101)]
+    [InlineData("""{"person":"name.helper","orElse":{"role":"cell-secretary","of":"cell"}}""", 150)]
+    public void A_substitute_who_cannot_sign_in_gets_no_work(string who, int absent)
+    {
+        var withoutAccount = new PersonId(250);
+        var drawn = new Drawn()
+            .Task("name", """{"fields":[{"id":"helper","type":"member","vi":"Người giúp đỡ","required":true}]}""")
+            .Task("help", $$"""{"who":[{{who}}]}""")
+            .Finish("done")
+            .Lines("name > help, help > done");
+        var @case = Of(drawn, absences: [new(new PersonId(absent), Start, End, withoutAccount, "Đảng viên 250")]);
+        @case.Completes("name", data: """{"helper":150}""");
+
+        Reroutes(@case.On("03-03-2026")).ShouldBeTrue();
+
+        @case.Item("help").Assignees.ShouldHaveSingleItem().Person.ShouldNotBe(withoutAccount);
+    }
+
     [Fact]
     public void A_suspended_case_follows_the_people_too()
     {

@@ -70,16 +70,27 @@ internal sealed partial class Run
         [
             .. (
                 State.Circle is null
-                    ? facts.Organisations.Route(
-                        role,
-                        place,
-                        Today,
-                        own ? [] : Excluded,
-                        restricted || State.Class.IsNeedToKnow()
-                    )
+                    ? Routed(role, place, own ? [] : Excluded, restricted || State.Class.IsNeedToKnow())
                     : facts.Organisations.HoldersWithin(role, place, Today, Excluded)
             ).Select(holder => new Assignee(holder.Person, holder.Name, holder.Role, holder.Organisation, holder.How)),
         ];
+
+    /// <summary>Who gets the work of a post. A substitute who cannot sign in any more counts as none.</summary>
+    private ImmutableArray<Holder> Routed(
+        string role,
+        OrganisationId place,
+        IReadOnlySet<PersonId> excluded,
+        bool restricted
+    )
+    {
+        var holders = facts.Organisations.Route(role, place, Today, excluded, restricted);
+        var gone = holders
+            .Where(holder => holder.How == Holder.AsSubstitute && !facts.HasAccount(holder.Person))
+            .Select(holder => holder.Person)
+            .Except(excluded)
+            .ToArray();
+        return gone.Length == 0 ? holders : Routed(role, place, excluded.Concat(gone).ToHashSet(), restricted);
+    }
 
     /// <summary>Whether a command is about a step that the person concerned may handle in his own case.</summary>
     internal bool IsOwnStep(Command command) =>
@@ -115,7 +126,8 @@ internal sealed partial class Run
         // need-to-know work never follows a substitute
         if (restricted || State.Class.IsNeedToKnow())
             return null;
-        return facts.Organisations.SubstituteOf(person, Today, Excluded) is { } substitute
+        return
+            facts.Organisations.SubstituteOf(person, Today, Excluded) is { } substitute && facts.HasAccount(substitute)
             ?
             [
                 new Assignee(
