@@ -60,6 +60,9 @@ public sealed class UndoCommands(
         var decision = await dryRuns.TryAsync(found.State, CommandOf(found, step, "–", context));
         if (decision is Refused refused)
             return (null, refused.Refusal);
+        var after = ((Accepted)decision).State;
+        if (await runner.RefusalOfReopeningAsync(found.State, after, found.Drawing) is { } alreadyOpen)
+            return (null, alreadyOpen);
 
         var first = step is null ? 1 : found.State.Visits[step].Number;
         var voided = found.Entries.Where(entry => entry.Number >= first).SelectMany(entry => entry.Events).ToArray();

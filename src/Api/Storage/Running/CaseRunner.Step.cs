@@ -117,7 +117,10 @@ public sealed partial class CaseRunner
         if (await FindTwinAsync(step, identities) is { } twin)
             return (twin, null);
 
-        if (await FindSuccessorAsync(step, accepted.State) is { } successor)
+        if (
+            await FindSuccessorAsync(step.Transaction.ReadAsync, step.Before, accepted.State, step.Definition) is
+            { } successor
+        )
             return (successor, null);
 
         var rows = await RowsAsync(
@@ -170,18 +173,34 @@ public sealed partial class CaseRunner
         return null;
     }
 
+    /// <summary>For a preview: why a closed case cannot open again. It says nothing about restricted cases.</summary>
+    public async Task<Refusal?> RefusalOfReopeningAsync(CaseState before, CaseState after, Definition definition) =>
+        definition.Class.IsNeedToKnow()
+            ? null
+            : (
+                await FindSuccessorAsync(queries => database.ReadAsync(default, queries), before, after, definition)
+            )?.Refusal;
+
     /// <summary>The refusal when a closed case would open again beside a later one about the same subject.</summary>
-    private async Task<RunResult.Refused?> FindSuccessorAsync(Step step, CaseState after)
+    private async Task<RunResult.Refused?> FindSuccessorAsync(
+        Func<Query[], Task> read,
+        CaseState before,
+        CaseState after,
+        Definition definition
+    )
     {
-        if (!step.Before.IsClosed || after.IsClosed || !step.Definition.Start.Single || after.Occasion is not null)
+        if (!before.IsClosed || after.IsClosed || !definition.Start.Single || after.Occasion is not null)
             return null;
         var key = StepRows.SubjectKey(after.Subject, settings.SubjectKey);
-        var open = await step.Transaction.ListAsync(StepStatements.ReadOpenSubject.With(after.Procedure, key), row =>
-            row.Case(0)
-        );
+        var open = new List<CaseId>();
+        await read([
+            new Query(StepStatements.ReadOpenSubject.With(after.Procedure, key), row => open.Add(row.Case(0))),
+        ]);
         if (open is not [var other, ..])
             return null;
-        return step.Definition.Class.IsNeedToKnow() ? new(Refusal.SpeakFirst) : new(AlreadyOpen, other);
+        if (definition.Class.IsNeedToKnow())
+            return new(Refusal.SpeakFirst);
+        return new(after.Subject.Kind == Subject.OrganisationKind ? AlreadyOpenThere : AlreadyOpen, other);
     }
 
     /// <summary>Adds the rows of the cases that the step opens, or says why one of them cannot be opened.</summary>
