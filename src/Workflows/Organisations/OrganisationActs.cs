@@ -16,7 +16,11 @@ public sealed record OrganisationFacts(
     int Members = 0,
     int People = 0,
     int OpenCases = 0
-);
+)
+{
+    /// <summary>For a restoration: the history of each person whose post ended with the organisation.</summary>
+    public ImmutableArray<MemberRow> RowsOfHolders { get; init; } = [];
+}
 
 /// <summary>What an act on an organisation does: the refusal, or the organisations and posts as they are then.</summary>
 /// <param name="PeopleGoTo">the cell to which everybody on the lists of the organisation goes</param>
@@ -53,7 +57,7 @@ public static partial class OrganisationActs
         if (facts.Directory.Find(act.Organisation) is not { } one)
             return No("not-found", "Không tìm thấy tổ chức này.", "There is no such organisation.");
         if (act is RestoreOrganisation restore)
-            return OrganisationRestoration.Decide(restore, one, facts.Directory);
+            return OrganisationRestoration.Decide(restore, one, facts);
         if (one.Dissolved is { } ended && ended < facts.Today && act is not EditOrganisation { From: null })
             return No(
                 "ended",

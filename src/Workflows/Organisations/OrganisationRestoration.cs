@@ -5,11 +5,7 @@ namespace Procedures.Organisations;
 /// <summary>Undoes a merger or a dissolution: the organisation, what hung below it and its posts go on without a gap.</summary>
 internal static class OrganisationRestoration
 {
-    public static OrganisationDecision Decide(
-        RestoreOrganisation restore,
-        Organisation ended,
-        OrganisationDirectory directory
-    )
+    public static OrganisationDecision Decide(RestoreOrganisation restore, Organisation ended, OrganisationFacts facts)
     {
         if (ended.Dissolved is not { } lastDay)
             return OrganisationDecision.No(
@@ -18,13 +14,14 @@ internal static class OrganisationRestoration
         if (string.IsNullOrWhiteSpace(restore.Reason))
             return OrganisationDecision.No(Refusal.At("reason", "invalid", Refusal.ReasonMissing.Sentence));
 
+        var directory = facts.Directory;
         var children = directory
             .ChildrenAt(ended.Id, lastDay)
             .Select(directory.Get)
             .Select(child => child with { Parents = [.. child.Parents.Select(BackFromSuccessor)] });
         var posts = directory
             .AllPosts.Where(post => post.Organisation == ended.Id && post.To == lastDay)
-            .Select(post => post with { To = null });
+            .Select(post => MemberPosts.Reopened(post, RestoredHistoryOf(post.Person)));
         return new(
             null,
             [ended with { Dissolved = null, Successor = null }, .. children],
@@ -35,6 +32,13 @@ internal static class OrganisationRestoration
                 $"The end of {lastDay:dd/MM/yyyy} was noted by mistake. Members and posts come back; cases that went along do not."
             )
         );
+
+        MemberTimeline RestoredHistoryOf(PersonId holder)
+        {
+            MemberRow[] rows = [.. facts.RowsOfHolders.Where(row => row.Person == holder)];
+            var returning = MemberHistory.LeaveSuccessor(rows, ended, facts.Now, cause: "");
+            return MemberTimeline.Of([.. rows, .. returning], facts.Now);
+        }
 
         Dated<OrganisationId?> BackFromSuccessor(Dated<OrganisationId?> row) =>
             row.From == lastDay.AddDays(1) && row.Value == ended.Successor ? row with { Value = ended.Id } : row;

@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Own;
@@ -41,6 +42,41 @@ public abstract class UndoingTests(AHost host)
     }
 
     [Fact]
+    public async Task The_preview_of_a_reopening_knows_of_a_later_case_about_the_same_person()
+    {
+        var first = await host.OpenAdmissionAsync("Lò Văn Hai Lần");
+        var address = $"/api/cases/{first.Text("id")}";
+        await host.SendAsync(first.Text("id"), new { }).JsonAsync();
+        await host.DoAsync(
+            host.Secretary,
+            $"{address}/withdraw",
+            new { reason = "Theo đơn", data = new { nextList = "remove" } }
+        );
+        var subject = new
+        {
+            kind = "applicant",
+            id = first.GetProperty("subject").Id(),
+            name = "Lò Văn Hai Lần",
+            birthDate = "1998-05-17",
+        };
+        await host.DoAsync(
+            host.Secretary,
+            "/api/cases",
+            new
+            {
+                procedure = "admission",
+                organisation = host.Cell,
+                subject,
+                data = new { },
+            }
+        );
+
+        var officer = await host.AsAsync(Province);
+
+        await officer.GetAsync($"{address}/reopen-from/open-dossier").ProblemAsync(409, "already-open");
+    }
+
+    [Fact]
     public async Task A_death_ends_his_open_case_and_its_undoing_brings_both_back()
     {
         var member = (await host.PlainMembersAsync(19))[0];
@@ -61,7 +97,7 @@ public abstract class UndoingTests(AHost host)
     public async Task The_account_of_the_dead_is_disabled_and_comes_back_with_the_undoing()
     {
         const string User = "kiemphieu.o16";
-        var member = (await host.GetAsync(User, "/api/me")).Id("person");
+        var member = await PersonAsync(User);
         Task<HttpResponseMessage> SignInAsync() =>
             host.Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = User, password = "demo" });
 
@@ -120,13 +156,36 @@ public abstract class UndoingTests(AHost host)
     public async Task A_merger_that_was_noted_by_mistake_is_undone_with_its_members()
     {
         var members = await host.PlainMembersAsync(28);
+        var (secretary, deputy) = (await PersonAsync("bithu.o28"), await PersonAsync("phobithu.o28"));
+        await host.DoAsync(Province, $"/api/members/{deputy}/end", new { state = "deceased", from = "2026-01-04" });
         await host.DoAsync(Province, "/api/organisations/28/end", new { lastDay = "2026-01-02", into = 27 });
         (await host.MemberAsync(members[0])).GetProperty("cell").Id().ShouldBe(27);
 
         await host.DoAsync(Province, "/api/organisations/28/restore", new { reason = "Nhầm chi bộ" });
 
         (await host.MemberAsync(members[0])).GetProperty("cell").Id().ShouldBe(28);
+        LastDaysOfPosts(secretary).ShouldBe([null]);
+        LastDaysOfPosts(deputy).ShouldBe([new DateOnly(2026, 1, 3)]);
         (await host.Get<NightlyCount>().RunAsync(host.Get<CaseClock>().Now)).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task A_move_that_is_undone_gives_the_dead_his_post_until_his_death()
+    {
+        var deputy = await PersonAsync("phobithu.o21");
+        var move = new
+        {
+            to = 22,
+            from = "2026-01-02",
+            paperNumber = "9-QĐ/ĐU",
+            paperDate = "2026-01-02",
+        };
+        await host.DoAsync(Province, $"/api/members/{deputy}/move", move);
+        await host.DoAsync(Province, $"/api/members/{deputy}/end", new { state = "deceased", from = "2026-01-04" });
+
+        await host.DoAsync(Province, $"/api/members/{deputy}/undo-move", Why);
+
+        LastDaysOfPosts(deputy).ShouldBe([new DateOnly(2026, 1, 3)]);
     }
 
     [Fact]
@@ -185,6 +244,11 @@ public abstract class UndoingTests(AHost host)
 
         refused.Text("title").ShouldContain("cắt dở");
     }
+
+    private async Task<int> PersonAsync(string user) => (await host.GetAsync(user, "/api/me")).Id("person");
+
+    private IEnumerable<DateOnly?> LastDaysOfPosts(int person) =>
+        host.Get<ReferenceDataCache>().Current.Directory.AllPostsOf(new(person)).Select(post => post.To);
 
     /// <summary>A request waits only some seconds for the cases to follow.</summary>
     private Task<int> FollowedAsync() => host.Get<Rerouting>().FollowAsync();

@@ -401,7 +401,13 @@ public sealed class RegisterCommands(
         var loader = new FactLoader(session.ReadAsync, now);
         if (act.Since is { } past && past < today)
             members = await RegisterEditStore.MembersSinceAsync(loader, act.Organisation, past, now);
-        var decision = OrganisationActs.Decide(act, new(directory, today, now, members, others, known));
+        var facts = new OrganisationFacts(directory, today, now, members, others, known);
+        if (act is RestoreOrganisation)
+            facts = facts with
+            {
+                RowsOfHolders = await RegisterEditStore.RowsOfHoldersAsync(loader, act.Organisation, directory),
+            };
+        var decision = OrganisationActs.Decide(act, facts);
         if (decision.Refusal is { } refusal)
             return (RegisterActResult.No(refusal), null);
         // nobody would have its case any more

@@ -63,7 +63,7 @@ public static class MemberConsequences
     }
 
     private static bool IsGone(MemberRecord record) =>
-        MemberStates.HasEnded(record.State) || record.State is MemberStates.Elsewhere or MemberStates.Out;
+        MemberStates.HasLeft(record.State) || record.State == MemberStates.Out;
 
     private static bool IsLastAdministrator(PersonId person, OrganisationDirectory directory, DateOnly today) =>
         directory

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
@@ -82,6 +83,20 @@ public sealed class RegisterEditStore(IDatabase database)
             if (MemberHistory.IsCountedSince(await loader.HistoryAsync(person), cell, day, now))
                 members++;
         return members;
+    }
+
+    /// <summary>The history of each person who holds or held a post in the organisation.</summary>
+    public static async Task<ImmutableArray<MemberRow>> RowsOfHoldersAsync(
+        FactLoader loader,
+        OrganisationId organisation,
+        OrganisationDirectory directory
+    )
+    {
+        var posts = directory.AllPosts.Where(post => post.Organisation == organisation);
+        var rows = ImmutableArray.CreateBuilder<MemberRow>();
+        foreach (var holder in posts.Select(post => post.Person).Distinct())
+            rows.AddRange(await loader.HistoryAsync(holder));
+        return rows.ToImmutable();
     }
 
     public static async Task<OrganisationContents> ContentsAsync(

@@ -111,7 +111,7 @@ public static class MemberAmendments
         var posts = PostsEndedBefore(day, member.Id, at: null, facts);
         var name = new Text(MemberStates.OpenNameOf(ended.State), MemberStates.OpenNameOf(ended.State, true));
         if (rightDay is not { } right)
-            return Decided(before, after, Reopened(posts, facts), Undone(name, day), facts);
+            return Decided(before, after, Reopened(posts, after, facts), Undone(name, day), facts);
         if (MemberActs.FaultOfEndDay(after, right, facts.Directory) is { } fault)
             return No("from", fault);
         after = after.Change(
@@ -151,7 +151,7 @@ public static class MemberAmendments
             return Decided(
                 before,
                 after,
-                [.. Reopened(postsLeft, facts), .. postsThere.Select(post => post.EndedBefore(day))],
+                [.. Reopened(postsLeft, after, facts), .. postsThere.Select(post => post.EndedBefore(day))],
                 Undone(name, day),
                 facts
             );
@@ -255,7 +255,11 @@ public static class MemberAmendments
         ];
 
     /// <summary>A post that somebody else has been given since stays with that person.</summary>
-    private static ImmutableArray<Position> Reopened(IEnumerable<Position> ended, MemberFacts facts) =>
+    private static ImmutableArray<Position> Reopened(
+        IEnumerable<Position> ended,
+        MemberTimeline holder,
+        MemberFacts facts
+    ) =>
         [
             .. ended
                 .Where(post => facts.Directory.Find(post.Organisation)?.Dissolved is null)
@@ -264,7 +268,7 @@ public static class MemberAmendments
                         (other.Organisation, other.Role) == (post.Organisation, post.Role) && other.From > post.To
                     )
                 )
-                .Select(post => post with { To = null }),
+                .Select(post => MemberPosts.Reopened(post, holder)),
         ];
 
     private static Text Undone(Text name, DateOnly day) =>

@@ -80,4 +80,7 @@ public static class MemberStates
     /// <summary>Membership that has ended; only a restoration or a new admission leads out of it.</summary>
     public static bool HasEnded(string state) =>
         state is StruckOffProbationary or AdmissionCancelled or StruckOff or Left or Expelled or Deceased;
+
+    /// <summary>He has left the Party or the province, and so holds no post, seat or work here.</summary>
+    public static bool HasLeft(string state) => HasEnded(state) || state == Elsewhere;
 }

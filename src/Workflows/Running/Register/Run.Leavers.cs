@@ -35,8 +35,7 @@ internal sealed partial class Run
             _ => [],
         };
 
-    private static bool HasLeft(MemberRecord? member) =>
-        member is not null && (MemberStates.HasEnded(member.State) || member.State == MemberStates.Elsewhere);
+    private static bool HasLeft(MemberRecord? member) => member is not null && MemberStates.HasLeft(member.State);
 
     /// <summary>The first day from <paramref name="since"/> on which he had left. The register answers for one day at a time, so this halves the range.</summary>
     private DateOnly DayOfLeaving(PersonId person, DateOnly since)

@@ -15,13 +15,13 @@ internal sealed class PeopleChecks(Turn turn)
     /// <summary>Those whose latest row in the register says that they have left.</summary>
     public static async Task<HashSet<PersonId>> LeaversAsync(Office office)
     {
-        var states = string.Join(", ", MemberStates.All.Where(HasLeft).Select(state => $"'{state}'"));
+        var states = string.Join(", ", MemberStates.All.Where(MemberStates.HasLeft).Select(state => $"'{state}'"));
         return [.. await office.ReadAsync($"select id from persons where state in ({states})", row => row.Person(0))];
     }
 
     public static async Task<bool> HadLeftAsync(Office office, PersonId person, DateOnly day) =>
         await office.Get<MemberStore>().FindAsync(ReadScope.ForSystem, person, day) is { } found
-        && HasLeft(found.Record.State);
+        && MemberStates.HasLeft(found.Record.State);
 
     public async Task RunAsync()
     {
@@ -30,8 +30,6 @@ internal sealed class PeopleChecks(Turn turn)
         CheckTree();
         CheckCasesFollowMergers();
     }
-
-    private static bool HasLeft(string state) => MemberStates.HasEnded(state) || state == MemberStates.Elsewhere;
 
     private async Task CheckLeaversAsync()
     {

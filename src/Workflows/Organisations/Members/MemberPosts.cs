@@ -1,0 +1,25 @@
+namespace Procedures.Organisations;
+
+/// <summary>A post that was ended by mistake goes on for as long as its holder could hold it.</summary>
+internal static class MemberPosts
+{
+    /// <summary>The post without its end. If its holder has left since, it ends the day before he left.</summary>
+    /// <param name="holder">his history as it is after the mistake is undone</param>
+    public static Position Reopened(Position ended, MemberTimeline holder)
+    {
+        var open = ended with { To = null };
+        if (ended.To is not { } lastDay || ended.Role == Roles.Administrator)
+            return open;
+
+        var nextDay = lastDay.AddDays(1);
+        var isInHisCell = holder.On(lastDay)?.Cell == ended.Organisation;
+        var leaves = holder
+            .SplitAt([nextDay])
+            .Stretches.Where(stretch => stretch.From >= nextDay && HasLeft(stretch.Record))
+            .Min(stretch => (DateOnly?)stretch.From);
+        return leaves is { } day ? open.EndedBefore(day) : open;
+
+        bool HasLeft(MemberRecord record) =>
+            MemberStates.HasLeft(record.State) || isInHisCell && record.Cell != ended.Organisation;
+    }
+}
