@@ -92,6 +92,25 @@ public sealed class SubCasesTests
     }
 
     [Fact]
+    public void A_step_that_nobody_launches_cannot_be_given_to_somebody()
+    {
+        var @case = ACase.Of(
+            new Drawn()
+                .Activity(
+                    "tasks",
+                    "Procedures.SubCases",
+                    """{"opens":[{"procedure":"task","for":{"organisations":{"field":"organisation.type","op":"is","value":"cell"}}}],"until":{"value":"2026-03-31"}}"""
+                )
+                .Finish("done")
+                .Lines("tasks.complete > done")
+        );
+
+        var reassign = new Reassign(@case.Item("tasks").Id, ATree.Person(102), "Bận họp") { By = ACase.Administrator };
+
+        @case.Refuses(reassign, "runs-by-itself");
+    }
+
+    [Fact]
     public void A_sub_case_says_what_it_is_like_once_it_is_done_and_after_which_step_it_is_so_no_more()
     {
         var drawn = new Drawn()

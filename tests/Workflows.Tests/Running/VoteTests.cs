@@ -168,6 +168,27 @@ public sealed class VoteTests
     }
 
     [Fact]
+    public void A_sheet_that_was_lent_comes_back_to_the_borrower_and_to_the_holders_of_that_day()
+    {
+        Position[] posts =
+        [
+            .. ATree.Posts.Where(post => post.Id != 1),
+            ATree.Post(1, 101, 6, Roles.CellSecretary, to: new(2026, 3, 2)),
+            ATree.Post(20, 120, 6, Roles.CellSecretary, new(2026, 3, 3)),
+        ];
+        var borrower = Person(103);
+        var @case = Of(Procedure, posts);
+        @case.Does(
+            new Procedures.Running.Delegate(@case.Item("vote").Id, ATree.Person(103), "Bận họp") { By = Secretary }
+        );
+        @case.Completes("vote", by: borrower, data: Sheet(14, 6, secondPerson: 102));
+
+        @case.On("03-03-2026").Completes("vote", "dispute", Deputy, comment: "Tôi đếm được 13");
+
+        @case.Item("vote").Assignees.Select(holder => holder.Person.Value).ShouldBe([120, 103]);
+    }
+
+    [Fact]
     public void The_same_person_is_no_second_person()
     {
         var @case = Of(Procedure);

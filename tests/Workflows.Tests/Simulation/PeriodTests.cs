@@ -231,10 +231,16 @@ public sealed class PeriodTests
         Of(province, new(20), "2027-03").ShouldNotBeNull().State.Organisation.ShouldBe(new(22));
     }
 
-    [Fact]
-    public void A_case_that_waits_for_the_competent_body_follows_its_cell_into_a_cell_that_is_founded_later()
+    // under a commune of the old ladder, the table names nobody for a cell that is no grassroots cell
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_case_that_waits_for_the_competent_body_follows_its_cell_into_a_cell_that_is_founded_later(
+        bool isNobodyCompetent
+    )
     {
         var @case = new AProcedure()
+            .With("matter", "\"admission\"")
             .Node("start", "Elsa.Start")
             .Node(
                 "decide",
@@ -247,10 +253,17 @@ public sealed class PeriodTests
             .On("2026-03-02");
         var tree = @case.Province.Organisations;
         var merged = tree.Get(SceneTree.Cell) with { Dissolved = Day("2026-02-28"), Successor = new(22) };
+        var parent = isNobodyCompetent ? SceneTree.Commune : SceneTree.Grassroots;
+        var founded = NewCell(22, "2026-03-01") with
+        {
+            Parents = Dated.Since<OrganisationId?>(parent, Day("2026-03-01")),
+        };
+        var holders = @case.State.WorkItems.Values.Single().Assignees;
 
-        @case.Province.Reorganise(tree.With(new TreeChange([merged, NewCell(22, "2026-03-01")], [], [])), "Sáp nhập");
+        @case.Province.Reorganise(tree.With(new TreeChange([merged, founded], [], [])), "Sáp nhập");
 
         @case.State.Organisation.ShouldBe(new(22));
+        @case.State.WorkItems.Values.Single().Assignees.ShouldBe(holders);
     }
 
     [Fact]

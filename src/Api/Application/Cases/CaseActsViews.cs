@@ -19,7 +19,7 @@ internal static class CaseActsViews
         @case.Subject.Person != context.Viewer.Person
         && (context.Viewer.Administrator || HasWork(@case, context) || Starters.Include(@case, definition, context));
 
-    private static bool HasWork(CaseState @case, ViewContext context) =>
+    public static bool HasWork(CaseState @case, ViewContext context) =>
         @case.WorkItems.Values.Any(item => item.Assignees.Any(one => one.Person == context.Viewer.Person));
 
     public static CaseActsView Of(CaseState @case, Definition definition, ViewContext context)
@@ -29,6 +29,7 @@ internal static class CaseActsViews
         var steers = Steers(@case, definition, context);
         var mine = HasWork(@case, context);
         var concerned = @case.Subject.Person == context.Viewer.Person;
+        var isAttended = @case.WorkItems.Values.Any(item => !item.Assignees.IsEmpty);
         var interrupts =
             running && steers
                 ? definition
@@ -42,7 +43,7 @@ internal static class CaseActsViews
                 && definition.Interrupts.Any(each => each.Command == "withdraw" && Fits(each, @case)),
             Suspend: running && steers,
             Resume: @case.Status == CaseStatus.Suspended && steers,
-            Reassign: open && !concerned && (context.Viewer.Administrator || mine) && !@case.WorkItems.IsEmpty,
+            Reassign: open && !concerned && (context.Viewer.Administrator || mine) && isAttended,
             Comment: !concerned,
             Move: open && steers,
             TickDossier: open && !concerned && (steers || mine),

@@ -230,16 +230,7 @@ internal sealed partial class Run
         RecountRunning(reason);
         foreach (var item in State.WorkItems.Values.Where(item => item is { Pending: null, InWriting: null }))
         {
-            Emit(
-                new WorkItemAssigned(
-                    item.Id,
-                    "rerouted",
-                    Assignees(definition.Step(item.Step), State.Tokens[item.Token]),
-                    null,
-                    null,
-                    reason
-                )
-            );
+            Emit(new WorkItemAssigned(item.Id, "rerouted", HoldersToday(item), null, null, reason));
             FollowSheet(item);
         }
     }

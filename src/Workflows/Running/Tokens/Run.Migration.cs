@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Deadlines;
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Steps;
 
 namespace Procedures.Running;
@@ -271,7 +272,10 @@ internal sealed partial class Run
             item = State.WorkItems[item.Id];
         }
 
-        var staysWithHolders = item.Pending is not null || item.InWriting is not null || isOwnStep && IsPlaced(item);
+        var isGivenByName = item.Assignees.Any(holder =>
+            holder.How == Holder.Colleague && facts.HasAccount(holder.Person)
+        );
+        var staysWithHolders = item.Pending is not null || item.InWriting is not null || isOwnStep && isGivenByName;
         var assignees = staysWithHolders ? item.Assignees : Assignees(step, token);
         // work that was lent stays with the borrower while its lender has it
         var staysClaimed = assignees.Any(holder => holder.Person == (item.DelegatedBy ?? item.ClaimedBy));

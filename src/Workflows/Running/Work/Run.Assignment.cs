@@ -1,13 +1,18 @@
 using System.Collections.Immutable;
 using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Who has a work item: claim, release, lend, reassign, route again.</summary>
+/// <summary>Who has a work item: claim, release, lend, reassign.</summary>
 internal sealed partial class Run
 {
+    private static readonly Refusal RunsByItself = new(
+        "runs-by-itself",
+        "Bước này tự chạy và chỉ chờ các hồ sơ khác, nên không giao cho ai được.",
+        "This step runs by itself and only waits for other cases, so nobody can be given it."
+    );
+
     private WorkItem Open(int id)
     {
         RefuseUnless(State.WorkItems.TryGetValue(id, out var item), Refusal.AlreadyDone);
@@ -45,9 +50,7 @@ internal sealed partial class Run
         {
             Assignees = item.Assignees.RemoveAll(holder => isLent && holder.Person == item.ClaimedBy),
         };
-        return item.Pending is not null || IsPlaced(withoutBorrower)
-            ? withoutBorrower.Assignees
-            : Assignees(definition.Step(item.Step), State.Tokens[item.Token]);
+        return item.Pending is null ? HoldersAndColleagues(withoutBorrower) : withoutBorrower.Assignees;
     }
 
     private static WorkItemAssigned Assigned(
@@ -81,6 +84,7 @@ internal sealed partial class Run
     {
         var item = Open(reassign.WorkItem);
         RefuseUnless(item.InWriting is null, BeingAsked);
+        RefuseUnless(!definition.Step(item.Step).IsUnattended, RunsByItself);
         var hasWork = item.Assignees.Any(one => one.Person == by.Person);
         var leads = reassign.AsLeader && LeadsHandOver(item, reassign.To);
         RefuseUnless(by.Administrator || hasWork || leads, Refusal.NotAllowed);
@@ -127,95 +131,14 @@ internal sealed partial class Run
                 )
             )
         );
-        var first = item.Assignees[0];
+        var first = item.Assignees.FirstOrDefault();
         return new Assignee(
             to,
             facts.Organisations.NameOf(to) ?? facts.Member(to, Today)?.Name ?? "",
-            first.Role,
-            first.Organisation,
+            first?.Role ?? Roles.OrganisationOfficer,
+            first?.Organisation ?? State.Organisation,
             Holder.Colleague
         );
-    }
-
-    /// <summary>
-    /// Posts changed hands, somebody is away or back, the tree changed: open work finds its people again. What somebody has taken stays with him while
-    /// he holds the right by which he took it, away or not; what a leader gave to a colleague by name stays with the colleague.
-    /// </summary>
-    internal Decision RerouteWork(RerouteWork reroute)
-    {
-        // whose cell has ended goes on where its members went
-        if (facts.Organisations.SuccessorAt(State.Organisation, Today) is { } successor)
-        {
-            if (EndedWithItsOrganisation())
-                Finish(PeriodEnds.OutOfScope, withdrawn: false);
-            else if (IsOwedToCampaign)
-                return LeaveScope(new LeaveScope(reroute.Reason) { By = by });
-            else
-                Relocate(successor, reroute.Reason, Today);
-            return Accept(Nothing);
-        }
-        if (reroute.Moved && MovedAway() is { } cell && FollowsTo(cell, reroute.Reason))
-            return Accept(Nothing);
-        FollowPeople(reroute.Reason);
-        KeepTakeBack();
-        return Accept(Nothing);
-    }
-
-    private void FollowPeople(string reason)
-    {
-        foreach (var item in State.WorkItems.Values.Where(open => State.Waits(open.Id)))
-        {
-            if (item.Pending is not null)
-                FollowSecondPerson(item);
-            else if (item.InWriting is not null)
-                FollowAskedMembers(item);
-            else
-                FollowHolders(item, reason);
-        }
-    }
-
-    private void FollowHolders(WorkItem item, string reason)
-    {
-        var step = definition.Step(item.Step);
-        foreach (var told in step.FollowRoll(new Look(this, step, item)))
-            Emit(told);
-        if (item.ClaimedBy is null && IsPlaced(item))
-            return;
-        var assignees = Assignees(step, State.Tokens[item.Token]);
-        if (item.ClaimedBy is { } taker ? StillMay(taker, item, assignees) : assignees.SequenceEqual(item.Assignees))
-            return;
-        Emit(Assigned(item.Id, "rerouted", assignees, null, null, reason));
-        FollowSheet(item);
-    }
-
-    /// <summary>A campaign still waits for this organisation. After a merger it waits for the successor's own case alone.</summary>
-    private bool IsOwedToCampaign =>
-        State is { Subject.Kind: Subject.OrganisationKind, Parent: { Progress.Done: null } or { Progress: null } };
-
-    /// <summary>Given to a colleague by name who can still sign in, not routed by post.</summary>
-    private bool IsPlaced(WorkItem item) =>
-        item.Assignees.Any(one => one.How == Holder.Colleague && facts.HasAccount(one.Person));
-
-    /// <summary>Whether who has taken a work item still holds the right by which he took it. A substitute's ends with the absence.</summary>
-    private bool StillMay(PersonId taker, WorkItem item, ImmutableArray<Assignee> assignees)
-    {
-        if (assignees.Any(one => one.Person == taker))
-            return true;
-        if (item.DelegatedBy is { } lender)
-            return facts.HasAccount(taker) && StillMay(lender, item with { DelegatedBy = null }, assignees);
-        return item.Assignees.FirstOrDefault(one => one.Person == taker) switch
-        {
-            { How: Holder.Colleague } => facts.HasAccount(taker),
-            { How: Holder.AsSubstitute } => false,
-            // a person of the case who is away is named by it all the same
-            { How: AsPerson } => facts.Organisations.IsAbsent(taker, Today) && facts.HasAccount(taker),
-            { } through => facts
-                .Organisations.PostsOf(taker, Today)
-                .Any(post => post.Role == through.Role && post.Organisation == through.Organisation),
-            // an officer enters it on behalf of people without an account
-            null => PlaceOf("grassroots") is { } grassroots
-                && facts.Organisations.PostsOf(taker, Today).Any(post => post.Organisation == grassroots),
-        };
     }
 
     internal Decision Comment(AddComment comment)

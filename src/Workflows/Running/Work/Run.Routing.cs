@@ -21,15 +21,17 @@ internal sealed partial class Run
                 .SelectMany(who => Assignees(who, acting, before, restricted))
                 .DistinctBy(one => one.Person),
         ];
-        return found.IsEmpty
-            ? Holders(
-                State.Circle is null || IsPersonnel ? Roles.OrganisationOfficer : Roles.InspectionHead,
-                facts.Organisations.Place("grassroots", State.Organisation, Today)!.Value,
-                own: false,
-                restricted
-            )
-            : found;
+        return found.IsEmpty ? LastResort(step) : found;
     }
+
+    /// <summary>Who gets the work of a step that finds nobody.</summary>
+    private ImmutableArray<Assignee> LastResort(HumanStep step) =>
+        Holders(
+            State.Circle is null || IsPersonnel ? Roles.OrganisationOfficer : Roles.InspectionHead,
+            facts.Organisations.Place("grassroots", State.Organisation, Today)!.Value,
+            own: false,
+            step.Class.IsNeedToKnow()
+        );
 
     /// <summary>The part of the token's open work, or the part that opens next.</summary>
     private string? PartDueAt(HumanStep step, Token token) =>

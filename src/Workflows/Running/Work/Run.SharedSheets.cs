@@ -1,3 +1,4 @@
+using Procedures.Rules;
 using Procedures.Steps;
 
 namespace Procedures.Running;
@@ -32,9 +33,21 @@ internal sealed partial class Run
     /// <summary>The case has moved, or people have: its work goes to the sheet of who handles it now.</summary>
     private void FollowSheet(WorkItem item)
     {
-        var row = RowOf(definition.Step(item.Step), State.Tokens[item.Token], item.Together);
-        if (row is not null && row != item.Together)
+        if (RowToday(item) is { } row && row != item.Together)
             Emit(new SheetRowMoved(item.Id, item.Step, row));
+    }
+
+    /// <summary>Where the rules name nobody, the row stays on its sheet.</summary>
+    private SheetRow? RowToday(WorkItem item)
+    {
+        try
+        {
+            return RowOf(definition.Step(item.Step), State.Tokens[item.Token], item.Together);
+        }
+        catch (RuleFaultException)
+        {
+            return item.Together;
+        }
     }
 
     /// <summary>One row waits for another day. Its work stays open, and nobody's time is paused.</summary>

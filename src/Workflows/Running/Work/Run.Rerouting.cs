@@ -1,0 +1,113 @@
+using System.Collections.Immutable;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Open work follows the posts, the absences and the tree.</summary>
+internal sealed partial class Run
+{
+    /// <summary>
+    /// Posts changed hands, somebody is away or back, the tree changed: open work finds its people again. What somebody has taken stays with him while
+    /// he holds the right by which he took it, away or not; what a leader gave to a colleague by name stays with the colleague.
+    /// </summary>
+    internal Decision RerouteWork(RerouteWork reroute)
+    {
+        // whose cell has ended goes on where its members went
+        if (facts.Organisations.SuccessorAt(State.Organisation, Today) is { } successor)
+        {
+            if (EndedWithItsOrganisation())
+                Finish(PeriodEnds.OutOfScope, withdrawn: false);
+            else if (IsOwedToCampaign)
+                return LeaveScope(new LeaveScope(reroute.Reason) { By = by });
+            else
+                Relocate(successor, reroute.Reason, Today);
+            return Accept(Nothing);
+        }
+        if (reroute.Moved && MovedAway() is { } cell && FollowsTo(cell, reroute.Reason))
+            return Accept(Nothing);
+        FollowPeople(reroute.Reason);
+        KeepTakeBack();
+        return Accept(Nothing);
+    }
+
+    private void FollowPeople(string reason)
+    {
+        foreach (var item in State.WorkItems.Values.Where(open => State.Waits(open.Id)))
+        {
+            if (item.Pending is not null)
+                FollowSecondPerson(item);
+            else if (item.InWriting is not null)
+                FollowAskedMembers(item);
+            else
+                FollowHolders(item, reason);
+        }
+    }
+
+    private void FollowHolders(WorkItem item, string reason)
+    {
+        var step = definition.Step(item.Step);
+        foreach (var told in step.FollowRoll(new Look(this, step, item)))
+            Emit(told);
+        var assignees = item.ClaimedBy is null ? HoldersAndColleagues(item) : HoldersToday(item);
+        if (item.ClaimedBy is { } taker ? StillMay(taker, item, assignees) : assignees.SequenceEqual(item.Assignees))
+            return;
+        Emit(Assigned(item.Id, "rerouted", assignees, null, null, reason));
+        FollowSheet(item);
+    }
+
+    /// <summary>A campaign still waits for this organisation. After a merger it waits for the successor's own case alone.</summary>
+    private bool IsOwedToCampaign =>
+        State is { Subject.Kind: Subject.OrganisationKind, Parent: { Progress.Done: null } or { Progress: null } };
+
+    /// <summary>A colleague who got the work by name keeps it while he can sign in. Those who have it beside him follow their posts.</summary>
+    private ImmutableArray<Assignee> HoldersAndColleagues(WorkItem item)
+    {
+        var named = item.Assignees.RemoveAll(holder => holder.How != Holder.Colleague);
+        var colleagues = named.RemoveAll(colleague => !facts.HasAccount(colleague.Person));
+        var isTheirsAlone = !colleagues.IsEmpty && named.Length == item.Assignees.Length;
+        if (isTheirsAlone)
+            return colleagues;
+        var holders = HoldersToday(item).ExceptBy(colleagues.Select(one => one.Person), holder => holder.Person);
+        return [.. holders, .. colleagues];
+    }
+
+    /// <summary>Where the rules name nobody, open work stays with those who have it. Its page says what the rules lack.</summary>
+    private ImmutableArray<Assignee> HoldersToday(WorkItem item)
+    {
+        var step = definition.Step(item.Step);
+        try
+        {
+            return Assignees(step, State.Tokens[item.Token]);
+        }
+        catch (RuleFaultException)
+        {
+            var staying = item.Assignees.RemoveAll(holder => !facts.HasAccount(holder.Person));
+            return staying.IsEmpty ? LastResort(step) : staying;
+        }
+    }
+
+    /// <summary>Whether who has taken a work item still holds the right by which he took it. A substitute's ends with the absence.</summary>
+    private bool StillMay(PersonId taker, WorkItem item, ImmutableArray<Assignee> assignees)
+    {
+        if (assignees.Any(one => one.Person == taker))
+            return true;
+        if (item.DelegatedBy is { } lender)
+            return facts.HasAccount(taker) && StillMay(lender, item with { DelegatedBy = null }, assignees);
+        return item.Assignees.FirstOrDefault(one => one.Person == taker) switch
+        {
+            { How: Holder.Colleague } => facts.HasAccount(taker),
+            { How: Holder.AsSubstitute } => false,
+            // a person of the case who is away is named by it all the same
+            { How: AsPerson } => facts.Organisations.IsAbsent(taker, Today) && facts.HasAccount(taker),
+            { } through => facts
+                .Organisations.PostsOf(taker, Today)
+                .Any(post => post.Role == through.Role && post.Organisation == through.Organisation),
+            // an officer enters it on behalf of people without an account
+            null => PlaceOf("grassroots") is { } grassroots
+                && facts.Organisations.PostsOf(taker, Today).Any(post => post.Organisation == grassroots),
+        };
+    }
+}
