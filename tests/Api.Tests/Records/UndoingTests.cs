@@ -42,6 +42,25 @@ public abstract class UndoingTests(AHost host)
     }
 
     [Fact]
+    public async Task A_case_offers_no_suspension_to_a_starter_whom_the_engine_would_refuse()
+    {
+        var (_, _, item) = await host.UntilAsync("cv");
+        var id = item.GetProperty("case").Text("id");
+        var today = host.Get<CaseClock>().Today;
+        async Task<bool> IsOfferedAsync() =>
+            (await host.CaseAsync(id, host.Secretary)).GetProperty("may").GetProperty("suspend").GetBoolean();
+        (await IsOfferedAsync()).ShouldBeTrue();
+
+        await host.DoAsync(host.Secretary, "/api/account/absences", new { from = today, to = today.AddDays(3) });
+        var isOfferedWhileAway = await IsOfferedAsync();
+        var answer = host.TryAsync(host.Secretary, $"/api/cases/{id}/suspend", new { reason = "Chờ xác minh" });
+        await answer.ProblemAsync(403, "not-allowed");
+        await host.DoAsync(host.Secretary, $"/api/account/absences/{today:O}/end", new { to = today.AddDays(-1) });
+
+        isOfferedWhileAway.ShouldBeFalse();
+    }
+
+    [Fact]
     public async Task The_preview_of_a_reopening_knows_of_a_later_case_about_the_same_person()
     {
         var first = await host.OpenAdmissionAsync("Lò Văn Hai Lần");

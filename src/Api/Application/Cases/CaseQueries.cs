@@ -62,7 +62,7 @@ public sealed class CaseQueries(
     Views views,
     DefinitionStore definitions,
     MemberStore members,
-    CaseDryRun dryRuns
+    OfferedActs acts
 )
 {
     public async Task<CaseView?> CaseAsync(Viewer viewer, CaseId id, Language language)
@@ -71,32 +71,8 @@ public sealed class CaseQueries(
             return null;
         var context = await views.ContextAsync(viewer, language, found.State);
         var view = CaseViews.Of(found, context with { Members = ActorsOf(found) });
-        view = view with
-        {
-            May = view.May with { Interrupts = await FittingAsync(view.May.Interrupts, found, context) },
-        };
+        view = view with { May = await acts.NarrowAsync(view.May, found, context) };
         return view.Votes.Count == 0 ? view : view with { Votes = await ComparedAsync(view.Votes, found.State) };
-    }
-
-    /// <summary>An event may have a condition, and only the engine can tell whether that holds today.</summary>
-    private async Task<List<InterruptView>> FittingAsync(
-        IEnumerable<InterruptView> events,
-        FoundCase found,
-        ViewContext context
-    )
-    {
-        var fitting = new List<InterruptView>();
-        foreach (var offered in events)
-        {
-            var hasCondition = found.Drawing.Interrupts.Any(drawn => drawn.Id == offered.Id && drawn.When is not null);
-            var raise = new RaiseInterrupt(offered.Id, "", context.Today)
-            {
-                By = CaseCommands.Actor(context.Viewer, found.State.Organisation, context),
-            };
-            if (!hasCondition || (await dryRuns.OfferInterruptAsync(found.State, raise)).Interrupt is not null)
-                fitting.Add(offered);
-        }
-        return fitting;
     }
 
     /// <summary>Whoever has acted in the case, by name. A helper holds no post, so the directory does not know him.</summary>

@@ -10,6 +10,7 @@ internal static class CasesRegistration
     public static IServiceCollection AddCases(this IServiceCollection services) =>
         services
             .AddSingleton<Views>()
+            .AddSingleton<OfferedActs>()
             .AddSingleton<CaseQueries>()
             .AddSingleton<ContentQueries>()
             .AddSingleton<ReceiptQueries>()
