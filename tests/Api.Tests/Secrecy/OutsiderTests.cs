@@ -1,5 +1,6 @@
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Organisations;
+using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Secrecy;
 
@@ -7,6 +8,7 @@ namespace Procedures.Api.Tests.Secrecy;
 /// Two installations, equal but for one thing: in one of them a secret step has come up, or a secret case. Whoever stands outside its circle gets the same answers from
 /// both, whatever he reads, searches, posts or names.
 /// </summary>
+[StartsFirst]
 public sealed class OutsiderTests(ITestOutputHelper output)
 {
     /// <summary>What changes a case for good, in the order in which a case can bear it.</summary>

@@ -5,6 +5,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Storms;
 
 /// <summary>docs/developers/storm.md says how to run more seeds, and what to do with a failure.</summary>
+[StartsFirst]
 public sealed class StormTests(PostgresServer postgres)
 {
     private const int ShortStorm = 800;

@@ -3,6 +3,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Ways;
 
 /// <summary>Every shipped procedure works through its pages. See "The walker" in docs/developers/testing.md.</summary>
+[StartsFirst]
 public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
 {
     /// <summary>The four procedures that the customer asked for.</summary>

@@ -5,6 +5,7 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 [Trait("needs", "browser")]
+[StartsFirst]
 public sealed class MouseJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
 {
     private const string OrganisationOfficer = "tochuc.trungtam";

@@ -6,6 +6,7 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 [Trait("needs", "browser")]
+[StartsFirst]
 public sealed class KeyboardJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
 {
     [Fact, Trait("part", "designer")]
