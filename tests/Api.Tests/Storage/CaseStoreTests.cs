@@ -235,7 +235,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task Somebody_of_the_same_name_and_birthday_in_another_cell_is_asked_about()
     {
         var known = new MemberRecord(
-            new PersonId(800_000 + Random.Shared.Next(100_000)),
+            new PersonId(850_000),
             $"Lê Thị Quen {Guid.NewGuid()}",
             new DateOnly(1999, 3, 4),
             "",

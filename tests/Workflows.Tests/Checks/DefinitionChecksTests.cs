@@ -302,6 +302,30 @@ public sealed class DefinitionChecksTests
         Soundness.Walk(new Drawing(bad, CheckFacts.None)).Starved.ShouldBe(["meet"]);
     }
 
+    [Fact]
+    public void A_return_into_a_branch_that_ends_is_refused_before_a_join_that_waits_for_all()
+    {
+        var drawn = new Drawn()
+            .Fork("outer", "left", "right")
+            .Fork("inner", "x", "y", "z")
+            .Task("x")
+            .Task("y")
+            .Task("z")
+            .End("end")
+            .Join("gather")
+            .Task("check", """{"outcomes":[{"id":"done"},{"id":"back","returnsTo":["z"]}]}""")
+            .Task("last")
+            .Task("right")
+            .Join("all", Procedures.Steps.JoinMode.WaitAll)
+            .Finish("done")
+            .Lines("outer.left > inner, inner.x > x, inner.y > y, inner.z > z, z > end, x > gather, y > gather")
+            .Lines("gather > check, check.done > last, last > all, outer.right > right, right > all, all > done");
+
+        var errors = DefinitionChecks.Errors(WorkflowDocument.Parse(drawn.Json), CheckFacts.None);
+
+        errors.ShouldContain(error => error.Check == "join-of-dying-branch");
+    }
+
     private static string Outcomes(params string[] ids) =>
         $$"""{"outcomes":[{{string.Join(",", ids.Select(id => $"{{\"id\":\"{id}\",\"vi\":\"{id}\"}}"))}}]}""";
 

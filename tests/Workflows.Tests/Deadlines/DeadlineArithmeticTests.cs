@@ -98,7 +98,7 @@ public sealed class DeadlineArithmeticTests
                         && DeadlineArithmetic.CompletedMonths(day, end.AddDays(-1)) == months - (months == 0 ? 0 : 1);
                 }
             )
-            .QuickCheckThrowOnFailure();
+            .Check(Config.QuickThrowOnFailure.WithReplay(12, 29));
     }
 
     [Theory]

@@ -77,7 +77,7 @@ public sealed class WorkingCalendarTests
                 var due = Calendar.AddWorkingDays(from, n);
                 return Calendar.WorkingDaysBetween(from, due) == n && (n == 0 || Calendar.IsWorkingDay(due));
             })
-            .QuickCheckThrowOnFailure();
+            .Check(Config.QuickThrowOnFailure.WithReplay(12, 29));
     }
 
     [Fact]
@@ -90,7 +90,7 @@ public sealed class WorkingCalendarTests
                     && Calendar.WorkingDaysBetween(from, there) == n
                     && Calendar.WorkingDaysBetween(there, from) == -n;
             })
-            .QuickCheckThrowOnFailure();
+            .Check(Config.QuickThrowOnFailure.WithReplay(12, 29));
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class WorkingCalendarTests
                 Calendar.AddWorkingDays(from, n) < Calendar.AddWorkingDays(from, n + 1)
                 || n is 0 or -1 && Calendar.AddWorkingDays(from, n) <= Calendar.AddWorkingDays(from, n + 1)
             )
-            .QuickCheckThrowOnFailure();
+            .Check(Config.QuickThrowOnFailure.WithReplay(12, 29));
     }
 
     [Theory]

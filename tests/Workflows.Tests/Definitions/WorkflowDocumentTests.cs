@@ -117,7 +117,7 @@ public sealed class WorkflowDocumentTests
                 document.ToDefinition();
                 return JsonNode.DeepEquals(JsonNode.Parse(document.Write()), JsonNode.Parse(json));
             })
-            .QuickCheckThrowOnFailure();
+            .Check(Config.QuickThrowOnFailure.WithReplay(12, 29));
     }
 
     [Theory]

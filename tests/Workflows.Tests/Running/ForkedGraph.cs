@@ -9,7 +9,13 @@ namespace Procedures.Workflows.Tests.Running;
 internal sealed class ForkedGraph
 {
     private readonly Tape tape;
+
+    /// <summary>The steps of branches that never reach their join.</summary>
+    private readonly HashSet<string> dying = [];
     private int count;
+
+    /// <summary>How many joins that wait for all lie ahead of what is being drawn.</summary>
+    private int joinsWaitingForAll;
 
     public ForkedGraph(Tape tape)
     {
@@ -79,7 +85,9 @@ internal sealed class ForkedGraph
     {
         var id = Node("step");
         Outcomes[id] = outcomes.Length == 0 ? ["done"] : outcomes;
-        Returns[id] = [.. passed.Where(_ => tape.Next(3) == 0).Distinct().Take(3)];
+        var targets = passed.Where(_ => tape.Next(3) == 0).Distinct().Take(3);
+        // a return into a dying branch would keep this branch from its join, and the checks refuse such a drawing
+        Returns[id] = [.. targets.Where(target => joinsWaitingForAll == 0 || !dying.Contains(target))];
         return new Piece(id, [.. Outcomes[id].Select(port => (id, port))], [id]);
     }
 
@@ -97,6 +105,7 @@ internal sealed class ForkedGraph
     private List<(string, string)> Die(Piece piece)
     {
         var end = Node("end");
+        dying.UnionWith(piece.Steps);
         foreach (var (node, port) in piece.Exits)
             Lines.Add((node, port, end));
         return [];
@@ -196,7 +205,10 @@ internal sealed class ForkedGraph
     )
     {
         var dies = mode != JoinMode.WaitAll && mayDie && tape.Next(4) == 0;
+        var waiting = mode == JoinMode.WaitAll ? 1 : 0;
+        joinsWaitingForAll += waiting;
         var branch = Sequence(depth + 1, dies ? [] : passed, mayDie: dies);
+        joinsWaitingForAll -= waiting;
         Lines.Add((fork, port, branch.Entry));
         var exits = branch.Exits;
         if (mode == JoinMode.WaitAll)

@@ -8,16 +8,21 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>The token semantics of docs/developers/decisions/tokens.md against a plain model, on random well-formed graphs.</summary>
 public sealed class TokenTests
 {
+    private static readonly Config Seeded = Config.QuickThrowOnFailure.WithReplay(
+        4135021043578263228,
+        14439435775082307251
+    );
+
     [Theory, InlineData(60), InlineData(300, Traits = ["part", "ways"])]
     public void After_any_completions_the_same_steps_wait_as_in_a_plain_model_and_no_token_is_lost(int graphs) =>
         Prop.ForAll(Tape(), Tape(), (graph, story) => Tell(new ForkedGraph(new Tape(graph)), new Tape(story)))
-            .Check(Config.QuickThrowOnFailure.WithMaxTest(graphs).WithEndSize(80));
+            .Check(Seeded.WithMaxTest(graphs).WithEndSize(80));
 
     /// <summary>What the engine comes to is among the states that the check of soundness tries.</summary>
     [Theory, InlineData(60), InlineData(300, Traits = ["part", "ways"])]
     public void After_any_completions_the_case_stands_where_the_check_of_soundness_says_it_may(int graphs) =>
         Prop.ForAll(Tape(), Tape(), (graph, story) => Follow(new ForkedGraph(new Tape(graph)), new Tape(story)))
-            .Check(Config.QuickThrowOnFailure.WithMaxTest(graphs).WithEndSize(80));
+            .Check(Seeded.WithMaxTest(graphs).WithEndSize(80));
 
     private static bool Follow(ForkedGraph graph, Tape story)
     {

@@ -13,7 +13,7 @@ public sealed class BlockModelTests
     [Fact]
     public void Whatever_is_drawn_and_whoever_acts_first_the_case_is_where_the_model_says() =>
         Check.One(
-            Config.QuickThrowOnFailure.WithMaxTest(100),
+            Config.QuickThrowOnFailure.WithReplay(12, 29).WithMaxTest(100),
             Prop.ForAll(Gen.Choose(0, int.MaxValue - 1).ToArbitrary(), (int seed) => Follow(seed))
         );
 

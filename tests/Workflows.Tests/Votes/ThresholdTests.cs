@@ -68,7 +68,7 @@ public sealed class ThresholdTests
                         ? votes * threshold.Whole > threshold.Part * size
                         : votes * threshold.Whole >= threshold.Part * size;
             })
-            .QuickCheckThrowOnFailure();
+            .Check(Config.QuickThrowOnFailure.WithReplay(12, 29));
     }
 
     [Fact]

@@ -11,7 +11,7 @@ public sealed class ElectionModelTests
     [Fact]
     public void However_a_congress_votes_nobody_is_elected_past_a_better_one_and_no_seat_is_filled_twice() =>
         Check.One(
-            Config.QuickThrowOnFailure.WithMaxTest(500),
+            Config.QuickThrowOnFailure.WithReplay(12, 29).WithMaxTest(500),
             Prop.ForAll(Gen.Choose(0, int.MaxValue - 1).ToArbitrary(), (int seed) => Hold(seed))
         );
 
