@@ -4,6 +4,7 @@ import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import type { Found, Input, Kinds, Option } from '../model/kinds';
 import { foundBy, outcomesOf } from '../model/kinds';
+import { perDrawing } from '../model/perDrawing';
 import { termNameOf } from '../model/terms';
 import type { Text } from '../model/text';
 import { textOf } from '../model/text';
@@ -119,12 +120,11 @@ export interface KnownPath {
 }
 export type Paths = ReadonlyMap<string, KnownPath>;
 
-const caches = new WeakMap<Workflow, Map<string, Paths>>();
+const pathsByStep = perDrawing(() => new Map<string, Paths>());
 
 /** Everything that a condition or a term of a step may look at; of the procedure when no step is named. */
 export function pathsFor(workflow: Workflow, vocabulary: Vocabulary, kinds: Kinds, step: string | undefined): Paths {
-  const cache = caches.get(workflow) ?? new Map<string, Paths>();
-  caches.set(workflow, cache);
+  const cache = pathsByStep(workflow);
   const known = cache.get(step ?? '');
   if (known !== undefined) return known;
   const paths = new Map(gather(workflow, vocabulary, kinds, step).map((each) => [each.path, each]));
