@@ -50,6 +50,23 @@ public sealed class LeavingTests(SharedOffice shared) : IClassFixture<SharedOffi
     }
 
     [Fact]
+    public async Task Work_is_not_offered_to_a_colleague_while_the_members_are_asked_in_writing()
+    {
+        var vote = await VoteAsync();
+        (await OffersHandOverAsync()).ShouldBeTrue();
+
+        (await SittingActs.AskAsync(vote)).ShouldBeDone();
+
+        (await OffersHandOverAsync()).ShouldBeFalse();
+
+        async Task<bool> OffersHandOverAsync()
+        {
+            var page = await vote.Office.OpenPageAsync(vote.Handler, $"/cases/{vote.Case.Id}", _ => { });
+            return page.Find("a[href*='/reassign/']") is not null;
+        }
+    }
+
+    [Fact]
     public async Task A_sheet_goes_back_with_its_figures_when_its_second_person_dies()
     {
         var vote = await VoteAsync();

@@ -29,7 +29,7 @@ internal static class CaseActsViews
         var steers = Steers(@case, definition, context);
         var mine = HasWork(@case, context);
         var concerned = @case.Subject.Person == context.Viewer.Person;
-        var isAttended = @case.WorkItems.Values.Any(item => !item.Assignees.IsEmpty);
+        var isAttended = @case.WorkItems.Values.Any(item => !definition.Step(item.Step).IsUnattended);
         var interrupts =
             running && steers
                 ? definition

@@ -86,6 +86,10 @@ public sealed record OpenWorkItemView(
 {
     /// <summary>What is due of a step that is done in parts: a meeting is convened, then held. Null: the whole step.</summary>
     public string? Part { get; init; }
+
+    /// <summary>False for a step that runs by itself, and while the members are asked in writing.</summary>
+    [JsonIgnore]
+    public bool CanChangeHands { get; init; }
 }
 
 public sealed record SuspensionView(DateOnly On, string Reason, string By);

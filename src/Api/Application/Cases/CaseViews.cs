@@ -166,6 +166,7 @@ internal static class CaseViews
         )
         {
             Part = Words.Part(item.Step, item.Part, definition, context),
+            CanChangeHands = item.InWriting is null && !definition.Step(item.Step).IsUnattended,
         };
 
     public static AssigneeView? Claimed(WorkItem item, ViewContext context) =>
