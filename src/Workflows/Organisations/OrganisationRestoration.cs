@@ -19,19 +19,26 @@ internal static class OrganisationRestoration
             .ChildrenAt(ended.Id, lastDay)
             .Select(directory.Get)
             .Select(child => child with { Parents = [.. child.Parents.Select(BackFromSuccessor)] });
-        var posts = directory
+        var endedPosts = directory
             .AllPosts.Where(post => post.Organisation == ended.Id && post.To == lastDay)
-            .Select(post => MemberPosts.Reopened(post, RestoredHistoryOf(post.Person)));
+            .ToArray();
+        var reopened = endedPosts.Select(post => MemberPosts.Reopened(post, RestoredHistoryOf(post.Person)));
+        var takenBack = directory.AllPosts.Where(WasKeptAtSuccessor).Select(post => post.EndedBefore(post.From));
         return new(
             null,
             [ended with { Dissolved = null, Successor = null }, .. children],
-            [.. posts],
+            [.. reopened, .. takenBack],
             null,
             new(
                 $"Bỏ việc ghi nhầm kết thúc hoạt động ngày {lastDay:dd/MM/yyyy}. Đảng viên và chức danh trở lại; hồ sơ đã chuyển đi không tự trở lại.",
                 $"The end of {lastDay:dd/MM/yyyy} was noted by mistake. Members and posts come back; cases that went along do not."
             )
         );
+
+        bool WasKeptAtSuccessor(Position post) =>
+            post.Organisation == ended.Successor
+            && post.From == lastDay.AddDays(1)
+            && endedPosts.Any(before => before.Person == post.Person && before.Role == post.Role);
 
         MemberTimeline RestoredHistoryOf(PersonId holder)
         {

@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Own;
+using Procedures.Organisations;
 using static Procedures.Api.Tests.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Records;
@@ -177,13 +178,24 @@ public abstract class UndoingTests(AHost host)
         var members = await host.PlainMembersAsync(28);
         var (secretary, deputy) = (await PersonAsync("bithu.o28"), await PersonAsync("phobithu.o28"));
         await host.DoAsync(Province, $"/api/members/{deputy}/end", new { state = "deceased", from = "2026-01-04" });
-        await host.DoAsync(Province, "/api/organisations/28/end", new { lastDay = "2026-01-02", into = 27 });
+        var keep = $"{PostsOf(secretary).Single().Id}";
+        await host.DoAsync(
+            Province,
+            "/api/organisations/28/end",
+            new
+            {
+                lastDay = "2026-01-02",
+                into = 27,
+                keep,
+            }
+        );
+        CellsLedBy(secretary).ShouldBe([27]);
         (await host.MemberAsync(members[0])).GetProperty("cell").Id().ShouldBe(27);
 
         await host.DoAsync(Province, "/api/organisations/28/restore", new { reason = "Nhầm chi bộ" });
 
         (await host.MemberAsync(members[0])).GetProperty("cell").Id().ShouldBe(28);
-        LastDaysOfPosts(secretary).ShouldBe([null]);
+        CellsLedBy(secretary).ShouldBe([28]);
         LastDaysOfPosts(deputy).ShouldBe([new DateOnly(2026, 1, 3)]);
         (await host.Get<NightlyCount>().RunAsync(host.Get<CaseClock>().Now)).ShouldBeEmpty();
     }
@@ -266,8 +278,13 @@ public abstract class UndoingTests(AHost host)
 
     private async Task<int> PersonAsync(string user) => (await host.GetAsync(user, "/api/me")).Id("person");
 
-    private IEnumerable<DateOnly?> LastDaysOfPosts(int person) =>
-        host.Get<ReferenceDataCache>().Current.Directory.AllPostsOf(new(person)).Select(post => post.To);
+    private IEnumerable<Position> PostsOf(int person) =>
+        host.Get<ReferenceDataCache>().Current.Directory.AllPostsOf(new(person));
+
+    private IEnumerable<DateOnly?> LastDaysOfPosts(int person) => PostsOf(person).Select(post => post.To);
+
+    private IEnumerable<int> CellsLedBy(int person) =>
+        PostsOf(person).Where(post => post.To is null).Select(post => post.Organisation.Value);
 
     /// <summary>A request waits only some seconds for the cases to follow.</summary>
     private Task<int> FollowedAsync() => host.Get<Rerouting>().FollowAsync();
