@@ -239,18 +239,7 @@ public sealed class PeriodTests
         bool isNobodyCompetent
     )
     {
-        var @case = new AProcedure()
-            .With("matter", "\"admission\"")
-            .Node("start", "Elsa.Start")
-            .Node(
-                "decide",
-                "Procedures.Task",
-                """{ "who": [ { "role": "committee-secretary", "of": "decider" } ], "outcomes": [ { "id": "done", "vi": "Xong" } ] }"""
-            )
-            .Finish("over")
-            .Lines("start -> decide", "decide.done -> over")
-            .OpenedAbout()
-            .On("2026-03-02");
+        var @case = WaitingForCompetentBody();
         var tree = @case.Province.Organisations;
         var merged = tree.Get(SceneTree.Cell) with { Dissolved = Day("2026-02-28"), Successor = new(22) };
         var parent = isNobodyCompetent ? SceneTree.Commune : SceneTree.Grassroots;
@@ -265,6 +254,35 @@ public sealed class PeriodTests
         @case.State.Organisation.ShouldBe(new(22));
         @case.State.WorkItems.Values.Single().Assignees.ShouldBe(holders);
     }
+
+    [Fact]
+    public void A_case_is_not_moved_by_hand_into_a_cell_for_which_nobody_is_competent()
+    {
+        var @case = WaitingForCompetentBody();
+        var founded = NewCell(22, "2026-03-01") with
+        {
+            Parents = Dated.Since<OrganisationId?>(SceneTree.Commune, Day("2026-03-01")),
+        };
+        @case.Province.Reorganise(@case.Province.Organisations.With(new TreeChange([founded], [], [])), "Thành lập");
+
+        var move = new MoveCase(founded.Id, "Chuyển nơi ở", Day("2026-03-02")) { By = ASimulatedCase.Administrator };
+
+        @case.Refuses(move).ShouldBe("rule-missing");
+    }
+
+    private static ASimulatedCase WaitingForCompetentBody() =>
+        new AProcedure()
+            .With("matter", "\"admission\"")
+            .Node("start", "Elsa.Start")
+            .Node(
+                "decide",
+                "Procedures.Task",
+                """{ "who": [ { "role": "committee-secretary", "of": "decider" } ], "outcomes": [ { "id": "done", "vi": "Xong" } ] }"""
+            )
+            .Finish("over")
+            .Lines("start -> decide", "decide.done -> over")
+            .OpenedAbout()
+            .On("2026-03-02");
 
     [Fact]
     public void A_cell_with_a_day_of_its_own_meets_on_it()

@@ -48,7 +48,7 @@ internal sealed partial class Run
         else
             interrupt = null;
         LookUpSubject();
-        Relocate(cell, reason, Today);
+        Relocate(cell, reason, Today, HoldersToday);
         if (interrupt?.GoTo is not { } target)
             return true;
         StartAgainAt(interrupt, target);

@@ -53,7 +53,8 @@ internal sealed partial class Run
         {
             Record(interrupt, move, Read(interrupt, move));
         }
-        Relocate(move.Organisation, move.Reason, move.On);
+        // whoever moves a case by hand learns at once when the rules name nobody there
+        Relocate(move.Organisation, move.Reason, move.On, HoldersByRules);
         if (interrupt?.GoTo is { } target)
             StartAgainAt(interrupt, target);
         Settle();
@@ -224,13 +225,18 @@ internal sealed partial class Run
         Place(target, scope, null, interrupt.Id);
     }
 
-    private void Relocate(OrganisationId to, string reason, DateOnly on)
+    private void Relocate(
+        OrganisationId to,
+        string reason,
+        DateOnly on,
+        Func<WorkItem, ImmutableArray<Assignee>> holdersOf
+    )
     {
         Emit(new CaseMoved(State.Organisation, to, reason, on));
         RecountRunning(reason);
         foreach (var item in State.WorkItems.Values.Where(item => item is { Pending: null, InWriting: null }))
         {
-            Emit(new WorkItemAssigned(item.Id, "rerouted", HoldersToday(item), null, null, reason));
+            Emit(new WorkItemAssigned(item.Id, "rerouted", holdersOf(item), null, null, reason));
             FollowSheet(item);
         }
     }

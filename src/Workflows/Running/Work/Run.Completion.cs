@@ -349,7 +349,7 @@ internal sealed partial class Run
         if (token.Host is { } host)
             ActOnHost(host, outcome, values);
         if (outcome.MovesTo is { } field && values.At(field).Number is { } moved)
-            Relocate(new OrganisationId((int)moved), outcome.Label.Vi, on);
+            Relocate(new OrganisationId((int)moved), outcome.Label.Vi, on, HoldersToday);
         if (!again)
             CloseSideRoads(item.Id, "Bước chính đã xong.");
         var returned =

@@ -23,7 +23,7 @@ internal sealed partial class Run
             else if (IsOwedToCampaign)
                 return LeaveScope(new LeaveScope(reroute.Reason) { By = by });
             else
-                Relocate(successor, reroute.Reason, Today);
+                Relocate(successor, reroute.Reason, Today, HoldersToday);
             return Accept(Nothing);
         }
         if (reroute.Moved && MovedAway() is { } cell && FollowsTo(cell, reroute.Reason))
@@ -74,18 +74,21 @@ internal sealed partial class Run
         return [.. holders, .. colleagues];
     }
 
-    /// <summary>Where the rules name nobody, open work stays with those who have it. Its page says what the rules lack.</summary>
+    /// <exception cref="RuleFaultException">the rules name nobody</exception>
+    private ImmutableArray<Assignee> HoldersByRules(WorkItem item) =>
+        Assignees(definition.Step(item.Step), State.Tokens[item.Token]);
+
+    /// <summary>Where the rules name nobody, open work stays with those who have it.</summary>
     private ImmutableArray<Assignee> HoldersToday(WorkItem item)
     {
-        var step = definition.Step(item.Step);
         try
         {
-            return Assignees(step, State.Tokens[item.Token]);
+            return HoldersByRules(item);
         }
         catch (RuleFaultException)
         {
             var staying = item.Assignees.RemoveAll(holder => !facts.HasAccount(holder.Person));
-            return staying.IsEmpty ? LastResort(step) : staying;
+            return staying.IsEmpty ? LastResort(definition.Step(item.Step)) : staying;
         }
     }
 
