@@ -189,9 +189,11 @@ public sealed partial class OrganisationDirectory
     public IEnumerable<Position> PostsOf(PersonId person, DateOnly on) =>
         postsOfPerson.TryGetValue(person, out var held) ? held.Where(p => p.Covers(on)) : [];
 
-    /// <summary>The bodies in which a person sits on that day.</summary>
+    /// <summary>The bodies in which a person sits on that day. The bodies of an organisation end with it.</summary>
     public IEnumerable<BodyMember> SeatsOf(PersonId person, DateOnly on) =>
-        seatsOfPerson.Value[person].Where(seat => seat.Covers(on));
+        seatsOfPerson.Value[person].Where(seat => seat.Covers(on) && !HasEnded(seat.Organisation, on));
+
+    private bool HasEnded(OrganisationId organisation, DateOnly on) => Find(organisation)?.Dissolved < on;
 
     public bool IsAbsent(PersonId person, DateOnly on) => AbsenceOf(person, on) is not null;
 

@@ -16,8 +16,9 @@ internal static class MemberSeats
         var changed = ImmutableArray.CreateBuilder<BodyMember>();
         foreach (var seat in directory.AllSeats.Where(held => held.Person == person))
         {
-            var leftBefore = DayOfLeaving(seat, before, directory);
-            var leaves = DayOfLeaving(seat, after, directory);
+            var endsWithCell = EndsWithCell(seat, before, directory);
+            var leftBefore = DayOfLeaving(seat, before, endsWithCell);
+            var leaves = DayOfLeaving(seat, after, endsWithCell);
             if (leaves == leftBefore)
                 continue;
             var hadEndedByLeaving = leftBefore is { } left && seat.To == left.AddDays(-1);
@@ -29,16 +30,24 @@ internal static class MemberSeats
         return changed.ToImmutable();
     }
 
-    /// <summary>The first day on which he cannot hold the seat; null: there is none.</summary>
-    private static DateOnly? DayOfLeaving(BodyMember seat, MemberTimeline timeline, OrganisationDirectory directory)
+    /// <summary>A seat in a cell does, unless he already holds it from another cell: after a merger, or by appointment.</summary>
+    private static bool EndsWithCell(BodyMember seat, MemberTimeline timeline, OrganisationDirectory directory)
     {
         var isOfCell = OrganisationTypes.IsCell(directory.TypeAt(seat.Organisation, seat.From));
-        return timeline
-            .SplitAt([seat.From])
-            .Stretches.Where(stretch => stretch.From >= seat.From)
-            .Where(stretch => !stretch.Record.IsMember || isOfCell && stretch.Record.Cell != seat.Organisation)
-            .Min(stretch => (DateOnly?)stretch.From);
+        var elsewhereSince = FirstDay(seat, timeline, record => record.Cell != seat.Organisation);
+        var isHeldFromElsewhere = elsewhereSince is { } day && seat.IsOpenAt(day);
+        return isOfCell && !isHeldFromElsewhere;
     }
+
+    /// <summary>The first day on which he cannot hold the seat; null: there is none.</summary>
+    private static DateOnly? DayOfLeaving(BodyMember seat, MemberTimeline timeline, bool endsWithCell) =>
+        FirstDay(seat, timeline, record => !record.IsMember || endsWithCell && record.Cell != seat.Organisation);
+
+    private static DateOnly? FirstDay(BodyMember seat, MemberTimeline timeline, Func<MemberRecord, bool> fits) =>
+        timeline
+            .SplitAt([seat.From])
+            .Stretches.Where(stretch => stretch.From >= seat.From && fits(stretch.Record))
+            .Min(stretch => (DateOnly?)stretch.From);
 
     private static bool HasSuccessor(BodyMember seat, OrganisationDirectory directory) =>
         directory.SeatsAt(seat.Organisation).Any(other => other.Body == seat.Body && other.From > seat.To);
