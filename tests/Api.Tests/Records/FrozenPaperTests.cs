@@ -1,7 +1,10 @@
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Documents;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Papers;
@@ -31,6 +34,32 @@ public sealed class FrozenPaperTests : IAsyncLifetime
 
         (await host.WordAsync(meeting, paper)).ShouldBe(issued);
         (await PdfTextAsync(meeting, paper)).ShouldBe(issuedPdf);
+    }
+
+    [Fact]
+    public async Task An_extract_keeps_the_head_of_its_paper_when_the_issuer_is_moved_backwards()
+    {
+        var (meeting, _) = await IssuedAsync();
+        var (views, printer) = (host.Get<Views>(), host.Get<PaperPrinter>());
+        var reader = views.ProvinceReader();
+        var found = (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, new(Guid.Parse(meeting))))!;
+        var paper = CasePapers.Of(found.Entries, found.Drawing, views.Context(reader, Language.Vietnamese))[^1];
+        var stored = await host.Get<FrozenPapers>().ReadAsync(paper, found, reader);
+
+        await host.DoAsync(
+            Province,
+            "/api/organisations/21/move",
+            new
+            {
+                parent = 3,
+                from = "2026-01-01",
+                paperNumber = "9-QĐ/ĐU",
+                paperDate = "2026-01-01",
+            }
+        );
+
+        (await printer.PrintAsync(paper, found, reader)).Html.ShouldNotBe(stored.Html);
+        (await printer.PrintAsync(paper, found, reader, stored)).Html.ShouldBe(stored.Html);
     }
 
     [Fact]

@@ -45,7 +45,7 @@ public sealed class FrozenPapers(
         var stored = ContentOf(frozen);
         return stored is not null && seesEveryRow && (frozen!.IsOpen || seen.Drawings.Whole)
             ? stored
-            : await printer.PrintAsync(paper, seen, reader, stored?.Signature);
+            : await printer.PrintAsync(paper, seen, reader, stored);
     }
 
     /// <summary>Freezes the papers of all cases that wait for it. It may stop anywhere, and run on several hosts at once.</summary>
@@ -92,8 +92,8 @@ public sealed class FrozenPapers(
         var whole = (await cases.FindAsync(ReadScope.ForSystem, seen.State.Id, cancel))!;
         if (PapersOf(whole).FirstOrDefault(paper => KeyOf(paper) == key) is not { } original)
             return null;
-        // a list that has gained a row keeps its signer
-        var content = await printer.PrintAsync(original, whole, anybody, ContentOf(frozen)?.Signature);
+        // a list that has gained a row keeps its head and its signer
+        var content = await printer.PrintAsync(original, whole, anybody, ContentOf(frozen));
         var json = JsonSerializer.Serialize(content, CaseJson.Options);
         return await store.AddAsync(
             new(holder, key, listed, await IsOpenAsync(content, key, whole, anybody), json),
@@ -111,7 +111,7 @@ public sealed class FrozenPapers(
             return true;
         if (PapersOf(told).FirstOrDefault(paper => KeyOf(paper) == key) is not { } known)
             return false;
-        var extract = await printer.PrintAsync(known, told, anybody, content.Signature);
+        var extract = await printer.PrintAsync(known, told, anybody, content);
         return extract.Html == content.Html
             && extract.Grounds.SequenceEqual(content.Grounds)
             && extract.Assumed.SequenceEqual(content.Assumed);

@@ -19,7 +19,14 @@ public sealed record PaperContent(string Html, ImmutableArray<PaperGround> Groun
 {
     /// <summary>Null: it was stored without it.</summary>
     public PaperSignature? Signature { get; init; }
+
+    /// <summary>Null: it was stored without it.</summary>
+    public PaperHead? Head { get; init; }
 }
+
+/// <summary>What the head of a paper takes from the tree. The tree can be changed backwards, so an extract takes it from the stored paper.</summary>
+/// <param name="Above">the organisation above the issuer</param>
+public sealed record PaperHead(string? Above, string? Place);
 
 /// <summary>What stands under a paper. Posts can be changed backwards, so an extract takes it from the stored paper.</summary>
 public sealed record PaperSignature(string Post, string? Name);
@@ -41,16 +48,19 @@ public sealed class PaperPrinter(
 )
 {
     /// <param name="reader">a paper that lists many cases has the rows that he may see</param>
+    /// <param name="stored">the paper as it was frozen; its head and signature stay</param>
     public async Task<PaperContent> PrintAsync(
         CasePaper paper,
         FoundCase found,
         Viewer reader,
-        PaperSignature? signed = null
+        PaperContent? stored = null
     )
     {
         var (writer, type, context) = await PrepareAsync(paper, found, reader);
-        if (signed is not null)
-            writer.Signature = signed;
+        if (stored?.Signature is { } signature)
+            writer.Signature = signature;
+        if (stored?.Head is { } head)
+            writer.Head = head;
         if (paper.Correction is not null)
             return new(CorrectionSheet.Print(paper, writer.Write(), type, found.Drawing, context), [], []);
         return new(
@@ -68,6 +78,7 @@ public sealed class PaperPrinter(
         )
         {
             Signature = writer.Signature,
+            Head = writer.Head,
         };
     }
 

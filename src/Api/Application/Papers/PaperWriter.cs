@@ -37,6 +37,12 @@ public sealed class PaperWriter(
         set;
     }
 
+    public PaperHead Head
+    {
+        get => field ??= new(Above(paper.Issuer), Place(paper.Issuer));
+        set;
+    }
+
     /// <summary>The rows of a paper that lists many cases.</summary>
     public IReadOnlyList<Dictionary<string, object?>> List { get; init; } = [];
 
@@ -230,7 +236,7 @@ public sealed class PaperWriter(
     {
         var signer = new PaperSigner(paper, state, vietnamese.Organisations);
         var committee = Committee(paper.Issuer);
-        var above = Above(paper.Issuer);
+        var above = Head.Above;
         var organ = signer.Organ;
         var words = Words(
             ("code", paper.Drawn.Code),
@@ -238,7 +244,7 @@ public sealed class PaperWriter(
             ("number", paper.Number),
             ("series", signer.Series),
             ("date", LongDay(paper.Date)),
-            ("place", Place(paper.Issuer)),
+            ("place", Head.Place),
             ("above", (organ is null ? above : committee)?.ToUpperInvariant()),
             ("aboveName", CommitteeNames.Of(above ?? "cấp ủy cấp trên")),
             ("issuer", (organ ?? committee).ToUpperInvariant()),
