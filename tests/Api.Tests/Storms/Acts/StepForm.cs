@@ -37,6 +37,9 @@ internal sealed class StepForm(Turn turn, WorkItem item, PersonId holder, JsonEl
 
     public IEnumerable<JsonElement> Fields => view.GetProperty("form").Items("fields");
 
+    private bool SaysWhyNothingIsOffered =>
+        Outcomes(view) is [] && view.TryGetProperty("trouble", out var trouble) && trouble.GetString() is not null;
+
     public object Body
     {
         get
@@ -113,7 +116,7 @@ internal sealed class StepForm(Turn turn, WorkItem item, PersonId holder, JsonEl
         var body = JsonSerializer.SerializeToNode(Body, JsonSerializerOptions.Web)!;
         body["version"] = view.GetProperty("version").GetInt32();
         var reply = await turn.PostAsync(holder, $"{Path}/complete", body);
-        if (view.GetProperty("mine").GetBoolean() && !Announced.Contains(reply.Code))
+        if (view.GetProperty("mine").GetBoolean() && !SaysWhyNothingIsOffered && !Announced.Contains(reply.Code))
             turn.ShouldAccept(reply, "sending one's work");
         return reply;
     }
