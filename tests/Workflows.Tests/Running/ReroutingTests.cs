@@ -81,6 +81,19 @@ public sealed class ReroutingTests
     }
 
     [Fact]
+    public void What_somebody_has_taken_stays_with_him_and_loses_a_holder_who_has_left()
+    {
+        var withoutAccount = ATree.Post(20, 250, 6, Roles.CellSecretary, to: new(2026, 3, 2));
+        var @case = Of(Procedure, [.. ATree.Posts, withoutAccount]);
+        @case.Does(new Claim(@case.Item("a").Id) { By = Secretary });
+        Who(@case).ShouldBe("101 holder, 250 holder");
+
+        Reroutes(@case.On("03-03-2026")).ShouldBeTrue();
+
+        (@case.Item("a").ClaimedBy, Who(@case)).ShouldBe((Secretary.Person, "101 holder"));
+    }
+
+    [Fact]
     public void What_a_substitute_has_taken_goes_back_when_the_absence_is_over()
     {
         var @case = Of(Procedure, absences: AwayWithSubstitute);

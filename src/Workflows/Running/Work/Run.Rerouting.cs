@@ -52,10 +52,26 @@ internal sealed partial class Run
         foreach (var told in step.FollowRoll(new Look(this, step, item)))
             Emit(told);
         var assignees = item.ClaimedBy is null ? HoldersAndColleagues(item) : HoldersToday(item);
-        if (item.ClaimedBy is { } taker ? StillMay(taker, item, assignees) : assignees.SequenceEqual(item.Assignees))
-            return;
-        Emit(Assigned(item.Id, "rerouted", assignees, null, null, reason));
-        FollowSheet(item);
+        if (item.ClaimedBy is { } taker && StillMay(taker, item, assignees))
+            DropLeavers(item, assignees, reason);
+        else if (item.ClaimedBy is not null || !assignees.SequenceEqual(item.Assignees))
+        {
+            Emit(Assigned(item.Id, "rerouted", assignees, null, null, reason));
+            FollowSheet(item);
+        }
+    }
+
+    /// <summary>Taken work stays with its taker. Of those beside him, it drops whoever has lost both his post and his account.</summary>
+    private void DropLeavers(WorkItem item, ImmutableArray<Assignee> holdersToday, string reason)
+    {
+        var staying = item.Assignees.RemoveAll(HasLeft);
+        if (staying.Length < item.Assignees.Length)
+            Emit(Assigned(item.Id, "rerouted", staying, item.ClaimedBy, item.DelegatedBy, reason));
+
+        bool HasLeft(Assignee assignee) =>
+            assignee.Person != item.ClaimedBy
+            && holdersToday.All(holder => holder.Person != assignee.Person)
+            && !facts.HasAccount(assignee.Person);
     }
 
     /// <summary>A campaign still waits for this organisation. After a merger it waits for the successor's own case alone.</summary>
