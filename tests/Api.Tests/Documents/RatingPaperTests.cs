@@ -48,6 +48,19 @@ public sealed class RatingPaperTests
     }
 
     [Fact]
+    public void A_member_does_not_stand_on_the_list_of_another_issuer_with_the_same_number_and_day()
+    {
+        var province = ToldPapers.After("member-rating/scenarios/01-typed-three-days-later.json");
+        var rated = province.Cases.Single(@case => @case.Definition.Id == "member-rating");
+        var papers = SimulatedPapers.Of(province, ToldPapers.Citations, rated).Select(printed => printed.Paper);
+        var own = papers.Single(paper => paper.Drawn.Code == "BC-XL");
+        var ofAnotherCell = own with { Issuer = new(own.Issuer.Value + 1) };
+
+        ListedCases.StepsOn(own, rated.State, rated.Definition).ShouldBe([own.Step]);
+        ListedCases.StepsOn(ofAnotherCell, rated.State, rated.Definition).ShouldBeEmpty();
+    }
+
+    [Fact]
     public void A_member_for_whom_no_grade_was_reached_is_listed_as_not_graded()
     {
         var tables = Directory

@@ -48,6 +48,13 @@ internal static class ToldPapers
     public static IReadOnlyDictionary<string, string> Comments(string procedure, string given, string steps) =>
         PaperWriter.CommentsIn(Run(procedure, given, steps).Case!.Entries, int.MaxValue);
 
+    /// <summary>The province at the end of the first story in a file.</summary>
+    public static SimulatedProvince After(string file)
+    {
+        var scenario = Scenario.Read(File.ReadAllText(Path.Combine(Folder, file)));
+        return ScenarioRun.Of(scenario, scenario.Cases[0], Tables, All).Province;
+    }
+
     private static ScenarioRun Run(string procedure, string given, string steps)
     {
         var scenario = Scenario.Read(

@@ -133,7 +133,8 @@ public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryR
         ];
     }
 
-    private static IEnumerable<string> StepsOn(CasePaper paper, CaseState state, Definition drawing) =>
+    /// <summary>The steps of a case that stand on a list. Merged cells may have given the same number on the same day.</summary>
+    internal static IEnumerable<string> StepsOn(CasePaper paper, CaseState state, Definition drawing) =>
         drawing
             .Papers.Where(drawn => drawn.List && drawn.Code == paper.Drawn.Code)
             .SelectMany(drawn => drawn.Of)
@@ -144,6 +145,7 @@ public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryR
                     paper.Number is { } number
                         ? state.Papers.Any(issued =>
                             issued.Step == step
+                            && issued.Issuer == paper.Issuer
                             && issued.Number == number
                             && issued.Date == paper.Date
                             && !issued.Lapsed
