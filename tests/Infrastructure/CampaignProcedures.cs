@@ -59,6 +59,7 @@ internal static class CampaignProcedures
             )}}", "subject": "organisation", "class": "{{(
                 secret ? "C" : "B"
             )}}", "start": { "who": [{ "role": "cell-secretary", "of": "cell" }] },
+                "interrupts": [{ "id": "withdraw", "command": "withdraw", "vi": "Rút", "en": "Withdraw" }],
                 "related": [{ "id": "pilots", "procedure": "{{(
                 secret ? "secret-" : ""
             )}}{{Congress}}", "of": "grassroots", "when": { "field": "schedule.pilot", "op": "is", "value": true } }] } },

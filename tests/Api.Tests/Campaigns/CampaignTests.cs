@@ -254,6 +254,33 @@ public abstract class CampaignTests
     }
 
     [Fact]
+    public async Task A_cell_whose_case_has_ended_without_a_result_gets_a_new_one_when_it_is_added_again()
+    {
+        await using var host = await StartAsync();
+        var campaign = await ACampaign.LaunchedAsync(host);
+        var first = await campaign.OfAsync(DemoProvince.MainCell);
+        var withdraw = new Withdraw("Không họp được", host.Clock.Today)
+        {
+            By = TimersHost.As(Roles.CellSecretary, DemoProvince.MainCell),
+        };
+        (await host.Runner.HandleAsync(first.Id, withdraw)).ShouldBeOfType<RunResult.Done>();
+
+        foreach (var change in new[] { "remove", "add" })
+        {
+            var ground = change == "add" ? "appointed" : "merged";
+            (
+                await campaign.AdjustAsync(ACampaign.Row(DemoProvince.MainCell, change, ground))
+            ).ShouldBeOfType<RunResult.Done>();
+            await host.Get<Launching>().RunAsync();
+        }
+
+        (await host.CasesAsync(CampaignProcedures.Congress))
+            .Count(row => row.Organisation == DemoProvince.MainCell)
+            .ShouldBe(2);
+        await VerifyAsync(host);
+    }
+
+    [Fact]
     public async Task The_campaign_ends_when_all_are_done()
     {
         await using var host = await StartAsync();

@@ -15,11 +15,18 @@ internal static class SubCaseVerification
         Case
     );
 
+    private static readonly Statement ReadPlace = new(
+        "select 1 from sub_cases where parent = $1 and step = $2 and \"row\" = $3",
+        Case,
+        Str,
+        Long
+    );
+
     /// <summary>What does not agree; null when all does.</summary>
     public static async Task<string?> RowAsync(IDatabase database, CaseState @case, CancellationToken cancel)
     {
-        // whoever is taken out of the scope and added again gets a new case, which takes over the row
-        var fault = @case.Outcome == PeriodEnds.OutOfScope ? null : "is in no campaign's scope";
+        const string HasNoRow = "is in no campaign's scope";
+        var fault = (string?)HasNoRow;
         await database.ReadAsync(cancel, new Query(ReadRow.With(@case.Id), row =>
             {
                 // the way follows the tree, and who was taken out of the scope stays out
@@ -43,7 +50,20 @@ internal static class SubCaseVerification
                     ? null
                     : "does not stand in its campaign as its entries say";
             }));
-        return fault;
+        return fault == HasNoRow && await IsReplacedAsync(database, @case, cancel) ? null : fault;
+    }
+
+    /// <summary>Whoever is taken out of the scope and added again gets a new case, which takes the row of the closed one.</summary>
+    private static async Task<bool> IsReplacedAsync(IDatabase database, CaseState @case, CancellationToken cancel)
+    {
+        if (@case is not { IsClosed: true, Parent: { } parent })
+            return false;
+        var rows = await database.ListAsync(
+            ReadPlace.With(parent.Case, parent.Step, parent.Row),
+            row => row.Int(0),
+            cancel
+        );
+        return rows.Count > 0;
     }
 
     /// <summary>Sums that are not those of their rows.</summary>
