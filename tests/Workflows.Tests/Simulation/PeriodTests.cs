@@ -256,6 +256,33 @@ public sealed class PeriodTests
     }
 
     [Fact]
+    public void A_case_that_is_opened_about_a_person_in_a_merged_cell_lies_at_the_successor()
+    {
+        var earlier = WaitingForCompetentBody();
+        var (province, tree) = (earlier.Province, earlier.Province.Organisations);
+        var merged = tree.Get(SceneTree.Cell) with { Dissolved = Day("2026-02-28"), Successor = new(22) };
+        province.Reorganise(tree.With(new TreeChange([merged, NewCell(22, "2026-03-01")], [], [])), "Sáp nhập");
+        var another = earlier.State.Subject with { Person = null, Kind = Subject.Applicant };
+
+        var (opened, _) = province.Open(earlier.State.Procedure, SceneTree.Cell, another, Actor.Clock);
+
+        opened.ShouldNotBeNull().State.Organisation.ShouldBe(new(22));
+    }
+
+    [Fact]
+    public void A_case_that_is_opened_about_a_merged_cell_follows_the_merger_at_once()
+    {
+        var province = Province("2027-03-22", NewCell(20, "2020-01-01"), NewCell(22, "2020-01-01"));
+        var merged = province.Organisations.Get(new(20)) with { Dissolved = Day("2027-02-28"), Successor = new(22) };
+        province.Reorganise(province.Organisations.With(new TreeChange([merged], [], [])), "Sáp nhập");
+        var cell = new Subject(Subject.OrganisationKind, null, new(20), "");
+
+        var (opened, decision) = province.Open(Drawn.Id, new(20), cell, Actor.Clock, period: "2027-01");
+
+        opened.ShouldNotBeNull($"{decision}").State.Organisation.ShouldBe(new(22));
+    }
+
+    [Fact]
     public void A_case_is_not_moved_by_hand_into_a_cell_for_which_nobody_is_competent()
     {
         var @case = WaitingForCompetentBody();

@@ -30,7 +30,7 @@ internal static class MemberSeats
         return changed.ToImmutable();
     }
 
-    /// <summary>A seat in a cell does, unless he already holds it from another cell: after a merger, or by appointment.</summary>
+    /// <summary>A seat in a cell ends when its holder leaves that cell, unless he has held it as a member of another cell.</summary>
     private static bool EndsWithCell(BodyMember seat, MemberTimeline timeline, OrganisationDirectory directory)
     {
         var isOfCell = OrganisationTypes.IsCell(directory.TypeAt(seat.Organisation, seat.From));

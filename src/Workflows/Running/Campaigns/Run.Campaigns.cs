@@ -112,9 +112,14 @@ internal sealed partial class Run
     internal Decision LeaveScope(LeaveScope leave)
     {
         RequireReason(leave.Reason);
-        Emit(new CommentAdded(leave.Reason));
-        Finish(ScopeChange.OutOfScope, withdrawn: true);
+        EndOutOfScope(leave.Reason);
         return Accept(Nothing);
+    }
+
+    private void EndOutOfScope(string reason)
+    {
+        Emit(new CommentAdded(reason));
+        Finish(ScopeChange.OutOfScope, withdrawn: true);
     }
 
     /// <summary>The campaign has another name, or its milestones other days.</summary>

@@ -10,6 +10,10 @@ internal sealed partial class Run
 {
     internal Decision Open(OpenCase open)
     {
+        // a suggestion of the morning may name a cell that has merged since
+        var successor = facts.Organisations.SuccessorAt(open.Organisation, Today);
+        if (successor is { } cell && open.Subject.Kind != Subject.OrganisationKind)
+            open = open with { Organisation = cell };
         var subject = Known(open.Subject, open.Organisation);
         RefuseUnless(
             facts.Organisations.Find(open.Organisation) is { } place
@@ -78,6 +82,8 @@ internal sealed partial class Run
         AwaitClosing();
         if (!State.IsClosed)
             WatchSanctions();
+        if (!State.IsClosed)
+            FollowMerger($"{facts.Organisations.NameOf(State.Organisation)} đã sáp nhập.");
         return Accept(Nothing);
     }
 

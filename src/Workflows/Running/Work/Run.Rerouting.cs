@@ -15,22 +15,27 @@ internal sealed partial class Run
     /// </summary>
     internal Decision RerouteWork(RerouteWork reroute)
     {
-        // whose cell has ended goes on where its members went
-        if (facts.Organisations.SuccessorAt(State.Organisation, Today) is { } successor)
-        {
-            if (EndedWithItsOrganisation())
-                Finish(PeriodEnds.OutOfScope, withdrawn: false);
-            else if (IsOwedToCampaign)
-                return LeaveScope(new LeaveScope(reroute.Reason) { By = by });
-            else
-                Relocate(successor, reroute.Reason, Today, HoldersToday);
+        if (FollowMerger(reroute.Reason))
             return Accept(Nothing);
-        }
         if (reroute.Moved && MovedAway() is { } cell && FollowsTo(cell, reroute.Reason))
             return Accept(Nothing);
         FollowPeople(reroute.Reason);
         KeepTakeBack();
         return Accept(Nothing);
+    }
+
+    /// <summary>A case of a merged organisation goes on where the members went, or ends. False: there was no merger.</summary>
+    private bool FollowMerger(string reason)
+    {
+        if (facts.Organisations.SuccessorAt(State.Organisation, Today) is not { } successor)
+            return false;
+        if (EndedWithItsOrganisation())
+            Finish(PeriodEnds.OutOfScope, withdrawn: false);
+        else if (IsOwedToCampaign)
+            EndOutOfScope(reason);
+        else
+            Relocate(successor, reason, Today, HoldersToday);
+        return true;
     }
 
     private void FollowPeople(string reason)
