@@ -12,9 +12,9 @@ internal sealed partial class Storm(Desk desk)
 {
     private const int WorkingDaysOfYear = 250;
     private const int FewestActsADay = 25;
+    private const int TimesAsOften = 8;
 
     private static readonly Dictionary<string, Act> Acts = Act.All.ToDictionary(act => act.Name);
-    private static readonly Act[] ByWeight = [.. Act.All.SelectMany(act => Enumerable.Repeat(act, act.Weight))];
 
     private readonly Instant beginning = desk.Office.Now;
 
@@ -29,11 +29,15 @@ internal sealed partial class Storm(Desk desk)
     /// <summary>Is called right after a move that has led to findings.</summary>
     public Func<Finding[], Move, Task>? OnFindings { get; init; }
 
+    /// <summary>The names of the acts that come more often than their weight says.</summary>
+    public string[] Often { get; init; } = [];
+
     /// <summary>Every act happens at least once. A long storm lasts a year.</summary>
     public async Task BlowAsync(int seed, int acts)
     {
         var dice = new Dice(seed);
-        var drawn = Enumerable.Range(0, Math.Max(0, acts - Act.All.Length)).Select(_ => dice.OneOf(ByWeight));
+        Act[] byWeight = [.. Act.All.SelectMany(act => Enumerable.Repeat(act, WeightOf(act)))];
+        var drawn = Enumerable.Range(0, Math.Max(0, acts - Act.All.Length)).Select(_ => dice.OneOf(byWeight));
         var actsADay = Math.Max(FewestActsADay, acts / WorkingDaysOfYear);
         foreach (var (index, act) in dice.Shuffle(drawn.Concat(Act.All)).Index())
         {
@@ -79,6 +83,8 @@ internal sealed partial class Storm(Desk desk)
         long.TryParse(found.Value, out var instant) ? $"{Math.Max(instant, beginning.Milliseconds)}"
         : Guid.TryParse(found.Value, out var id) ? desk.Cases.LabelOf(new(id))
         : "?";
+
+    private int WeightOf(Act act) => Often.Contains(act.Name) ? act.Weight * TimesAsOften : act.Weight;
 
     private CaseState? CaseFor(Act act, Dice dice)
     {

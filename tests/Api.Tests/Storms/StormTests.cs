@@ -108,7 +108,8 @@ public sealed class StormTests(PostgresServer postgres)
     private async Task<string?> BlowAsync(Desk desk, int seed, int acts)
     {
         var report = new StormReport(seed, desk);
-        var storm = new Storm(desk) { OnFindings = report.KeepEvidenceAsync };
+        var often = Environment.GetEnvironmentVariable("OFTEN")?.Split(' ') ?? [];
+        var storm = new Storm(desk) { OnFindings = report.KeepEvidenceAsync, Often = often };
         var began = Stopwatch.GetTimestamp();
         await storm.BlowAsync(seed, acts);
         await report.WriteAsync(storm, Stopwatch.GetElapsedTime(began));
