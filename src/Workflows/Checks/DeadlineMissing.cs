@@ -1,5 +1,4 @@
 using Procedures.Definitions;
-using Procedures.Steps;
 
 namespace Procedures.Checks;
 

@@ -1,4 +1,3 @@
-using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Rules;
 using Procedures.Steps;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Rules;
 using Procedures.Steps;

@@ -1,5 +1,3 @@
-using Procedures.Organisations;
-
 namespace Procedures.Figures;
 
 /// <summary>Members of some organisations in a period: how many there are on its last day, and what has happened to them in it.</summary>

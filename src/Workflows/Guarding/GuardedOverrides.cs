@@ -5,7 +5,6 @@ using Procedures.Papers;
 using Procedures.Records;
 using Procedures.Rules;
 using Procedures.Running;
-using Procedures.Steps;
 
 namespace Procedures.Guarding;
 
@@ -33,7 +32,7 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
         };
 
     private bool LimitsAccess(string rule) =>
-        rule is SmallGroup or Run.ForHead || drawings.Any(drawing => drawing.Circle?.AfterClose == rule);
+        rule is SmallGroup or Involvement.ForHead || drawings.Any(drawing => drawing.Circle?.AfterClose == rule);
 
     /// <summary>The rule changes a restricted kind of record, reads one, or lets sanctions end a record.</summary>
     private bool WidensRecords(string rule) =>

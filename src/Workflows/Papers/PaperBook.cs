@@ -1,5 +1,4 @@
 using System.Globalization;
-using Procedures.Organisations;
 
 namespace Procedures.Papers;
 

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Ratings;
 
 /// <summary>A year of somebody's ratings as a member.</summary>

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Procedures.Deadlines;
-using Procedures.Votes;
 
 namespace Procedures.Rules;
 

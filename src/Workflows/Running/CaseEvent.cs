@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using Procedures.Organisations;
 
 namespace Procedures.Running;
 

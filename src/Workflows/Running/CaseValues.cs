@@ -25,7 +25,8 @@ internal sealed class CaseValues(
     public IValues InRow(ObjectValue row) => new CaseValues(run, step, data, on, rows.Push(row), outcome, member);
 
     public IEnumerable<IValues> MembersOf(Value? organisations) =>
-        run.MembersIn(
+        run
+            .RegisterValues.MembersIn(
                 organisations is null
                     ? [State.Organisation]
                     :
@@ -45,10 +46,11 @@ internal sealed class CaseValues(
         && tree.Find(new(other)) is { } above
         && tree.IsWithin(one.Id, above.Id, run.Today);
 
-    public CaseTally? Tally(string procedure, DateOnly since) => run.Tally(procedure, since);
+    public CaseTally? Tally(string procedure, DateOnly since) => run.RegisterValues.Tally(procedure, since);
 
     public IEnumerable<ObjectValue> KeptRecords(string kind, PersonId? member, OrganisationId? keeper) =>
-        run.KeptRecords(kind, member, keeper)
+        run
+            .RegisterValues.KeptRecords(kind, member, keeper)
             .Where(kept => !kept.HasEnded(run.Today))
             .Select(kept => new ObjectValue(kept.ToRow()));
 
@@ -132,34 +134,36 @@ internal sealed class CaseValues(
             "register" => rest switch
             {
                 "nextNumber" => Value.Of(run.NextNumber(step)),
-                "founded" => Organisation(run.Founded),
+                "founded" => Organisation(run.PendingRegister.Founded),
                 _ => Value.Empty,
             },
-            "move" => rest == "sameCommune" && run.MovesTo is { } to ? Value.Of(run.SameCommune(to)) : Value.Empty,
+            "move" => rest == "sameCommune" && run.Moves.MovesTo is { } to
+                ? Value.Of(run.Moves.SameCommune(to))
+                : Value.Empty,
             "from" => From(rest),
             "competence" => Competence(rest),
             "place" => rest.EndsWith(NameOfPlace, StringComparison.Ordinal)
                 ? NameAt(rest[..^NameOfPlace.Length])
-                : Organisation(run.PlaceOf(rest)),
-            "roll" => rest == "official" ? Value.Of(run.CellBase(on).Size) : Value.Empty,
+                : Organisation(run.Routing.PlaceOf(rest)),
+            "roll" => rest == "official" ? Value.Of(run.Bodies.CellBase(on).Size) : Value.Empty,
             "dossier" => Dossier(rest),
             "document" => Paper(rest),
             "case" => Case(rest),
             "period" => Period(rest),
             // in a row that names an organisation, that one
-            "organisation" => run.OfOrganisation(
+            "organisation" => run.RegisterValues.OfOrganisation(
                 rest,
                 on,
                 rows.IsEmpty ? null
                     : Value.At(rows.Peek().Json, "organisation").Whole is { } named ? new OrganisationId(named)
                     : null
             ),
-            "records" => run.Noted(rest, member?.Id),
+            "records" => run.RegisterValues.Noted(rest, member?.Id),
             Opening.RecordPath when State.Occasion?.Record is { } record && !run.Definition.Nodes.ContainsKey(head) =>
                 Value.At(record, rest),
-            "previous" => run.Previous(rest),
+            "previous" => run.RegisterValues.Previous(rest),
             "campaign" => Campaign(rest),
-            "related" => run.OfRelated(rest),
+            "related" => run.Related.ValueAt(rest),
             _ => run.Definition.Nodes.ContainsKey(head) ? Step(head, rest)
             : Step(head, rest) is { IsEmpty: false } value ? value
             : Given(path),
@@ -253,15 +257,15 @@ internal sealed class CaseValues(
             "officialDate" => Value.Of(facts.OfficialDate),
             "decisionDate" => Value.Of(facts.DecisionDate),
             "person" => person is { } himself ? Value.Of(himself.Value) : Value.Empty,
-            "formerCell" => Organisation(run.FormerCell(on)),
+            "formerCell" => Organisation(run.RegisterValues.FormerCell(on)),
             "helper" => facts.Helper is { } helper ? Value.Of(helper.Value) : Value.Empty,
             "cell" => Organisation(facts.Cell ?? State.Organisation),
-            "target" => Value.Of(run.TargetOn(on)),
-            "inCommittee" => person is { } one ? Value.Of(run.IsInCommittee(one, on)) : Value.Empty,
+            "target" => Value.Of(run.Competence.TargetOn(on)),
+            "inCommittee" => person is { } one ? Value.Of(run.RegisterValues.IsInCommittee(one, on)) : Value.Empty,
             "posts" => person is { } holder
                 ? Value.Of([.. run.Facts.Organisations.PostsOf(holder, on).Select(post => Value.Of(post.Role))])
                 : Value.Empty,
-            "committees" => person is { } sitting ? run.CommitteesOf(sitting, on) : Value.Empty,
+            "committees" => person is { } sitting ? run.RegisterValues.CommitteesOf(sitting, on) : Value.Empty,
             "marks" => person is { } marked && (member ?? run.Facts.Member(marked, on)) is { } record
                 ? Value.Of([.. record.Marks.Select(Value.Of)])
                 : Value.Empty,
@@ -277,7 +281,7 @@ internal sealed class CaseValues(
         if (person is null || run.Facts.Member(person.Value, run.Today) is not { } record)
             return Value.Empty;
         // otherwise an officer could type any number, and read of a member whom he may not look up
-        var committee = run.PlaceOf(Places.Grassroots) ?? State.Organisation;
+        var committee = run.Routing.PlaceOf(Places.Grassroots) ?? State.Organisation;
         if (person != State.Subject.Person && !IsWithin(record.Cell.Value, committee.Value))
             return Value.Empty;
         return path switch
@@ -285,7 +289,7 @@ internal sealed class CaseValues(
             MemberPaths.Name => Value.Of(record.Name),
             MemberPaths.Age => YearsBetween.Completed(SubjectFacts.Of(record).Born?.First, on),
             MemberPaths.IsWoman => Value.Of(record.Sex == "female"),
-            MemberPaths.Barred => Value.Of(run.MayNotRise(record.Id)),
+            MemberPaths.Barred => Value.Of(run.Bars.MayNotRise(record.Id)),
             _ => Value.Empty,
         };
     }
@@ -295,7 +299,7 @@ internal sealed class CaseValues(
         // the next committee above whoever had the case before: none at the province
         if (id == Places.Above)
             return State.Visits.GetValueOrDefault(step is null ? "" : ComingFrom(step) ?? "") is { } before
-                ? Organisation(run.AboveOf(before.Handler ?? State.Organisation))
+                ? Organisation(run.Routing.AboveOf(before.Handler ?? State.Organisation))
                 : Value.Empty;
         // A word that is no step is a field of the step from which the token came into this one.
         if (!run.Definition.Nodes.ContainsKey(id))
@@ -310,7 +314,7 @@ internal sealed class CaseValues(
 
     private Value Competence(string name)
     {
-        var table = run.CompetenceOn(on > State.EventDate ? on : State.EventDate);
+        var table = run.Competence.On(on > State.EventDate ? on : State.EventDate);
         return name switch
         {
             "case" => Value.Of(table.Case),
@@ -358,8 +362,8 @@ internal sealed class CaseValues(
             "today" => Value.Of(run.Today),
             "openedOn" => Value.Of(State.OpenedAt.Day),
             "number" => Value.Of(State.Number),
-            "others" => Value.Of([.. run.Beside().Select(other => Value.Of(other.Number))]),
-            "alike" => Value.Of([.. run.Alike(step).Select(other => Value.Of(other.Number))]),
+            "others" => Value.Of([.. run.Joining.OpenAboutSameSubject().Select(other => Value.Of(other.Number))]),
+            "alike" => Value.Of([.. run.Joining.WaitingAtSameStep(step).Select(other => Value.Of(other.Number))]),
             "daysSuspended" => Value.Of(
                 (State.Rests ?? []).Sum(rest => rest.Days)
                     + (State.Suspension is { } now ? now.EndingOn(now.Until ?? run.Today)?.Days ?? 0 : 0)
@@ -386,7 +390,8 @@ internal sealed class CaseValues(
     private Value Campaign(string name) =>
         State.Parent is not { } parent ? Value.Empty
         : name == "name" ? Value.Of(parent.Name)
-        : run.CampaignOf(parent)
+        : run
+            .Campaigns.CampaignOf(parent)
             ?.Milestones.Select((milestone, at) => (milestone, at))
             .FirstOrDefault(one => one.milestone.Id == name)
             is { milestone: not null } found
@@ -400,7 +405,9 @@ internal sealed class CaseValues(
     internal const string NameOfPlace = ".name";
 
     private Value NameAt(string place) =>
-        run.PlaceOf(place) is { } organisation ? Value.Of(run.Facts.Organisations.NameOf(organisation)) : Value.Empty;
+        run.Routing.PlaceOf(place) is { } organisation
+            ? Value.Of(run.Facts.Organisations.NameOf(organisation))
+            : Value.Empty;
 
     private static Value Organisation(OrganisationId? id) =>
         id is { } organisation ? Value.Of(organisation.Value) : Value.Empty;

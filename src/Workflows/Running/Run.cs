@@ -1,83 +1,76 @@
 using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Deadlines;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Rules;
+using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>One decision in the making: the state so far and the events that led to it. Lives for one call of the engine.</summary>
+/// <summary>The kernel of one decision: the state so far, the events that led to it, and the tokens. It lives for one call of the engine.</summary>
 internal sealed partial class Run(CaseState? @case, Definition definition, Facts facts, Actor by, Instant now)
 {
-    private readonly CaseState? before = @case;
     private readonly ImmutableArray<CaseEvent>.Builder events = ImmutableArray.CreateBuilder<CaseEvent>();
     private readonly SortedSet<string> rulesUsed = [];
+    private readonly RecursionGuard dayOfRule = new();
     private int lastId = @case?.LastId ?? 0;
 
+    /// <summary>The case before this decision; null while it is being opened.</summary>
+    internal CaseState? Before { get; } = @case;
+
     internal CaseState State { get; private set; } = @case!;
+
+    /// <summary>The events of this decision so far.</summary>
+    internal IReadOnlyList<CaseEvent> Events => events;
+
     internal Definition Definition => definition;
+
     internal Facts Facts => facts;
+
     internal Actor By => by;
+
     internal Instant Now => now;
+
     internal DateOnly Today => now.Day;
+
     internal LookupBudget Lookups { get; } = new();
 
-    private int NextId() => ++lastId;
+    internal int NextId() => ++lastId;
 
     internal void Emit(CaseEvent @event)
     {
         if (State is { Circle: not null })
-            @event = WithinCircle(@event);
+            @event = Circle.WithinCircle(@event);
         State = @event is CaseOpened opened ? opened.Open() : @event.ApplyTo(State);
         events.Add(@event);
     }
 
-    /// <summary>Lets tokens run until all wait, then hands over what happened.</summary>
-    private Accepted Accept(Answer answer)
+    /// <summary>Takes over the events of a trial run that began with this run's state.</summary>
+    internal void Adopt(Accepted trial)
+    {
+        foreach (var @event in trial.Events)
+            Emit(@event);
+        lastId = Math.Max(lastId, State.LastId);
+    }
+
+    /// <summary>An effect of this decision has changed the tree, or was taken back.</summary>
+    internal void ReplaceFacts(Facts changed) => facts = changed;
+
+    /// <summary>Ends the decision, and hands over what happened.</summary>
+    internal Accepted Accept(Answer answer)
     {
         if (events.Count == 0)
             return new Accepted(State, [], answer);
-        NameSubject();
-        SayProgress();
-        KeepCircle();
+        Names.NameSubject();
+        Campaigns.NoteProgress();
+        Circle.Update();
         var unseen = rulesUsed.Where(rule => !State.RulesUsed.Contains(rule)).ToImmutableArray();
         if (!unseen.IsEmpty)
             Emit(new RulesApplied(unseen));
-        var number = (before?.Version ?? 0) + 1;
+        var number = (Before?.Version ?? 0) + 1;
         var all = events.ToImmutable();
         return new Accepted(CaseEntry.Close(State, number, by.Person, all), all, answer);
     }
-
-    private static Answer Nothing { get; } = new(null, null);
-
-    private static void RefuseUnless(bool allowed, Refusal refusal)
-    {
-        if (!allowed)
-            throw new RefusedException(refusal);
-    }
-
-    private static void RequireReason(string? reason)
-    {
-        RefuseUnless(
-            !string.IsNullOrWhiteSpace(reason),
-            Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence)
-        );
-        if (Remarks.TooLong(reason) is { } tooLong)
-            throw new RefusedException(tooLong);
-    }
-
-    /// <summary>A date that somebody typed beside a command: not in the future.</summary>
-    private void RequirePast(DateOnly on) =>
-        RefuseUnless(
-            on <= Today,
-            Refusal.At(
-                "on",
-                "invalid",
-                new Text(
-                    $"Ngày {on:dd/MM/yyyy} ở sau hôm nay ({Today:dd/MM/yyyy}).",
-                    $"{on:dd/MM/yyyy} is after today ({Today:dd/MM/yyyy})."
-                )
-            )
-        );
 
     /// <summary>A rule value of that day; remembered as used by the case.</summary>
     internal RuleValue Rule(string id, DateOnly on)
@@ -87,39 +80,43 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
         return value;
     }
 
-    private bool choosing;
-
     /// <summary>The day of the case to which the drawing binds a rule; null: the day of the event decides, as usual.</summary>
-    private DateOnly? DayOf(string rule)
+    internal DateOnly? DayOf(string rule)
     {
-        if (choosing || definition.RulesOn.FirstOrDefault(one => one.Names(rule)) is not { } bound)
-            return null;
+        var bound = definition.RulesOn.FirstOrDefault(binding => binding.Names(rule));
         // the day itself may be counted by a rule
-        choosing = true;
-        try
-        {
-            return bound.On.Of(Values()).Day;
-        }
-        finally
-        {
-            choosing = false;
-        }
+        return bound is null || dayOfRule.IsEntered ? null : dayOfRule.Enter(() => bound.On.Of(Values()).Day);
     }
 
     /// <summary>The working days of the case's organisation, where it hangs today.</summary>
-    internal Deadlines.WorkingCalendar Calendar => facts.Calendars.Of(State.Organisation, facts.Organisations, Today);
+    internal WorkingCalendar Calendar => facts.Calendars.Of(State.Organisation, facts.Organisations, Today);
 
     internal PersonId? Concerned => State.Subject.Person;
 
-    /// <summary>Who handles nothing here: the person concerned, and who is involved beside him.</summary>
-    internal ImmutableHashSet<PersonId> Excluded
-    {
-        get
-        {
-            ImmutableHashSet<PersonId> concerned = Concerned is { } person ? [person] : [];
-            return State.Circle is null || definition.Circle is not { } circle
-                ? concerned
-                : concerned.Union(circle.Never.SelectMany(PeopleAt));
-        }
-    }
+    /// <summary>The values between steps: on the case's latest event date.</summary>
+    internal IValues Values() => new CaseValues(this, null, null, State.EventDate, []);
+
+    /// <summary>The values while a form is read: its own fields first, on its own event date.</summary>
+    internal IValues Values(HumanStep step, JsonElement data, string? outcome = null) =>
+        new CaseValues(this, step.Id, data, EventDateOf(step, data), [], outcome);
+
+    /// <summary>The next number of the series of the step's paper, as the clerk would write it.</summary>
+    internal string? NextNumber(string? step) =>
+        step is not null && definition.Nodes.GetValueOrDefault(step) is HumanStep { Issues: { } paper } human
+            ? paper.NumberAfter(new Look(this, human), Today)
+            : null;
+
+    /// <summary>The day the step happened on paper: its event date field, else today.</summary>
+    internal DateOnly EventDateOf(HumanStep step, JsonElement data) =>
+        step.EventDate is { } field
+        && data.ValueKind == JsonValueKind.Object
+        && data.TryGetProperty(field, out var value)
+        && Value.From(value).Day is { } day
+            ? day
+            : Today;
+
+    internal bool IsDone(string step) => State.Visits.TryGetValue(step, out var visit) && !visit.Lapsed;
+
+    internal IEnumerable<CaseEvent> EventsSince(int entry) =>
+        facts.History().Where(written => written.Number >= entry).SelectMany(written => written.Events);
 }

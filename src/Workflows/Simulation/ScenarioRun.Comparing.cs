@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
-using Procedures.Definitions;
 using Procedures.Organisations;
 
 namespace Procedures.Simulation;

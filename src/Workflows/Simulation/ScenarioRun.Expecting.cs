@@ -447,7 +447,7 @@ public sealed partial class ScenarioRun
             );
         if (expected.Base is { } @base)
         {
-            var found = Province.See(Current, run => run.CellBase(@base.On, null));
+            var found = Province.See(Current, run => run.Bodies.CellBase(@base.On, null));
             Same(
                 new(["base", "size"], $"the base on {@base.On:yyyy-MM-dd}", "Số người được tính khi biểu quyết"),
                 @base.Size,
@@ -462,7 +462,7 @@ public sealed partial class ScenarioRun
         }
         if (expected.Competence is not { } competence)
             return;
-        var table = Province.See(Current, run => run.CompetenceOn(competence.On)) is { IsByGrade: true } byGrade
+        var table = Province.See(Current, run => run.Competence.On(competence.On)) is { IsByGrade: true } byGrade
             ? byGrade
             : Province.CompetentIn(scenario.Procedure, Home, competence.On);
         Same(

@@ -7,7 +7,6 @@ using Procedures.Organisations;
 using Procedures.Papers;
 using Procedures.Rules;
 using Procedures.Running;
-using Procedures.Steps;
 
 namespace Procedures.Simulation;
 

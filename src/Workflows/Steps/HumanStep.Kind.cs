@@ -167,7 +167,8 @@ public abstract partial record HumanStep
 
     public override bool Holds => true;
 
-    internal override void Arrive(Run run, Token token, Returned? returned) => run.OpenWorkItem(token, this, returned);
+    internal override void Arrive(Run run, Token token, Returned? returned) =>
+        run.WorkItems.Open(token, this, returned);
 
     /// <summary>The step with the outcomes that lead back to it or to who had the case before, because no line leaves them, and without the optional ones that nobody has drawn.</summary>
     /// <param name="nodes">all steps of the drawing; null: nobody had the case before</param>

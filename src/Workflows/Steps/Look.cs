@@ -86,26 +86,26 @@ internal sealed record Look
             : day;
 
     /// <summary>The organisation that a place word means for this case; null where there is none.</summary>
-    public OrganisationId? Place(string of) => run.PlaceOf(of);
+    public OrganisationId? Place(string of) => run.Routing.PlaceOf(of);
 
     /// <summary>Where a body sits on <see cref="On"/>; "proposer" and "decider" by the competence table.</summary>
-    public Seat Seat(VotingBody body) => run.Seat(body, On);
+    public Seat Seat(VotingBody body) => run.Bodies.Seat(body, On);
 
     /// <summary>Whoever belongs to the body's meetings on <see cref="On"/>: of a cell those without a vote too.</summary>
-    public ImmutableArray<RollMember> Members(VotingBody body) => run.MembersOf(body, On);
+    public ImmutableArray<RollMember> Members(VotingBody body) => run.Bodies.MembersOf(body, On);
 
     /// <summary>Who counts when the body votes on <see cref="On"/>.</summary>
-    public VoteBase Base(VotingBody body) => run.BaseOf(body, On);
+    public VoteBase Base(VotingBody body) => run.Bodies.BaseOf(body, On);
 
     /// <summary>The same by the base that a threshold names.</summary>
     /// <param name="everybody">one ballot lists them all: nobody is taken out of his own row</param>
-    public VoteBase Base(VotingBody body, string by, bool everybody) => run.BaseOf(body, On, by, everybody);
+    public VoteBase Base(VotingBody body, string by, bool everybody) => run.Bodies.BaseOf(body, On, by, everybody);
 
     /// <summary>Whether a sanction keeps somebody from every post and seat on that day.</summary>
-    public bool MayHoldNoPost(PersonId person) => run.MayHoldNoPost(person, On);
+    public bool MayHoldNoPost(PersonId person) => run.Bars.MayHoldNoPost(person, On);
 
     /// <summary>Grades that are not open on <see cref="On"/>, each with the reason: by a rule of gates, or by the points at a path.</summary>
-    public ImmutableSortedDictionary<string, Text> Barred(string gates) => run.Barred(gates, Values, On);
+    public ImmutableSortedDictionary<string, Text> Barred(string gates) => run.Scores.Barred(gates, Values, On);
 
     /// <summary>What the body may do with a grade; null for one that is not on its ballot. Of a matter that the competence table does not know every body decides.</summary>
     public Func<string, Power?> PowersOf(VotingBody body)
@@ -123,7 +123,7 @@ internal sealed record Look
     }
 
     /// <summary>The last ballot of the case, where it says who acts now; null: none does.</summary>
-    public LastBallot? LastVoted => IsInTable && Competence.IsByGrade ? run.LastVoted : null;
+    public LastBallot? LastVoted => IsInTable && Competence.IsByGrade ? run.Competence.LastVoted : null;
 
     /// <summary>Where the matter is decided. What the competence table does not know is decided where the step is done: by the body that meets there, else by whoever has the work.</summary>
     public OrganisationId? DecidedAt =>
@@ -137,13 +137,13 @@ internal sealed record Look
     private bool IsInTable => !run.Facts.Competence.Parties(run.Definition.Matter, null).IsEmpty;
 
     /// <summary>The share that a vote of the body must reach: of the rule, or of the competence table where the rule is called <see cref="VotingBody.OfCompetence"/>.</summary>
-    public RuleValue Threshold(string rule, VotingBody body) => run.ThresholdOf(rule, body, On);
+    public RuleValue Threshold(string rule, VotingBody body) => run.Bodies.ThresholdOf(rule, body, On);
 
     /// <summary>What the competence table says on <see cref="On"/>.</summary>
-    public Competence Competence => run.CompetenceOn(On);
+    public Competence Competence => run.Competence.On(On);
 
     /// <summary>What it says on the day to which the case had come before: the body that has acted so far.</summary>
-    public Competence CompetenceBefore => run.CompetenceOn(run.State.EventDate);
+    public Competence CompetenceBefore => run.Competence.On(run.State.EventDate);
 
     /// <summary>An answer, or null with the sentence of a rule that has no value for the day: what is shown beside a form must not take the form away.</summary>
     public static T? Try<T>(Func<T?> ask, out Text? trouble)

@@ -32,7 +32,7 @@ public sealed record NoticeStep(string Id, Text Label, ImmutableArray<Who> To, T
 
     internal override void Arrive(Run run, Token token, Returned? returned)
     {
-        run.Notify(token, this);
+        run.Notices.Notify(token, this);
         base.Arrive(run, token, returned);
     }
 }

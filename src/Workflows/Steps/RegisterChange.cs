@@ -12,7 +12,7 @@ public sealed record RegisterChange(string Id, Text Label, ImmutableArray<Effect
 
     internal override void Arrive(Run run, Token token, Returned? returned)
     {
-        if (run.ChangeRegister(token, Id, Effects, run.Values()))
+        if (run.Effects.ChangeRegister(token, Id, Effects, run.Values()))
             base.Arrive(run, token, returned);
     }
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Figures.Locks;

@@ -4,7 +4,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Checks;
 using Procedures.Own;
-using Procedures.Rules;
 using Procedures.Rules.Forms;
 using Procedures.Steps;
 

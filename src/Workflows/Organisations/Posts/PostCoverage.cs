@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Organisations;
 
 /// <summary>In how many of the units that would run a procedure somebody holds a post.</summary>

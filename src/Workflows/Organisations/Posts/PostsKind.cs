@@ -3,9 +3,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Checks;
-using Procedures.Definitions;
 using Procedures.Own;
-using Procedures.Rules;
 using Procedures.Rules.Forms;
 using Procedures.Steps;
 

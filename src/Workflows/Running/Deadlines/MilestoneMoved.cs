@@ -1,7 +1,3 @@
-using System.Text.Json;
-using Procedures.Campaigns;
-using Procedures.Definitions;
-
 namespace Procedures.Running;
 
 /// <summary>A milestone of a running campaign has another day.</summary>

@@ -1,6 +1,3 @@
-using Procedures.Definitions;
-using Procedures.Steps;
-
 namespace Procedures.Running;
 
 /// <summary>Gives up a paper before it goes out.</summary>
@@ -15,5 +12,5 @@ public sealed record CancelPaper(string Code, string Number, string Reason) : Co
 /// <summary>Whether an entry has changed nothing but its own case: a boolean.</summary>
 public sealed record StaysInsideFact(int Entry) : FactKey
 {
-    public static bool Of(CaseEntry entry) => Run.StaysInside(entry);
+    public static bool Of(CaseEntry entry) => PaperCancellation.StaysInside(entry);
 }

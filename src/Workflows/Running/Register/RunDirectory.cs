@@ -58,7 +58,8 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
             "neighbour-cells" => Organisations(NeighbourCells()),
             FormReader.Alike =>
             [
-                .. run.Alike(null)
+                .. run
+                    .Joining.WaitingAtSameStep(null)
                     .Select(other => new FieldOption(
                         other.Number,
                         new Text(
@@ -75,9 +76,9 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
 
     /// <summary>What the register notes of whom the case is about, each by the number of its row: a sanction to appeal against.</summary>
     private ImmutableArray<FieldOption> Noted(string kind) =>
-        run.KindOfRecord(kind) is not { } known
+        run.RegisterValues.KindOfRecord(kind) is not { } known
             ? []
-            : [.. run.OfSubject(kind).Select(row => new FieldOption($"{row.Id}", WordsOf(known, row)))];
+            : [.. run.RegisterValues.OfSubject(kind).Select(row => new FieldOption($"{row.Id}", WordsOf(known, row)))];
 
     private static Text WordsOf(RecordKind kind, RegisterRecord row)
     {
@@ -94,7 +95,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     }
 
     // While a move is looked at, the cell is the one it goes to: it appoints the new helper.
-    private ImmutableArray<RollMember> Roll() => RollOf(run.MovesTo ?? run.State.Organisation);
+    private ImmutableArray<RollMember> Roll() => RollOf(run.Moves.MovesTo ?? run.State.Organisation);
 
     private ImmutableArray<RollMember> RollOf(OrganisationId cell) => OnTheDay(day => run.Facts.Roll(cell, day));
 
@@ -119,7 +120,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     private ImmutableArray<FieldOption> WhoMeets(Func<RollMember, bool> may) =>
         [
             .. run
-                .State.WorkItems.Values.Select(item => run.SeatOf(run.Definition.Step(item.Step)))
+                .State.WorkItems.Values.Select(item => run.Routing.SeatOf(run.Definition.Step(item.Step)))
                 .OfType<Seat>()
                 .Distinct()
                 .SelectMany(seat =>
@@ -165,7 +166,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     private ImmutableArray<FieldOption> CommitteeMembers()
     {
         var seats = run
-            .State.WorkItems.Values.Select(item => run.SeatOf(run.Definition.Step(item.Step)))
+            .State.WorkItems.Values.Select(item => run.Routing.SeatOf(run.Definition.Step(item.Step)))
             .OfType<Seat>()
             .Where(seat => seat.Body != Bodies.CellMeeting)
             .Distinct();

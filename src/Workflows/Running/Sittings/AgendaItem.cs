@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Procedures.Organisations;
 using Procedures.Steps;
 
 namespace Procedures.Running;

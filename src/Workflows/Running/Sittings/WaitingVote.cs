@@ -40,7 +40,9 @@ public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
     {
         try
         {
-            return new Run(@case, definition, facts, Actor.Clock, now).AsWaitingVote(@case.WorkItems[workItem]);
+            return new Run(@case, definition, facts, Actor.Clock, now).SittingVotes.AsWaitingVote(
+                @case.WorkItems[workItem]
+            );
         }
         catch (FactMissing missing)
         {

@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Definitions;
-using Procedures.Steps;
 
 namespace Procedures.Running;
 

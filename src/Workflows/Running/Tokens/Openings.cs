@@ -157,7 +157,7 @@ internal sealed class OpeningLook(
             var values = ValuesOf(run, Today);
             var to = opening
                 .Suggest!.To.Where(who => who.Role is not null && who.When?.Holds(values) != false)
-                .Select(who => (who.Role, At: run.PlaceOf(who.Of ?? Places.Cell)))
+                .Select(who => (who.Role, At: run.Routing.PlaceOf(who.Of ?? Places.Cell)))
                 .FirstOrDefault(who => who.At is not null);
             if (to.At is { } at)
                 yield return new(
@@ -270,7 +270,7 @@ internal sealed class OpeningLook(
         opening.Records is not { } kind
             ? []
             : Begin(null)
-                .OccasionsOfRecords(kind)
+                .RegisterValues.OccasionsOfRecords(kind)
                 .Where(occasion => opening.Scope.Holds(Values(Today, occasion)))
                 .Select(occasion => occasion with { Closes = opening.Closes?.Of(Values(Today, occasion)).Day });
 

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Campaigns;
-using Procedures.Definitions;
-using Procedures.Organisations;
 
 namespace Procedures.Running;
 

@@ -1,4 +1,3 @@
-using Procedures.Definitions;
 using Procedures.Steps;
 
 namespace Procedures.Running;
@@ -77,7 +76,7 @@ internal sealed partial class Run
         scope == 0 ? definition.Map.CanReach(from, join) : definition.Forks.CanComeTo(ForkOf(scope), from, join);
 
     /// <summary>Whether a scope is the other one or lies in it. Everything lies in scope 0.</summary>
-    private bool IsWithin(int scope, int outer)
+    internal bool IsWithin(int scope, int outer)
     {
         for (; scope != outer; scope = State.Scopes[scope].Parent)
             if (scope == 0)
@@ -89,7 +88,7 @@ internal sealed partial class Run
     /// Takes a token back to a step. A target before the fork (or the step itself that forked) closes the sibling branches, which the fork then opens anew; so it closes what still
     /// runs of a fork that the target leads to and that no join had gathered. What was done from the target on counts as not done.
     /// </summary>
-    private void GoBack(Token token, string target, string? from, Returned? returned)
+    internal void GoBack(Token token, string target, string? from, Returned? returned)
     {
         var scope = token.Scope;
         while (scope != 0 && IsBefore(target, scope))

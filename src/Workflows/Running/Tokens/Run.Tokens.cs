@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using Procedures.Definitions;
 using Procedures.Rules;
-using Procedures.Steps;
 
 namespace Procedures.Running;
 
@@ -12,10 +10,11 @@ internal sealed partial class Run
     private const int MostMoves = 1000;
 
     private readonly Queue<(int Token, Returned? Returned)> arrivals = new();
+
     private int moves;
 
     /// <summary>Runs every token that arrived until all of them wait; then joins; then sees whether the case is over.</summary>
-    private void Settle()
+    internal void Settle()
     {
         do
         {
@@ -27,7 +26,7 @@ internal sealed partial class Run
             Finish("ended", withdrawn: false);
     }
 
-    private Token Place(
+    internal Token Place(
         string node,
         int scope,
         string? from,
@@ -42,11 +41,14 @@ internal sealed partial class Run
         return token;
     }
 
-    private void Move(Token token, string node, string? from, Returned? returned = null)
+    internal void Move(Token token, string node, string? from, Returned? returned = null)
     {
         Emit(new TokenPlaced(token with { Node = node, From = from, Via = token.Node, Fault = null }));
         arrivals.Enqueue((token.Id, returned));
     }
+
+    /// <summary>The token arrives at its node once more.</summary>
+    internal void Retry(Token token) => arrivals.Enqueue((token.Id, null));
 
     /// <summary>Leaves a node by a port: one line moves the token, several open a scope, none parks it.</summary>
     internal void Leave(Token token, string port, string? from, Returned? returned = null)
@@ -133,30 +135,17 @@ internal sealed partial class Run
     }
 
     /// <summary>Takes a token away with all that hangs on it: its work item, its deadlines, the side roads its step opened.</summary>
-    private void Close(Token token, string reason)
+    internal void Close(Token token, string reason)
     {
         foreach (var item in State.WorkItems.Values.Where(item => item.Token == token.Id))
-            CloseItem(item, reason);
+            WorkItems.Close(item, reason);
         foreach (var deadline in State.Deadlines.Values.Where(deadline => deadline.Token == token.Id))
             Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
         if (State.Tokens.ContainsKey(token.Id))
             Emit(new TokenConsumed(token.Id));
     }
 
-    private void CloseItem(WorkItem item, string reason)
-    {
-        if (definition.Nodes.GetValueOrDefault(item.Step) is SubCases asking && asking.EndsItsCases(answered: false))
-            Emit(new AskingEnded(item.Step, Answered: false));
-        if (definition.Nodes.GetValueOrDefault(item.Step) is HumanStep step)
-            foreach (var told in step.Abandon(new Look(this, step, item), reason))
-                Emit(told);
-        EndReminders(item);
-        EndDeadlineOf(item, null, null);
-        Emit(new WorkItemClosed(item.Id, item.Step, reason));
-        CloseSideRoads(item.Id, reason);
-    }
-
-    private void CloseSideRoads(int host, string reason)
+    internal void CloseSideRoads(int host, string reason)
     {
         foreach (var side in State.Tokens.Values.Where(token => token.Host == host))
             Close(side, reason);
@@ -167,20 +156,34 @@ internal sealed partial class Run
         var reason = withdrawn ? "Hồ sơ đã rút." : "Hồ sơ đã kết thúc.";
         foreach (var item in State.WorkItems.Values)
             if (State.WorkItems.ContainsKey(item.Id))
-                CloseItem(item, reason);
-        foreach (var deadline in State.Deadlines.Values.Where(deadline => !Outlives(deadline)))
+                WorkItems.Close(item, reason);
+        foreach (var deadline in State.Deadlines.Values.Where(deadline => !Spans.OutlivesCase(deadline)))
             Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
-        ReleaseSanctions();
+        HeldSanctions.ReleaseSanctions();
         Emit(new CaseFinished(outcome, withdrawn, now));
-        TellOfMissed(outcome);
+        Periods.AlertIfMissed(outcome);
         arrivals.Clear();
     }
 
     /// <summary>Visited steps that the target leads to: they count as not done when the case goes back to it.</summary>
-    private IEnumerable<string> VisitedFrom(string target) =>
+    internal IEnumerable<string> VisitedFrom(string target) =>
         State
             .Visits.Where(visit =>
                 !visit.Value.Lapsed && (visit.Key == target || definition.Map.Leads(target, visit.Key))
             )
             .Select(visit => visit.Key);
+
+    /// <summary>Papers and steps that count no more; who had asked for a supplement in them asks anew, with a new deadline.</summary>
+    internal void Lapse(ImmutableArray<string> codes, ImmutableArray<string> steps, string reason)
+    {
+        if (codes.IsEmpty && steps.IsEmpty)
+            return;
+        Emit(new Lapsed(codes, steps, reason));
+        foreach (
+            var resting in State.Deadlines.Values.Where(deadline =>
+                deadline.AwaitsSupplement && steps.Contains(deadline.Of)
+            )
+        )
+            Deadlines.End(resting, null, null);
+    }
 }

@@ -1,7 +1,4 @@
 using System.Collections.Immutable;
-using Procedures.Definitions;
-using Procedures.Organisations;
-using Procedures.Steps;
 
 namespace Procedures.Running;
 

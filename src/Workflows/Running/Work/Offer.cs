@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Rules;
@@ -132,7 +131,7 @@ public static class OfferWork
         try
         {
             return new Offered(
-                new Run(@case, definition, facts, by, now).Offer(@case.WorkItems[workItem], typed, isLike)
+                new Run(@case, definition, facts, by, now).Offers.Offer(@case.WorkItems[workItem], typed, isLike)
             );
         }
         catch (FactMissing missing)
@@ -157,7 +156,9 @@ public static class OfferWork
         try
         {
             var run = new Run(@case, definition, facts, begun.By, now);
-            return new OfferedExample(run.FillByExample(@case.WorkItems[begun.WorkItem], begun.Data, begun.Outcome));
+            return new OfferedExample(
+                run.Examples.FillByExample(@case.WorkItems[begun.WorkItem], begun.Data, begun.Outcome)
+            );
         }
         catch (FactMissing missing)
         {
@@ -188,7 +189,7 @@ public static class OfferWork
     )
     {
         var run = new Run(@case, definition, facts, by, now);
-        return [.. definition.Interrupts.Where(run.Fits)];
+        return [.. definition.Interrupts.Where(run.Interrupts.Fits)];
     }
 
     /// <summary>Looks at a withdrawal, a move or an event before it is raised. Of a move the fields speak of the cell it goes to.</summary>
@@ -202,7 +203,7 @@ public static class OfferWork
     {
         try
         {
-            return new Run(@case, definition, facts, command.By, now).OfferInterrupt(command);
+            return new Run(@case, definition, facts, command.By, now).Interrupts.Offer(command);
         }
         catch (FactMissing missing)
         {
@@ -221,7 +222,7 @@ public static class OfferWork
     {
         try
         {
-            return new OfferedCompetence(new Run(@case, definition, facts, Actor.Clock, now).CompetenceOfPaper(on));
+            return new OfferedCompetence(new Run(@case, definition, facts, Actor.Clock, now).Competence.OfPaper(on));
         }
         catch (FactMissing missing)
         {

@@ -29,7 +29,7 @@ public static class RowWork
         Actor by,
         Instant now,
         JsonElement? typed = null
-    ) => Try(() => new Run(@case, definition, facts, by, now).OfferRow(@case.WorkItems[workItem], typed));
+    ) => Try(() => new Run(@case, definition, facts, by, now).Offers.OfferRow(@case.WorkItems[workItem], typed));
 
     /// <summary>A row that has the step behind it, with the grade that was decided there.</summary>
     public static OfferResult LookAtDecided(
@@ -39,7 +39,7 @@ public static class RowWork
         string step,
         Actor by,
         Instant now
-    ) => Try(() => new Run(@case, definition, facts, by, now).OfferDecided(definition.Step(step)));
+    ) => Try(() => new Run(@case, definition, facts, by, now).Offers.OfferDecided(definition.Step(step)));
 
     private static OfferResult Try(Func<OfferedLine> look)
     {

@@ -1,11 +1,6 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using System.Text.Json;
-using System.Text.Json.Nodes;
-using Procedures.Definitions;
-using Procedures.Rules;
 using Procedures.Steps;
-using Procedures.Votes.Grades;
 
 namespace Procedures.Running;
 

@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Campaigns;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Rules;
 using Procedures.Running;
 
@@ -102,7 +101,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     internal override void Arrive(Run run, Token token, Returned? returned)
     {
         if (AtOnce)
-            run.LaunchAtOnce(token, this);
+            run.Campaigns.LaunchAtOnce(token, this);
         else
             base.Arrive(run, token, returned);
     }

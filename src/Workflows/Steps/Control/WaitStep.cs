@@ -14,7 +14,7 @@ public sealed record WaitStep(string Id, Text Label, Term Until) : Node(Id, Labe
     public override bool Holds => true;
     public override IEnumerable<Use> Uses => Use.Term("until", Until);
 
-    internal override void Arrive(Run run, Token token, Returned? returned) => run.Await(token, this);
+    internal override void Arrive(Run run, Token token, Returned? returned) => run.Timers.Await(token, this);
 }
 
 internal static class WaitKind

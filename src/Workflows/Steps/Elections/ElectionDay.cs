@@ -3,7 +3,6 @@ using System.Text.Json;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Rules;
-using Procedures.Running;
 using Procedures.Votes;
 
 namespace Procedures.Steps;

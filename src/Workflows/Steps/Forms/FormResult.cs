@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Definitions;
 
 namespace Procedures.Steps;
 

@@ -3,10 +3,8 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Rules;
 using Procedures.Running;
-using Procedures.Votes;
 
 namespace Procedures.Steps;
 

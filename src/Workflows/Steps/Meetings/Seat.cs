@@ -1,5 +1,3 @@
-using Procedures.Organisations;
-
 namespace Procedures.Steps;
 
 /// <summary>A body where it sits: the organisation, and which body of it (<see cref="VotingBody.CellMeeting"/>, <see cref="VotingBody.StandingCommittee"/> …).</summary>

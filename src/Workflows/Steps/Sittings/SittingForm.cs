@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Votes;
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Votes;
 

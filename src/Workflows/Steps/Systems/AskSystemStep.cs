@@ -18,7 +18,8 @@ public sealed record AskSystemStep(string Id, Text Label, Sending Sending) : Hum
 
     public override bool StandsAlone => true;
 
-    internal override void Arrive(Run run, Token token, Returned? returned) => run.AskSystem(token, this, returned);
+    internal override void Arrive(Run run, Token token, Returned? returned) =>
+        run.Systems.AskSystem(token, this, returned);
 }
 
 internal static class AskSystemKind

@@ -9,7 +9,7 @@ public sealed record SendStep(string Id, Text Label, Sending Sending) : Node(Id,
 
     public override IEnumerable<Use> Uses => Sending.Uses;
 
-    internal override void Arrive(Run run, Token token, Returned? returned) => run.Send(token, this);
+    internal override void Arrive(Run run, Token token, Returned? returned) => run.Systems.Send(token, this);
 }
 
 internal static class SendKind

@@ -1,5 +1,3 @@
-using Procedures.Rules;
-
 namespace Procedures.Votes.Grades;
 
 /// <summary>Says a result with its arithmetic.</summary>

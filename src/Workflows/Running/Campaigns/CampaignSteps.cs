@@ -1,0 +1,174 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Campaigns;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Cases that belong to a step of another case: what they say of themselves, and how that step ends.</summary>
+internal sealed class CampaignSteps(Run run) : RunPart(run)
+{
+    /// <summary>After every step a sub-case says how far it is.</summary>
+    internal void NoteProgress()
+    {
+        if (State?.Parent is not { } parent || CampaignOf(parent) is not { } campaign)
+            return;
+        var completed = (
+            Run.Events.LastOrDefault(@event => @event is WorkItemCompleted { Next: null }) as WorkItemCompleted
+        )?.Step;
+        var progress = Measuring.Of(
+            campaign,
+            State,
+            Definition.SecretSteps(),
+            parent.Given is { } given ? new GivenValues(Values(), given) : Values(),
+            completed
+        );
+        if (!progress.Equals(parent.Progress ?? SubCaseProgress.Begun))
+            Emit(new ProgressChanged(progress));
+    }
+
+    /// <summary>The campaign as it was drawn when it opened the case.</summary>
+    internal Campaign? CampaignOf(ParentCase parent) =>
+        Facts.Drawings?.Invoke(parent.Version)?.Nodes.GetValueOrDefault(parent.Step)?.Campaign;
+
+    /// <summary>A step that nobody handles launches as soon as a token comes.</summary>
+    internal void LaunchAtOnce(Token token, SubCases step)
+    {
+        Run.WorkItems.Open(token, step, null);
+        Emit(step.Launched(State, Facts, Values(), Today));
+    }
+
+    /// <summary>The store has counted: the step ends when enough is done or its last day has come. Told late or twice, the state decides.</summary>
+    internal Decision EndCampaign(EndCampaign counted)
+    {
+        if (
+            State.WorkItems.Values.FirstOrDefault(item => item.Step == counted.Step) is not { } item
+            || Definition[item.Step] is not SubCases step
+        )
+            return Accept(Nothing);
+        var look = new Look(Run, step, item);
+        if (step.End(look, counted.Counts) is not { } settled)
+            return Accept(Nothing);
+        if (settled.Outcome == SubCases.Incomplete && step.Extended(look, counted.Counts) is { } moved)
+        {
+            Emit(moved);
+            return Accept(Nothing);
+        }
+        Run.Completion.Write(
+            item,
+            look,
+            settled,
+            new CompleteWorkItem(
+                item.Id,
+                null,
+                settled.Outcome,
+                CaseJson.Empty,
+                ImmutableSortedDictionary<string, DossierTick>.Empty,
+                null,
+                null
+            )
+            {
+                By = By,
+            },
+            CaseJson.Empty,
+            "system"
+        );
+        return Accept(new Answer(settled.Outcome, settled.Words));
+    }
+
+    /// <summary>The answers have been worked on: whoever has not given one is not asked any more.</summary>
+    /// <param name="token">of the step that is done now</param>
+    internal void StopAsking(Token token)
+    {
+        if (
+            token.From is { } before
+            && Definition.Nodes.GetValueOrDefault(before) is SubCases asking
+            && asking.EndsItsCases(answered: true)
+        )
+            Emit(new AskingEnded(before, Answered: true));
+    }
+
+    /// <summary>The case that has asked has gone on: what was answered stands, who has not answered is silent.</summary>
+    internal Decision EndAsking(EndAsking end)
+    {
+        if (end.Discarded)
+        {
+            Emit(new CaseDiscarded("Hồ sơ đã mở hồ sơ này bị hủy."));
+            Run.Finish(CaseEnds.Discarded, withdrawn: true);
+            return Accept(Nothing);
+        }
+        var isBusy = !State.WorkItems.IsEmpty;
+        Emit(new AnswersClosed(Today));
+        if (State.Visits.GetValueOrDefault(AnswerDrawing.Answer) is { } answer && !(end.Withdrawn && isBusy))
+            Run.Finish(answer.Outcome, withdrawn: false);
+        else if (end.Withdrawn)
+            Run.Finish(ScopeChange.OutOfScope, withdrawn: true);
+        else
+            Run.Finish(AnswerDrawing.Silent, withdrawn: false);
+        return Accept(Nothing);
+    }
+
+    /// <summary>The subject is no longer meant by the campaign: its case ends, whoever had work in it.</summary>
+    internal Decision LeaveScope(LeaveScope leave)
+    {
+        RequireReason(leave.Reason);
+        EndOutOfScope(leave.Reason);
+        return Accept(Nothing);
+    }
+
+    internal void EndOutOfScope(string reason)
+    {
+        Emit(new CommentAdded(reason));
+        Run.Finish(ScopeChange.OutOfScope, withdrawn: true);
+    }
+
+    /// <summary>The campaign has another name, or its milestones other days.</summary>
+    internal Decision ChangeCampaign(ChangeCampaign change)
+    {
+        if (
+            State.Parent is not { } parent
+            || parent.Name == change.Name && GivenValues.AreSame(parent.Given, change.Given)
+        )
+            return Accept(Nothing);
+        Emit(new CampaignChanged(change.Name, change.Given, change.Reason));
+        NoteProgress();
+        Run.Deadlines.FollowDays("campaign", change.Reason);
+        return Accept(Nothing);
+    }
+
+    /// <summary>Only days that stand in the campaign's plan can be moved: those of a sub-case are its own.</summary>
+    internal Decision MoveMilestone(MoveMilestone move)
+    {
+        RefuseUnless(
+            State.WorkItems.Values.Any(item =>
+                item.Step == move.Step && item.Assignees.Any(one => one.Person == By.Person)
+            ),
+            Refusal.NotAllowed
+        );
+        RequireReason(move.Reason);
+        var campaign = Definition[move.Step].Campaign;
+        var milestone = campaign?.Milestones.FirstOrDefault(one => one.Id == move.Milestone);
+        if (
+            campaign is null
+            || milestone is null
+            || Facts.Launched(State.Id, move.Step) is not { } launch
+            || launch.PathOf(milestone.Due) is not { } path
+            || Value.From(launch.Given[path]).Day is not { } from
+        )
+            return Decision.Refuse(
+                Refusal.At(
+                    "milestone",
+                    "invalid",
+                    new("Đề nghị chọn một mốc của đợt.", "Choose a milestone of the campaign.")
+                )
+            );
+        if (from == move.To)
+            return Accept(Nothing);
+        var moved = launch with { Given = launch.Given.SetItem(path, JsonSerializer.SerializeToElement(move.To)) };
+        if (Launch.Disorder([.. Launch.Days(campaign, Facts, new GivenValues(Values(), moved.Given))]) is { } wrong)
+            return Decision.Refuse(Refusal.At("to", wrong.Code, wrong.Sentence));
+        Emit(new MilestoneMoved(move.Step, milestone.Id, milestone.Label, from, move.To, move.Reason, moved));
+        return Accept(Nothing);
+    }
+}

@@ -1,0 +1,148 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Campaigns;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>What is asked about other cases: <c>related.&lt;id&gt;.count</c> and its like.</summary>
+internal sealed class RelatedCases(Run run) : RunPart(run)
+{
+    internal Value ValueAt(string path)
+    {
+        if (
+            path.Split('.') is not [var id, .. var asked]
+            || !Campaigns.Related.Answers(asked)
+            || Definition.Related.FirstOrDefault(one => one.Id == id) is not { } related
+        )
+            return Value.Empty;
+        var cases = Facts.Related(FactOf(related)).Where(one => IsMeant(related, one)).ToArray();
+        return asked[0] switch
+        {
+            Campaigns.Related.Count => Value.Of(cases.Length),
+            Campaigns.Related.Open => Value.Of(cases.Count(one => one.IsOpen)),
+            Campaigns.Related.Names => Value.Of([.. cases.Select(one => Value.Of(one.Name))]),
+            Campaigns.Related.Without => Value.Of(Without(related, cases, asked[1])),
+            Campaigns.Related.On => cases.Select(one => DoneOn(one, asked[1])).ToArray() is { Length: > 0 } days
+            && days.All(day => day is not null)
+                ? Value.Of(days.Max())
+                : Value.Empty,
+            Campaigns.Related.Said => cases
+                .Select(one => SaidIn(one, asked[1], string.Join('.', asked[2..])))
+                .LastOrDefault(value => !value.IsEmpty)
+                ?? Value.Empty,
+            _ => Value.Of(cases.Max(one => DayOf(one, asked[1]).Due)),
+        };
+    }
+
+    internal RelatedFact FactOf(Related related) =>
+        related.Of == Campaigns.Related.Subject
+            ? new(
+                State.Id,
+                null,
+                null,
+                State.Subject.Person,
+                State.Organisation,
+                related.Procedure,
+                related.When is not null
+            )
+            : new(
+                State.Id,
+                State.Parent?.Case,
+                Run.Routing.PlaceOf(related.Of) is { } place ? Facts.Organisations.PathAt(place, Today) : null,
+                null,
+                null,
+                related.Procedure,
+                related.When is not null
+            );
+
+    internal bool IsMeant(Related related, RelatedCase one)
+    {
+        // who has no case yet is meant by the campaign alone
+        if (
+            one.Case is null
+            && CampaignOf(one) is { } campaign
+            && campaign.Opens.ElementAtOrDefault(ScopeKey.Of(one.Row).Opens)?.Procedure != related.Procedure
+        )
+            return false;
+        return related.When is not { } when
+            || one.Case is { } other
+                && Facts.Drawings?.Invoke(other.DefinitionVersion) is { } drawing
+                && ReadsNoSecret(drawing, when)
+                && when.Holds(new Run(other, drawing, Facts, By, Now).Values());
+    }
+
+    /// <summary>What only the circle of the other case may know decides nothing here.</summary>
+    private static bool ReadsNoSecret(Definition drawing, Condition when) =>
+        drawing.SecretSteps() is var secret
+        && !when.References.Any(reference => secret.Contains(reference.Name.Split('.')[0]));
+
+    /// <summary>What another case has behind it; null: it has not, or only a circle may know.</summary>
+    private Visit? Behind(RelatedCase one, string step) =>
+        one.Case is { } other
+        && other.Visits.GetValueOrDefault(step) is { Lapsed: false } visit
+        && other.WorkItems.Values.All(item => item.Step != step)
+        && Facts.Drawings?.Invoke(other.DefinitionVersion)?.SecretSteps().Contains(step) != true
+            ? visit
+            : null;
+
+    private DateOnly? DoneOn(RelatedCase one, string step) => EnteredOn(one, step) ?? Behind(one, step)?.EventDate;
+
+    /// <summary>The day of a meeting whose counts only wait for their second person: what follows on the same sheet does not wait with them.</summary>
+    private DateOnly? EnteredOn(RelatedCase one, string step) =>
+        one.Case is { } other
+        && other.WorkItems.Values.FirstOrDefault(item => item.Step == step && item.Pending is not null)
+            is { Pending: { } entered }
+        && Facts.Drawings?.Invoke(other.DefinitionVersion) is { } drawing
+        && !drawing.SecretSteps().Contains(step)
+        && drawing.Nodes.GetValueOrDefault(step) is HumanStep { EventDate: { } day }
+            ? Value.At(JsonElement.Parse(entered.Data), day).Day
+            : null;
+
+    /// <summary>How many have not come to a milestone. In a cell, which rates everybody at one table, whose counts are entered has.</summary>
+    private int Without(Related related, RelatedCase[] cases, string milestone)
+    {
+        HashSet<long> left =
+        [
+            .. cases.Where(one => one.State != "ended" && DayOf(one, milestone).Reached is null).Select(one => one.Row),
+        ];
+        if (
+            left.Count == 0
+            || related.Of == Campaigns.Related.Subject
+            || Run.Routing.PlaceOf(related.Of) is not { } place
+            || !OrganisationTypes.IsCell(Facts.Organisations.TypeAt(place, Today))
+        )
+            return left.Count;
+        return Facts
+            .Related(FactOf(related) with { WithStates = true })
+            .Count(one =>
+                left.Contains(one.Row)
+                && !(CampaignOf(one)?.Milestones.FirstOrDefault(drawn => drawn.Id == milestone)?.Reached ?? []).Any(
+                    step => EnteredOn(one, step.Split('.')[0]) is not null
+                )
+            );
+    }
+
+    private Value SaidIn(RelatedCase one, string step, string path)
+    {
+        if (Behind(one, step) is not { } visit)
+            return Value.Empty;
+        var drawing = Facts.Drawings?.Invoke(one.Case!.DefinitionVersion);
+        return visit.ValueAt(path, drawing?.Nodes.GetValueOrDefault(step));
+    }
+
+    private Campaign? CampaignOf(RelatedCase one) =>
+        one is { Version: { } version, Step: { } step }
+            ? Facts.Drawings?.Invoke(version)?.Nodes.GetValueOrDefault(step)?.Campaign
+            : null;
+
+    internal MilestoneDay DayOf(RelatedCase one, string milestone) =>
+        CampaignOf(one)
+            ?.Milestones.Select((drawn, at) => (drawn.Id, At: at))
+            .FirstOrDefault(drawn => drawn.Id == milestone)
+            is { Id: not null } found
+            ? one.Milestones.ElementAtOrDefault(found.At)
+            : default;
+}

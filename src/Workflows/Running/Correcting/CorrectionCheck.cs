@@ -1,0 +1,259 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Checks;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>
+/// Finds what a correction changes. The step reads the corrected form as on the day it was sent. Then everything
+/// that the case has looked at since is asked again, with the old form and with the new one.
+/// </summary>
+internal sealed class CorrectionCheck(Run run) : RunPart(run)
+{
+    private static readonly Refusal ChangesOutcome = new(
+        "correction-decides",
+        "Sửa như vậy làm thay đổi kết quả hoặc việc đã làm theo bước này. Đề nghị cán bộ cấp trên mở lại hồ sơ từ bước này.",
+        "This would change the outcome, or what has followed from the step. Ask the officer above to reopen the case from this step."
+    );
+
+    /// <summary>Parts of a step's drawing that only fill or arrange its form and its mails.</summary>
+    private static readonly string[] DecidingNothing = ["fields", "reminders", "together"];
+
+    internal (StepCorrected Correction, ImmutableArray<RegisterEffect> Effects) Examine(
+        SentForm sent,
+        JsonElement typed,
+        string reason
+    )
+    {
+        var (entry, done) = (sent.Entry, sent.Done);
+        var before = Facts.StateBefore(entry.Number);
+        var (wasRead, _, errorsBefore) = AsWhenSent(before, entry).CorrectionCheck.ReadAgain(done, sent.Data);
+        var (isRead, settled, errors) = AsWhenSent(before, entry).CorrectionCheck.ReadAgain(done, typed);
+
+        // what merely reads differently today, such as a computed field, stays as it was sent
+        var changedIds = FormFields.Differing(wasRead, isRead);
+        // an untouched field may fail its check today because of what the case has done since, such as awarding the badge
+        RefuseOn(
+            errors.Without(path =>
+                settled is not null && errorsBefore.Has(path) && !changedIds.Contains(path.Split('.', '[')[0])
+            )
+        );
+        RefuseUnless(changedIds.Length > 0, new("nothing-changed", "Chưa có gì thay đổi.", "Nothing was changed."));
+        var data = FormFields.Of([
+            .. sent.Data.EnumerateObject().Where(field => !changedIds.Contains(field.Name)),
+            .. isRead.EnumerateObject().Where(field => changedIds.Contains(field.Name)),
+        ]);
+        var asked = new Look(Run, Definition.Step(done.Step), before.WorkItems[done.WorkItem]).Step;
+        RefuseUnless(
+            settled is { Next: null }
+                && settled.Outcome == done.Outcome
+                && !changedIds.Contains(asked.EventDate)
+                && !changedIds.Intersect(asked.Uncorrectable).Any(),
+            ChangesOutcome
+        );
+
+        var correction = new StepCorrected(done.Step, entry.Number, sent.Data, data, reason)
+        {
+            Record = settled!.Record,
+            Words = settled.Vote is null ? settled.Words : null,
+            Vote = settled.Vote,
+        };
+        var wrong = AsWhenSent(State, entry);
+        var right = AsWhenSent(correction.ApplyTo(State), entry);
+        RefuseUnless(
+            LookedAtSince(sent)
+                .All(mention => wrong.CorrectionCheck.AnswerTo(mention) == right.CorrectionCheck.AnswerTo(mention)),
+            ChangesOutcome
+        );
+        return (
+            correction,
+            RecordsFollowing(wrong.CorrectionCheck.EffectsOf(done.Step), right.CorrectionCheck.EffectsOf(done.Step))
+        );
+    }
+
+    /// <summary>A run of its own, which only answers questions.</summary>
+    private Run AsWhenSent(CaseState state, CaseEntry entry) =>
+        new(
+            state,
+            Definition,
+            Facts,
+            new Actor(entry.Person, entry.PersonName, entry.Role, entry.Organisation),
+            entry.At
+        );
+
+    private (JsonElement Data, Settled? Settled, Errors Errors) ReadAgain(WorkItemCompleted done, JsonElement typed)
+    {
+        var step = Definition.Step(done.Step);
+        var outcome = step.Outcome(done.Outcome)!;
+        var look = new Look(Run, step, State.WorkItems[done.WorkItem])
+        {
+            Typed = typed,
+            Chosen = outcome.Computed ? null : outcome,
+        };
+        look = look with { Typed = step.Fill(look) };
+        var asked = look.Step with { Fields = step.Sheet(look), Foresees = null };
+        var again = new CompleteWorkItem(
+            done.WorkItem,
+            null,
+            done.Outcome,
+            Run.Scores.Graded(asked, look.Typed),
+            ImmutableSortedDictionary<string, DossierTick>.Empty,
+            done.Comment,
+            null
+        )
+        {
+            By = By,
+        };
+        var data = Run.FormChecks.ReadForm(asked, look.Chosen, again, step.DayOfEvent(look), out var errors);
+        if (!errors.IsEmpty || step.Settle(look with { Typed = data }, data, errors) is not { } settled)
+            return (data, null, errors);
+        (data, settled) = Run.Scores.Measured(asked, data, settled);
+        if (settled.Outcome == done.Outcome)
+            Run.FormChecks.Check(asked, outcome, again, data, errors, ends: false);
+        return (data, settled, errors);
+    }
+
+    /// <summary>Every question of the drawing that the case has answered with this form, or after it.</summary>
+    private IEnumerable<Mention> LookedAtSince(SentForm sent)
+    {
+        var step = sent.Done.Step;
+        // a refusal must not tell whether the case has passed a need-to-know step, so there every node counts
+        var hasSecrets = Definition.Nodes.Values.OfType<HumanStep>().Any(drawn => drawn.Class.IsNeedToKnow());
+        var passed = hasSecrets
+            ? Definition.Nodes.Keys
+            : Run.EventsSince(sent.Entry.Number).Select(NodeOf).Append(step).OfType<string>().Distinct();
+        var ofNodes = passed
+            .Select(Definition.Nodes.GetValueOrDefault)
+            .OfType<Node>()
+            .Where(node => node is not (NoticeStep or ISendingStep))
+            .SelectMany(Mentions.Of)
+            .Where(mention =>
+                HasCarriedRows(mention)
+                || !DecidingNothing.Any(part => mention.Path.StartsWith(part, StringComparison.Ordinal))
+            )
+            // the step's own checks have passed, and its own effects are compared one by one
+            .Where(mention =>
+                mention.Node != step
+                || mention.Path.StartsWith($"outcomes[{sent.Done.Outcome}]", StringComparison.Ordinal)
+            );
+        return ofNodes.Concat(Mentions.OfSpans(Definition));
+
+        static string? NodeOf(CaseEvent @event) =>
+            @event switch
+            {
+                TokenPlaced placed => placed.Token.Node,
+                RouteTaken taken => taken.Node,
+                RegisterChanged changed => changed.Step,
+                _ => null,
+            };
+    }
+
+    /// <summary>A finished step has copied these rows, so a correction would not reach what follows from them.</summary>
+    private bool HasCarriedRows(Mention mention) =>
+        mention.Node is { } node
+        && State.Visits.ContainsKey(node)
+        && Definition.Nodes[node] is HumanStep step
+        && step.Fields.Any(field =>
+            CarriedRows.KeyOf(field) is not null && mention.Path == $"fields[{field.Id}].prefill"
+        );
+
+    /// <summary>What a question comes to, as a text that can be compared.</summary>
+    private string AnswerTo(Mention mention)
+    {
+        var values =
+            mention.Node is { } node
+            && Definition.Nodes[node] is HumanStep step
+            && State.Visits.TryGetValue(node, out var visit)
+                ? Values(step, visit.Data, visit.Outcome)
+                : Values();
+        try
+        {
+            // a branch asks about all rows at once, and only its answer counts
+            var isOfBranch = mention.Node is { } asker && Definition.Nodes[asker] is FlowDecision or FlowSwitch;
+            if (
+                mention.Asks is { } condition
+                && (isOfBranch || mention.References.All(reference => reference.Rows.IsEmpty))
+            )
+                return condition.Holds(values).ToString();
+            var paths = mention
+                .References.Where(reference => !reference.IsRule)
+                .SelectMany(reference => reference.Rows.Take(1).Append(reference.Name));
+            return string.Join(' ', paths.Select(path => values.At(path).ToJson()?.ToJsonString()));
+        }
+        catch (RuleFaultException fault)
+        {
+            return fault.Sentence.En;
+        }
+    }
+
+    /// <summary>What a finished step asks of the register, each effect by its JSON.</summary>
+    private Dictionary<string, RegisterEffect> EffectsOf(string id)
+    {
+        var (step, visit) = (Definition.Step(id), State.Visits[id]);
+        var values = Values(step, visit.Data, visit.Outcome);
+        return step
+            .Effects.Where(effect => effect.On is null || effect.On == visit.Outcome)
+            .SelectMany(effect => RegisterEffects.Rows(effect, values, id))
+            .Where(row => row.Effect.When?.Holds(row.Values) != false)
+            .Select(row => Run.Effects.Read(row.Effect, row.Values))
+            .OfType<RegisterEffect>()
+            .Select(effect => KeyValuePair.Create(JsonSerializer.Serialize(effect, CaseJson.Options), effect))
+            .DistinctBy(effect => effect.Key)
+            .ToDictionary();
+    }
+
+    /// <summary>Annuls the records that the wrong form has caused, and adds those of the right one. Any other change decides something.</summary>
+    private ImmutableArray<RegisterEffect> RecordsFollowing(
+        Dictionary<string, RegisterEffect> wrong,
+        Dictionary<string, RegisterEffect> right
+    )
+    {
+        var gone = wrong.ExceptBy(right.Keys, effect => effect.Key).Select(effect => effect.Value).ToArray();
+        var added = right.ExceptBy(wrong.Keys, effect => effect.Key).Select(effect => effect.Value).ToArray();
+        RefuseUnless(
+            gone.Concat(added).All(effect => effect is Recorded { Replaces: false, Which: null }),
+            ChangesOutcome
+        );
+
+        var effects = ImmutableArray.CreateBuilder<RegisterEffect>();
+        foreach (
+            var effect in gone.Cast<RecordEffect>()
+                .Select(AnnulmentOf)
+                .OfType<RecordEffect>()
+                .Concat(added.Cast<RecordEffect>())
+        )
+        {
+            var resolved = Run.Effects.Resolved(effect);
+            if (Run.PendingRegister.Note(resolved) is { } refused)
+                throw new RefusedException(new Refusal("register-refuses", refused.Vi, refused.En));
+            effects.Add(resolved);
+        }
+        return effects.ToImmutable();
+    }
+
+    /// <summary>Null: the record counts no more anyway.</summary>
+    private RecordChanged? AnnulmentOf(RecordEffect drawn)
+    {
+        var effect = Run.Effects.Resolved(drawn);
+        var row = Run
+            .PendingRegister.Records(
+                effect.Row.Kind,
+                effect.Organisation is null ? effect.Of : null,
+                effect.Organisation
+            )
+            .LastOrDefault(record =>
+                record.From == effect.Row.From && JsonElement.DeepEquals(record.Data, effect.Row.Data)
+            );
+        return row is null
+            ? null
+            : new(row.Kind, Which: row.Id, State: RegisterRecord.Annulled)
+            {
+                Of = effect.Of,
+                Organisation = effect.Organisation,
+            };
+    }
+}

@@ -1,0 +1,166 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Papers;
+
+namespace Procedures.Running;
+
+/// <summary>Corrections of what was sent: who asks, who agrees, and what is written.</summary>
+internal sealed class Corrections(Run run) : RunPart(run)
+{
+    private static readonly Answer Corrected = new("corrected", null),
+        Proposed = new("proposed", null);
+
+    private CorrectionRights Rights =>
+        new(State, Facts.History(), Definition, Facts.Organisations, By.Person ?? default, Today);
+
+    internal Decision Correct(CorrectStep correct)
+    {
+        var rights = Rights;
+        if (rights.RefusalToCorrect(correct.Step) is { } refusal)
+            return Decision.Refuse(refusal);
+        RequireReason(correct.Reason);
+        var sent = rights.SentAt(correct.Step)!;
+        var (correction, effects) = Run.CorrectionCheck.Examine(
+            sent,
+            FormFields.Over(sent.Data, correct.Data),
+            correct.Reason!.Trim()
+        );
+
+        var isAuthorInTime = rights.IsAuthor(sent) && Today <= LastDayOfAuthor(sent);
+        var concernsOthers = !effects.IsEmpty || Definition.Step(correct.Step).IsConfirmed;
+        var concerned = PeopleOf(effects);
+        var decidesAlone = rights.IsOfficerAbove(correct.Step) && !concerned.Contains(By.Person!.Value);
+        return decidesAlone || (isAuthorInTime && !concernsOthers)
+            ? Write(correction, effects)
+            : Propose(correction, effects, rights.OfficersAbove(correct.Step, concerned));
+    }
+
+    internal Decision AnswerCorrection(AnswerCorrection answer)
+    {
+        var rights = Rights;
+        RefuseUnless(rights.IsOfficerAbove(answer.Step), Refusal.NotAllowed);
+        var (asked, proposal) = rights.Waiting.FirstOrDefault(waiting =>
+            waiting.Proposal.Correction.Step == answer.Step
+        );
+        RefuseUnless(proposal is not null, Refusal.AlreadyDone);
+        var label = Definition.Nodes.GetValueOrDefault(answer.Step)?.Label ?? new Text(answer.Step);
+        ImmutableArray<Recipient> proposer = [new(asked.Person!.Value, asked.PersonName, "author")];
+        if (!answer.Agrees)
+        {
+            RequireReason(answer.Reason);
+            var reason = answer.Reason!.Trim();
+            Emit(new CorrectionDeclined(answer.Step, reason));
+            Emit(
+                new NoticeSent(
+                    answer.Step,
+                    proposer,
+                    new($"Đính chính “{label.Vi}” không được đồng ý", $"The correction of “{label.En}” was declined"),
+                    new(reason)
+                )
+            );
+            return Accept(Nothing);
+        }
+
+        var wanted = proposal!.Correction;
+        var sent = rights.RefusalToCorrect(answer.Step) is null ? rights.SentAt(answer.Step) : null;
+        RefuseUnless(
+            sent?.Entry.Number == wanted.Entry && JsonElement.DeepEquals(sent.Data, wanted.Before),
+            new(
+                "correction-outdated",
+                "Bước này đã thay đổi sau khi có đề nghị. Đề nghị từ chối để người gửi xem lại.",
+                "The step has changed since the proposal. Decline it, so that its author looks again."
+            )
+        );
+        var (correction, effects) = Run.CorrectionCheck.Examine(sent!, wanted.Data, wanted.Reason);
+        RefuseUnless(!PeopleOf(effects).Contains(By.Person!.Value), Refusal.PersonConcerned);
+        Emit(
+            new NoticeSent(
+                answer.Step,
+                proposer,
+                new($"Đính chính “{label.Vi}” đã được đồng ý", $"The correction of “{label.En}” was agreed to"),
+                new("Nội dung đã được sửa. Lịch sử giữ bản cũ.", "It is corrected. The history keeps the old version.")
+            )
+        );
+        return Write(correction with { ProposedBy = asked.PersonName }, effects);
+    }
+
+    internal Decision CorrectPaper(CorrectPaper correct)
+    {
+        var paper = State.Papers.LastOrDefault(issued =>
+            issued.Code == correct.Code && issued.Number == correct.Number
+        );
+        RefuseUnless(paper is not null && Rights.MayCorrect(paper), Refusal.NotAllowed);
+        var errors = new Errors([]);
+        if (TrimOrNull(correct.Wrong) is null)
+            errors.Add("wrong", new("Đề nghị chép lại chỗ đã ghi sai.", "Copy the words that are wrong."));
+        if (TrimOrNull(correct.Right) is null || TrimOrNull(correct.Right) == TrimOrNull(correct.Wrong))
+            errors.Add("right", new("Đề nghị ghi nội dung đúng.", "Give the right words."));
+        if (TrimOrNull(correct.Reason) is null)
+            errors.Add("reason", Refusal.ReasonMissing.Sentence);
+        RefuseOn(errors);
+
+        var series = Run.EventsSince(1).OfType<PaperIssued>().Last(issued => issued.Paper == paper).Series;
+        var book = Facts.BookOn(paper!.Issuer, series, Today);
+        var number = PaperNumbers.Written(Facts.NextPaperNumber(book), series);
+        Emit(
+            new PaperIssued(paper with { Number = number, Date = Today }, series, Today.Year)
+            {
+                Term = book.IsOfTerm ? book.Begins : 0,
+                Amends = new(paper.Number, correct.Wrong!.Trim(), correct.Right!.Trim(), correct.Reason!.Trim()),
+            }
+        );
+        return Accept(Nothing);
+    }
+
+    private static HashSet<PersonId> PeopleOf(ImmutableArray<RegisterEffect> effects) =>
+        [.. effects.Select(effect => effect.Of).OfType<PersonId>()];
+
+    private DateOnly LastDayOfAuthor(SentForm sent)
+    {
+        var time = Facts.Rules.At(CorrectionRights.AuthorRule, Today, Facts.Province).Duration.Duration;
+        return DeadlineArithmetic.Due(sent.Entry.At.Day, time, Calendar);
+    }
+
+    private Accepted Write(StepCorrected correction, ImmutableArray<RegisterEffect> effects)
+    {
+        Emit(correction);
+        Run.Names.NameCase(Definition.Step(correction.Step));
+        if (!effects.IsEmpty)
+            Emit(new RegisterChanged(correction.Step, effects));
+        return Accept(Corrected);
+    }
+
+    /// <summary>Nobody outside the circle of a need-to-know step is asked: he would learn of it.</summary>
+    private Accepted Propose(
+        StepCorrected correction,
+        ImmutableArray<RegisterEffect> effects,
+        ImmutableArray<Recipient> officers
+    )
+    {
+        var step = Definition.Step(correction.Step);
+        RefuseUnless(
+            !officers.IsEmpty && !State.Class.IsNeedToKnow() && !step.Class.IsNeedToKnow(),
+            new(
+                Refusal.NotAllowed.Code,
+                "Việc đính chính này do cán bộ cấp trên thực hiện. Đề nghị trao đổi trực tiếp.",
+                "An officer above has to make this correction. Speak with that officer."
+            )
+        );
+        Emit(new CorrectionProposed(correction, effects, officers));
+        Emit(
+            new NoticeSent(
+                step.Id,
+                officers,
+                new($"Đề nghị đính chính “{step.Label.Vi}”", $"A correction of “{step.Label.En}” is proposed"),
+                new(
+                    $"{By.Name} đề nghị đính chính. Đồng chí mở hồ sơ để xem và trả lời.",
+                    $"{By.Name} proposes a correction. Open the case to answer."
+                )
+            )
+        );
+        return Accept(Proposed);
+    }
+}

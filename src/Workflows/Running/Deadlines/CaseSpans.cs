@@ -1,0 +1,60 @@
+using Procedures.Definitions;
+
+namespace Procedures.Running;
+
+/// <summary>Deadlines that run across several steps.</summary>
+internal sealed class CaseSpans(Run run) : RunPart(run)
+{
+    /// <summary>A span that nothing ends but its own day goes on after the case is closed (the time to complain).</summary>
+    internal bool OutlivesCase(Deadline deadline) =>
+        deadline.IsSpan && Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of) is { Until.IsEmpty: true };
+
+    internal void StartAt(string step, IValues values)
+    {
+        foreach (var span in Definition.Spans.Where(span => span.StartsAt == step))
+            Start(span, values);
+    }
+
+    internal void Start(Span span, IValues values)
+    {
+        var fixedDay = span.Due?.Of(values).Day;
+        if ((fixedDay ?? span.From?.Of(values).Day) is not { } start)
+            return;
+        var running = State.Deadlines.Values.FirstOrDefault(one => one.IsSpan && one.Of == span.Id);
+        var deadline = new Deadline
+        {
+            Id = running?.Id ?? Run.NextId(),
+            Of = span.Id,
+            IsSpan = true,
+            Statutory = span.Statutory,
+            Rule = span.Rule,
+            Ladder = span.Ladder,
+            Start = start,
+            Due = start,
+            Explanation = new($"Ngày {start:dd/MM/yyyy}", $"On {start:dd/MM/yyyy}"),
+        };
+        if (fixedDay is null)
+            deadline = Run.Counting.Count(
+                deadline with
+                {
+                    Length = Run.Counting.RuleOn(span.Rule!, start).Duration.Duration,
+                }
+            );
+        deadline = deadline with { OriginalDue = deadline.Due };
+        // a span that is only watched names a day of the person's life, such as the end of probation
+        if (!span.ComesByItself)
+            deadline = Run.Counting.CaughtUp(deadline);
+        Emit(new DeadlineChanged(Run.Counting.Afresh(deadline), running is null ? "started" : "restarted", null));
+    }
+
+    internal void EndAt(string step, DateOnly on, string? reason, string? outcome = null)
+    {
+        foreach (
+            var span in Definition.Spans.Where(span =>
+                span.Until.Contains(step) || span.Until.Contains($"{step}.{outcome}")
+            )
+        )
+            if (State.Deadlines.Values.FirstOrDefault(one => one.IsSpan && one.Of == span.Id) is { } deadline)
+                Run.Deadlines.End(deadline, on, reason);
+    }
+}

@@ -1,0 +1,211 @@
+using System.Collections.Immutable;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>What happens when the day of a timer comes. The state decides whether anything is left to do.</summary>
+internal sealed class CaseTimers(Run run) : RunPart(run)
+{
+    internal Decision PassTime(TimePassed passed)
+    {
+        if (!State.Deadlines.TryGetValue(passed.Deadline, out var deadline) || deadline.RestingWith is not null)
+            return Accept(Nothing);
+        if (State.IsClosed && !Run.Spans.OutlivesCase(deadline))
+            return Accept(Nothing);
+        if (State.Status == CaseStatus.Suspended && !deadline.ComesInRest)
+            return Accept(Nothing);
+        if (deadline.Reminder is not null)
+            Run.Reminders.SendReminder(deadline);
+        else if (deadline.IsWait)
+            PassWait(deadline);
+        else
+        {
+            Remind(deadline);
+            Pass(State.Deadlines[passed.Deadline]);
+            FollowRungs(deadline);
+        }
+        if (!State.IsClosed)
+            Run.Settle();
+        return Accept(Nothing);
+    }
+
+    /// <summary>A day off may have moved a reminder without moving the due day. The timer then found nothing to do, and is set again.</summary>
+    private void FollowRungs(Deadline deadline)
+    {
+        var scheduled = Run.Counting.Schedule(deadline);
+        if (Run.Events.Count > 0 || scheduled.Next == deadline.Next)
+            return;
+        Emit(new DeadlineChanged(scheduled, "kept", null));
+        Run.TakingBack.KeepTakeBack();
+    }
+
+    /// <summary>Ends a deadline that needs a value which cannot be computed, and parks its token for an administrator.</summary>
+    internal Decision GiveUp(TimePassed passed, EndlessValue fault)
+    {
+        var deadline = State.Deadlines[passed.Deadline];
+        var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
+        var own = deadline.Token ?? item?.Token;
+        // a span belongs to the whole case: any token shows its trouble
+        var token = State.Tokens.Values.FirstOrDefault(token => own is null || token.Id == own);
+        Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
+        if (token is not null && !State.IsClosed)
+            Run.Park(token, fault.Sentence.Vi);
+        return Accept(Nothing);
+    }
+
+    internal void PassWait(Deadline wait)
+    {
+        if (Now < Instant.StartOf(wait.Due))
+            return;
+        Emit(new DeadlineEnded(wait.Id, wait.Of, Today, 0, null));
+        Run.Spans.EndAt(wait.Of, Today, null);
+        Run.Spans.StartAt(wait.Of, Values());
+        var token = State.Tokens[wait.Token!.Value];
+        Run.Leave(token, WaitStep.Due, token.From);
+    }
+
+    /// <summary>Sends the latest rung whose moment has come; older ones count as sent: nobody gets two mails about one deadline at once.</summary>
+    private void Remind(Deadline deadline)
+    {
+        var due = Run
+            .Counting.Rungs(deadline)
+            .Where(rung =>
+                !deadline.Sent.Contains(rung.Index) && Now >= Instant.StartOf(rung.On) + DeadlineCounting.Morning
+            )
+            .ToArray();
+        if (due.Length == 0)
+            return;
+        var (index, on, rung) = due[^1];
+        var sent = Run.Counting.Schedule(deadline with { Sent = deadline.Sent.Union(Enumerable.Range(0, index + 1)) });
+        Emit(
+            new Reminded(
+                deadline.Id,
+                deadline.Of,
+                index,
+                on,
+                deadline.Due,
+                Calendar.WorkingDaysBetween(Today, deadline.Due),
+                Recipients(deadline, rung),
+                sent.Next
+            )
+        );
+    }
+
+    /// <summary>The day after the due day: lateness is noted and the side road opens, once.</summary>
+    private void Pass(Deadline deadline)
+    {
+        if (deadline.Passed || Now < Instant.StartOf(deadline.Due.AddDays(1)))
+            return;
+        if (
+            deadline.IsSpan
+            && Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of) is { ComesByItself: true } drawn
+        )
+        {
+            if (drawn.Until.IsEmpty)
+                Emit(new DeadlineEnded(deadline.Id, deadline.Of, deadline.Due, 0, null));
+            else
+                Emit(new DeadlineChanged(Run.Counting.Schedule(deadline with { Passed = true }), "reached", null));
+            return;
+        }
+        if (deadline.WorkItem is { } asking && Definition.Nodes.GetValueOrDefault(deadline.Of) is AskSystemStep step)
+        {
+            Run.Systems.EndWithoutAnswer(State.WorkItems[asking], step);
+            return;
+        }
+        Emit(new DeadlineChanged(Run.Counting.Schedule(deadline with { Passed = true }), "passed", null));
+        if (deadline.WorkItem is not { } item || !State.WorkItems.TryGetValue(item, out var host))
+            return;
+        foreach (var line in Definition.Map.From(host.Step, HumanStep.Overdue))
+            Run.Place(line.To, State.Tokens[host.Token].Scope, host.Step, host.Step, host.Id);
+    }
+
+    private ImmutableArray<Recipient> Recipients(Deadline deadline, LadderRung rung)
+    {
+        var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
+        var span = deadline.IsSpan ? Definition.Spans.FirstOrDefault(one => one.Id == deadline.Of) : null;
+        var handlers =
+            item is not null
+                ? item.Assignees.Where(one => item.ClaimedBy is null || one.Person == item.ClaimedBy).ToImmutableArray()
+            : span is not null
+                ?
+                [
+                    .. span
+                        .Who.SelectMany(who => Look.Try(() => Run.Routing.Assignees(who, null).ToArray(), out _) ?? [])
+                        .DistinctBy(one => one.Person),
+                ]
+            : [];
+        // where the rules cannot name somebody, the others are reminded all the same
+        var found = rung.To.SelectMany(to => Look.Try(() => RecipientsNamed(to, handlers).ToArray(), out _) ?? []);
+        return [.. found.DistinctBy(one => one.Person)];
+    }
+
+    private IEnumerable<Recipient> RecipientsNamed(string to, ImmutableArray<Assignee> handlers)
+    {
+        var people = to switch
+        {
+            "handler" => handlers,
+            "head" => handlers.Select(handler => handler.Organisation).Distinct().SelectMany(place => Heads(place)),
+            _ when to.Split('@') is [var role, var of] => Run.Routing.PlaceOf(
+                of,
+                handlers.FirstOrDefault()?.Organisation
+            )
+                is { } place
+                ? Run.Routing.Holders(role, place)
+                : [],
+            _ => Run.Routing.CasePerson(CasePersonPath(to)) ?? [],
+        };
+        return people.Select(person => new Recipient(person.Person, person.Name, to));
+    }
+
+    private ImmutableArray<Assignee> Heads(OrganisationId place) =>
+        Run.Routing.Holders(
+            OrganisationTypes.IsCell(Facts.Organisations.TypeAt(place, Today))
+                ? Roles.CellSecretary
+                : Roles.CommitteeSecretary,
+            place
+        );
+
+    private string CasePersonPath(string person) =>
+        Definition.Terms.ContainsKey(person)
+            ? $"terms.{person}"
+            : State.Visits.Keys.Select(step => $"{step}.{person}").FirstOrDefault(path => !Values().At(path).IsEmpty)
+                ?? $"subject.{person}";
+
+    internal void Await(Token token, WaitStep wait)
+    {
+        if (wait.Until.Of(Values()).Day is not { } day)
+        {
+            Run.Park(token, $"Bước “{wait.Label.Vi}” chưa tính được ngày chờ.");
+            return;
+        }
+        if (day <= Today)
+        {
+            Run.Spans.EndAt(wait.Id, Today, null);
+            Run.Spans.StartAt(wait.Id, Values());
+            Run.Leave(token, WaitStep.Due, token.From);
+            return;
+        }
+        Emit(
+            new DeadlineChanged(
+                new Deadline
+                {
+                    Id = Run.NextId(),
+                    Of = wait.Id,
+                    IsSpan = false,
+                    IsWait = true,
+                    Token = token.Id,
+                    Start = Today,
+                    Due = day,
+                    OriginalDue = day,
+                    Next = Instant.StartOf(day),
+                    Explanation = new($"Chờ đến ngày {day:dd/MM/yyyy}", $"Waits until {day:dd/MM/yyyy}"),
+                },
+                "started",
+                null
+            )
+        );
+    }
+}

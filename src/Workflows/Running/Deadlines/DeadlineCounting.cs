@@ -1,0 +1,176 @@
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Rules;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Works out the day of a deadline and the moment of its next timer. It writes no event.</summary>
+internal sealed class DeadlineCounting(Run run) : RunPart(run)
+{
+    private const string CatchUpRule = "opening.catch-up";
+
+    /// <summary>
+    /// Gives an internal deadline a new day if it had passed before the case was opened.
+    /// A statutory deadline keeps its day: a program cannot give more time than the law does.
+    /// </summary>
+    internal Deadline CaughtUp(Deadline deadline)
+    {
+        var openedOn = State.OpenedAt.Day;
+        var isOfCalendar = Definition.Start.OpensByItself && State.Parent is null;
+        if (!isOfCalendar || deadline.Statutory || deadline.Due >= openedOn)
+            return deadline;
+        var length = Rule(CatchUpRule, Today).Duration.Duration;
+        var counted = DeadlineArithmetic.Explain(Today, length, Calendar);
+        return deadline with
+        {
+            Start = Today,
+            Due = counted.Due,
+            Length = null,
+            Explanation = new(
+                $"Hạn {deadline.Due:dd/MM/yyyy} đã qua trước khi mở hồ sơ nên được tính lại: {counted.Vi}",
+                $"The day {deadline.Due:dd/MM/yyyy} passed before the case was opened, so it is counted anew: {counted.En}"
+            ),
+        };
+    }
+
+    /// <summary>
+    /// Gives an internal deadline a new day if it has passed when the work arrives: its whole length from today,
+    /// or the next working day in place of a fixed day.
+    /// </summary>
+    internal Deadline InTimeOnArrival(Deadline deadline)
+    {
+        if (deadline.Statutory || deadline.Due >= Today)
+            return deadline;
+
+        var nextWorkingDay = Calendar.AddWorkingDays(Today, 1);
+        var counted = deadline.Length is { } length ? DeadlineArithmetic.Due(Today, length, Calendar) : nextWorkingDay;
+        var due = counted > Today ? counted : nextWorkingDay;
+        return deadline with
+        {
+            Start = Today,
+            Due = due,
+            Length = null,
+            Passed = false,
+            Explanation = new(
+                $"Hạn {deadline.Due:dd/MM/yyyy} đã qua trước khi việc đến nên được tính lại từ {Today:dd/MM/yyyy}",
+                $"The day {deadline.Due:dd/MM/yyyy} passed before the work came, so it is counted anew from {Today:dd/MM/yyyy}"
+            ),
+        };
+    }
+
+    /// <summary>Reminders leave in the morning of their day.</summary>
+    internal static readonly TimeSpan Morning = TimeSpan.FromHours(7.5);
+
+    internal Duration? LengthOf(StepDeadline drawn, DateOnly start, IValues values) =>
+        drawn.Rule is { } rule ? RuleOn(rule, start).Duration.Duration : drawn.LengthFor(values);
+
+    internal static Deadline Until(Deadline deadline, DateOnly due) =>
+        deadline with
+        {
+            Due = due,
+            OriginalDue = due,
+            Passed = false,
+            Explanation = new($"Hạn cố định {due:dd/MM/yyyy}", $"Fixed day {due:dd/MM/yyyy}"),
+        };
+
+    /// <summary>The rule value in force on the day that chooses it: the rule may name a date of the case (the signing), else the start.</summary>
+    internal RuleValue RuleOn(string id, DateOnly start)
+    {
+        var rule = Facts.Rules.At(id, start, Facts.Province);
+        if (rule.Content is not DurationRule { ChosenBy: { } field })
+            return Rule(id, start);
+        return Rule(id, State.LatestDay(field) ?? start);
+    }
+
+    /// <summary>The due day from start, length, extensions and rests, with its explanation.</summary>
+    internal Deadline Count(Deadline deadline)
+    {
+        if (deadline.Length is not { } length)
+            return deadline;
+        var explained = DeadlineArithmetic.Explain(deadline.Start, length, Calendar);
+        var (vi, en) = (explained.Vi, explained.En);
+        if (deadline.ExtendedBy != 0)
+            (vi, en) = (
+                $"{vi}; gia hạn thêm {deadline.ExtendedBy} ngày làm việc",
+                $"{en}; extended by {deadline.ExtendedBy} working days"
+            );
+        if (deadline.RestedFor != 0)
+            (vi, en) = (
+                $"{vi}; không tính {deadline.RestedFor} ngày làm việc tạm dừng",
+                $"{en}; without {deadline.RestedFor} working days of rest"
+            );
+        return Schedule(
+            deadline with
+            {
+                Due = Calendar.AddWorkingDays(explained.Due, deadline.ExtendedBy + deadline.RestedFor),
+                Explanation = new(vi, en),
+            }
+        );
+    }
+
+    /// <summary>Rungs before the day the deadline became known are not sent after the fact.</summary>
+    private Deadline Skip(Deadline deadline) =>
+        deadline with
+        {
+            Sent =
+            [
+                .. Rungs(deadline)
+                    .Where(rung => rung.On < Today || (rung.On == Today && Now > Instant.StartOf(rung.On) + Morning))
+                    .Select(rung => rung.Index),
+            ],
+        };
+
+    /// <summary>With a new due day the ladder starts again.</summary>
+    internal Deadline Afresh(Deadline deadline) => Schedule(Skip(deadline));
+
+    internal IEnumerable<(int Index, DateOnly On, LadderRung Rung)> Rungs(Deadline deadline) =>
+        LadderOf(deadline)?.Reminders(deadline.Due, Calendar).Select((rung, index) => (index, rung.On, rung.Rung))
+        ?? [];
+
+    private Ladder? LadderOf(Deadline deadline) =>
+        deadline.Remind is { } days ? Ladder.Of(days)
+        : deadline.Ladder is { } ladder ? Facts.Rules.At(ladder, deadline.Start, Facts.Province).Ladder
+        : null;
+
+    /// <summary>When there is something to do next: a reminder, the day after the due day; nothing while it rests.</summary>
+    internal Deadline Schedule(Deadline deadline)
+    {
+        if (deadline.RestingWith is not null)
+            return deadline with { Next = null };
+        if (deadline.IsWait)
+            return deadline with { Next = Instant.StartOf(deadline.Due) };
+        var moments = Rungs(deadline)
+            .Where(rung => !deadline.Sent.Contains(rung.Index))
+            .Select(rung => Instant.StartOf(rung.On) + Morning);
+        if (!deadline.Passed)
+            moments = moments.Append(Instant.StartOf(deadline.Due.AddDays(1)));
+        return deadline with { Next = moments.Order().Cast<Instant?>().FirstOrDefault() };
+    }
+
+    internal Deadline Rested(Deadline deadline, DateOnly since) =>
+        deadline with
+        {
+            RestingWith = Calendar.WorkingDaysBetween(since, deadline.Due),
+            Next = null,
+        };
+
+    /// <summary>Goes on with as many working days as were left, or as late as it was. A fixed day stays where it is.</summary>
+    /// <param name="since">when its rest began; null: only what was left is known</param>
+    internal Deadline AfterRest(Deadline deadline, DateOnly? since)
+    {
+        var awake = deadline with { RestingWith = null, AwaitsSupplement = false };
+        if (deadline.Length is null)
+            return Schedule(awake);
+        // what begins only after the rest has lost nothing by it
+        var from =
+            since > deadline.Start ? since
+            : since is null ? null
+            : deadline.Start;
+        var rest = from is { } day
+            ? Math.Max(0, Calendar.WorkingDaysBetween(day, Today))
+            : deadline.RestingWith!.Value - Calendar.WorkingDaysBetween(Today, deadline.Due);
+        var counted = Count(awake with { RestedFor = deadline.RestedFor + rest });
+        return counted.Due == deadline.Due ? counted : Afresh(counted);
+    }
+}

@@ -1,0 +1,215 @@
+using System.Collections.Immutable;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Counts the deadlines of a case again when it moves to another version.</summary>
+internal sealed class DeadlineMigration(Run run) : RunPart(run)
+{
+    /// <summary>A deadline that is drawn as it was stays, with all its rests and extensions; another one is counted from the same start.</summary>
+    internal void CarryDeadlineOver(Deadline own, HumanStep step, string reason)
+    {
+        if (step.Deadline is not { } drawn)
+        {
+            Run.Deadlines.End(own, null, null);
+            return;
+        }
+        var values = Values();
+        if (step.Part(own.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id)?.Part : null)?.Due is { } ofPart)
+            drawn = drawn with { Rule = null, From = null, Due = ofPart };
+        var start = (drawn.When.FirstOrDefault(start => start.When.Holds(values))?.From ?? drawn.From)?.Of(values).Day
+            ?? own.Start;
+        var length = drawn is { Rule: null, Due: null } ? drawn.LengthFor(values) : null;
+        if (drawn is { Rule: null, Due: null } && length is null)
+            Run.Deadlines.End(own, null, null);
+        else
+            Change(
+                own with
+                {
+                    Of = step.Id,
+                    Statutory = drawn.Statutory,
+                    Ladder = drawn.Ladder,
+                    Remind = drawn.Remind,
+                },
+                own,
+                drawn.Rule,
+                drawn.Due?.Of(values).Day,
+                start,
+                reason,
+                length
+            );
+    }
+
+    internal void CarrySpansOver(string reason)
+    {
+        foreach (var running in State.Deadlines.Values.Where(one => one is { IsSpan: true, Reminder: null }))
+        {
+            if (Definition.Spans.FirstOrDefault(span => span.Id == running.Of) is { } drawn)
+                Change(
+                    running with
+                    {
+                        Statutory = drawn.Statutory,
+                        Ladder = drawn.Ladder,
+                    },
+                    running,
+                    drawn.Rule,
+                    drawn.Due?.Of(Values()).Day,
+                    drawn.From?.Of(Values()).Day ?? running.Start,
+                    reason
+                );
+            else
+                Run.Deadlines.End(running, null, null);
+        }
+        // a span that is new in this version runs when it would have begun by now
+        foreach (
+            var span in Definition.Spans.Where(span =>
+                State.Deadlines.Values.All(one => !one.IsSpan || one.Of != span.Id)
+            )
+        )
+            if (
+                span.StartsAt is null
+                    ? span.Until.All(step => !Run.IsDone(step)) && !span.Until.IsEmpty
+                    : State.Visits.TryGetValue(span.StartsAt, out var began)
+                        && !began.Lapsed
+                        && span.Until.All(step =>
+                            !State.Visits.TryGetValue(step, out var ended) || ended.Number < began.Number
+                        )
+            )
+                Run.Spans.Start(span, Values());
+    }
+
+    /// <param name="drawnLength">what the drawing itself says in place of a rule</param>
+    private void Change(
+        Deadline next,
+        Deadline was,
+        string? rule,
+        DateOnly? fixedDay,
+        DateOnly start,
+        string reason,
+        Duration? drawnLength = null
+    )
+    {
+        if (fixedDay is { } day)
+        {
+            // drawn as before: a day that somebody has allowed since stays
+            if (was.Length is not null || was.OriginalDue != day)
+                next = next with
+                {
+                    Rule = null,
+                    Length = null,
+                    Start = start,
+                    Due = day,
+                    OriginalDue = day,
+                    ExtendedBy = 0,
+                    RestedFor = 0,
+                    Explanation = new($"Hạn cố định {day:dd/MM/yyyy}", $"Fixed day {day:dd/MM/yyyy}"),
+                };
+        }
+        else if (drawnLength is not null || rule is not null)
+        {
+            var length = drawnLength ?? Run.Counting.RuleOn(rule!, start).Duration.Duration;
+            var usual = was.Rule is { } before ? Run.Counting.RuleOn(before, was.Start).Duration.Duration : was.Length;
+            next = next with { Rule = rule };
+            if (was.Length == usual)
+                next = Run.Counting.Count(next with { Start = start, Length = length });
+            // Rests used to shorten the length itself: only what the rule gives more or less is added.
+            else if (
+                was.Length is { } own
+                && usual is { Unit: DeadlineUnit.WorkingDays }
+                && length.Unit == DeadlineUnit.WorkingDays
+            )
+                next = Run.Counting.Count(
+                    next with
+                    {
+                        Length = own with { Amount = Math.Max(1, own.Amount + length.Amount - usual.Amount) },
+                    }
+                );
+            if (next.Due != was.Due)
+                next = next with { OriginalDue = next.Due };
+        }
+        if (was.RestingWith is { } left)
+            next = next with { RestingWith = left + Calendar.WorkingDaysBetween(was.Due, next.Due) };
+        if (Same(next, was))
+            return;
+        next = next with { Passed = was.Passed && (next.RestingWith is { } rest ? rest < 0 : next.Due < Today) };
+        Emit(
+            new DeadlineChanged(
+                next.RestingWith is not null ? next
+                    : next.Due == was.Due && RemindsAlike(next, was) ? Run.Counting.Schedule(next)
+                    : Run.Counting.Afresh(next),
+                "migrated",
+                reason
+            )
+        );
+    }
+
+    private static bool Same(Deadline a, Deadline b) =>
+        (a.Of, a.Due, a.Start, a.Length, a.Rule, a.Statutory, a.RestingWith)
+            == (b.Of, b.Due, b.Start, b.Length, b.Rule, b.Statutory, b.RestingWith)
+        && RemindsAlike(a, b);
+
+    private static bool RemindsAlike(Deadline a, Deadline b) =>
+        a.Ladder == b.Ladder
+        && (a.Remind is null) == (b.Remind is null)
+        && (a.Remind ?? []).SequenceEqual(b.Remind ?? []);
+
+    internal static bool IsRunning(Deadline deadline) =>
+        deadline is { Reminder: null, IsWait: false, RestingWith: null };
+
+    /// <summary>One mail to those who handle it: the day changed without anybody having done anything in the case.</summary>
+    /// <param name="readers">the new version was taken back: only these have read of its day</param>
+    internal void NotifyHandlers(Deadline deadline, DateOnly was, ImmutableHashSet<PersonId>? readers = null)
+    {
+        var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
+        var handlers = item is not null
+            ? item.Assignees.Where(one => item.ClaimedBy is null || one.Person == item.ClaimedBy)
+            : Definition
+                .Spans.FirstOrDefault(span => span.Id == deadline.Of)
+                ?.Who.SelectMany(who => Run.Routing.Assignees(who, null))
+                ?? [];
+        var name = Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of)?.Name
+            ?? Definition.Nodes.GetValueOrDefault(deadline.Of)?.Label
+            ?? new Text(deadline.Of);
+        ImmutableArray<Recipient> to =
+        [
+            .. handlers
+                .Where(one => readers?.Contains(one.Person) != false)
+                .DistinctBy(one => one.Person)
+                .Select(one => new Recipient(one.Person, one.Name, "handler")),
+        ];
+        if (to.IsEmpty)
+            return;
+        if (readers is null)
+            Emit(
+                new NoticeSent(
+                    deadline.Of,
+                    to,
+                    new(
+                        $"Hồ sơ {State.Number}: hạn mới {deadline.Due:dd/MM/yyyy}",
+                        $"Case {State.Number}: now due {deadline.Due:dd/MM/yyyy}"
+                    ),
+                    new(
+                        $"Quy trình có phiên bản {Definition.Version}. Hạn của “{name.Vi}” nay là {deadline.Due:dd/MM/yyyy} thay vì {was:dd/MM/yyyy} ({deadline.Explanation.Vi}).",
+                        $"The procedure has version {Definition.Version}. “{name.En}” is now due on {deadline.Due:dd/MM/yyyy} instead of {was:dd/MM/yyyy} ({deadline.Explanation.En})."
+                    )
+                )
+            );
+        else
+            Emit(
+                new NoticeSent(
+                    deadline.Of,
+                    to,
+                    new(
+                        $"Hồ sơ {State.Number}: hạn vẫn là {deadline.Due:dd/MM/yyyy}",
+                        $"Case {State.Number}: still due {deadline.Due:dd/MM/yyyy}"
+                    ),
+                    new(
+                        $"Phiên bản mới của quy trình đã được thu hồi. Hạn của “{name.Vi}” vẫn là {deadline.Due:dd/MM/yyyy}, không phải {was:dd/MM/yyyy}.",
+                        $"The new version of the procedure was taken back. “{name.En}” is still due on {deadline.Due:dd/MM/yyyy}, not on {was:dd/MM/yyyy}."
+                    )
+                )
+            );
+    }
+}

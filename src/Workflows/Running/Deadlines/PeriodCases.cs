@@ -1,0 +1,205 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Cases of a period: opened once, ended by themselves when nothing was entered, opened again by whoever enters it later.</summary>
+internal sealed class PeriodCases(Run run) : RunPart(run)
+{
+    /// <summary>The host looks at the case again after the last day on which it may be entered.</summary>
+    internal void AwaitClosing()
+    {
+        if (State.IsClosed || State.Occasion is not { Closes: { } closes } occasion)
+            return;
+        // whoever opens it late has as many days as everybody had after the period
+        var last =
+            closes >= Today
+                ? closes
+                : Today.AddDays(Math.Max(1, closes.DayNumber - (occasion.Period?.End ?? closes).DayNumber));
+        Emit(
+            new DeadlineChanged(
+                new Deadline
+                {
+                    Id = State.Deadlines.Values.FirstOrDefault(one => one.Reminder == Deadline.Closing)?.Id
+                        ?? Run.NextId(),
+                    Of = Deadline.Closing,
+                    Reminder = Deadline.Closing,
+                    Start = Today,
+                    Due = last,
+                    OriginalDue = last,
+                    Next = Instant.StartOf(last.AddDays(1)),
+                    Explanation = new(
+                        $"Nhập được đến hết ngày {last:dd/MM/yyyy}",
+                        $"May be entered until {last:dd/MM/yyyy}"
+                    ),
+                },
+                "started",
+                null
+            )
+        );
+    }
+
+    internal void ClosePeriod(Deadline closing)
+    {
+        Run.Deadlines.End(closing, null, null);
+        if (HasEntry())
+            return;
+        Run.Finish(
+            !IsStillConcerned() ? PeriodEnds.OutOfScope
+                : State.Visits.Values.Any(visit => !visit.Lapsed && visit.Outcome == Outcome.NoMeeting)
+                    ? Outcome.NoMeeting
+                : PeriodEnds.NoEntry,
+            withdrawn: false
+        );
+    }
+
+    private bool IsStillConcerned() =>
+        new OpeningLook(Definition, Facts, State.Subject, State.Organisation, Now).IsInScope(State.Occasion?.Period);
+
+    /// <summary>Something happened and was entered: a step with a day of its own is done, and the case has gone on from it.</summary>
+    private bool HasEntry()
+    {
+        var steps = Definition.Nodes.Values.OfType<HumanStep>().ToArray();
+        return steps
+            .Where(step => step.EventDate is not null || steps.All(other => other.EventDate is null))
+            .Any(step => Run.IsDone(step.Id) && State.WorkItems.Values.All(item => item.Step != step.Id));
+    }
+
+    /// <summary>The organisation ended before the period did: nobody will enter anything for it.</summary>
+    internal bool EndedWithItsOrganisation() =>
+        State is { Occasion.Period: { } period, Subject.Organisation: { } organisation }
+        && Facts.Organisations.Find(organisation)?.Dissolved < period.End
+        && !HasEntry();
+
+    /// <summary>The day of the first step that has one lies in the period.</summary>
+    internal Text? WrongPeriod(HumanStep step, JsonElement data)
+    {
+        if (step.EventDate is not { } field || Value.At(data, field).Day is not { } on)
+            return null;
+        if (
+            Definition
+                .Nodes.Values.OfType<HumanStep>()
+                .Any(other => other != step && other.EventDate is not null && Run.IsDone(other.Id))
+        )
+            return null;
+        return State.Occasion?.Refuses(step.Field(field)?.Label ?? new("Ngày", "The day"), on);
+    }
+
+    /// <summary>After so many periods without an entry, one mail; the next one tells nobody again. What is entered later takes it back.</summary>
+    internal void AlertIfMissed(string outcome)
+    {
+        if (
+            State.Occasion?.Period is not { } period
+            || outcome is PeriodEnds.OutOfScope or CaseEnds.Discarded
+            || !IsMissed(outcome) && !State.EnteredLater
+        )
+            return;
+        if (Definition.Start.Openings.FirstOrDefault(one => one.AlertAfter is not null) is not { } opening)
+            return;
+        var after = Rule(opening.AlertAfter!, Today).Count;
+        var before = InARow(Earlier());
+        if (!IsMissed(outcome))
+            WithdrawAlert(opening, period, before, after);
+        else if (before + 1 == after)
+            Alert(
+                opening,
+                PeriodNews.Missed,
+                new(
+                    $"{State.Subject.Name}: {after} kỳ liền chưa có “{Definition.Name.Vi}”",
+                    $"{State.Subject.Name}: {after} periods in a row without “{Definition.Name.En}”"
+                ),
+                new(
+                    $"{State.Subject.Name} chưa có thông tin về “{Definition.Name.Vi}” {after} kỳ liền, gần nhất là {period.Name.Vi}. Đề nghị đồng chí trao đổi với đơn vị.",
+                    $"{State.Subject.Name} has no entry of “{Definition.Name.En}” for {after} periods in a row, the last being {period.Name.En}. Please speak with them."
+                )
+            );
+    }
+
+    /// <summary>Whoever was told of these periods hears that they are settled, unless as many others are still without an entry.</summary>
+    /// <param name="before">periods in a row without an entry before this one</param>
+    private void WithdrawAlert(Opening opening, Period period, int before, int after)
+    {
+        var later = InARow(
+            Others(null)
+                .Where(one => string.CompareOrdinal(one.Period, period.Id) > 0)
+                .OrderBy(one => one.Period, StringComparer.Ordinal)
+        );
+        if (before + 1 + later < after || Math.Max(before, later) >= after)
+            return;
+        Alert(
+            opening,
+            PeriodNews.Entered,
+            new(
+                $"{State.Subject.Name}: đã nhập “{Definition.Name.Vi}” {period.Name.Vi}",
+                $"{State.Subject.Name}: “{Definition.Name.En}” of {period.Name.En} is entered now"
+            ),
+            new(
+                $"{State.Subject.Name} đã nhập sau “{Definition.Name.Vi}” {period.Name.Vi}. Thông báo trước về các kỳ liền chưa có thông tin không còn hiệu lực.",
+                $"{State.Subject.Name} has entered “{Definition.Name.En}” of {period.Name.En} later. What you were told of periods in a row without an entry no longer holds."
+            )
+        );
+    }
+
+    private void Alert(Opening opening, string of, Text subject, Text body)
+    {
+        var holders = opening
+            .AlertTo.SelectMany(who => Run.Routing.Assignees(who, null))
+            .ToLookup(one => one.How == Holder.OnBehalf);
+        // who would act for a post that nobody holds is told only when nobody else is
+        ImmutableArray<Recipient> to =
+        [
+            .. (holders.Contains(false) ? holders[false] : holders[true])
+                .DistinctBy(one => one.Person)
+                .Select(one => new Recipient(one.Person, one.Name, one.Role)),
+        ];
+        if (!to.IsEmpty)
+            Emit(new NoticeSent(of, to, subject, body));
+    }
+
+    private static bool IsMissed(string? outcome) => outcome is PeriodEnds.NoEntry or PeriodEnds.NotHeld;
+
+    private static int InARow(IEnumerable<EarlierCase> cases) =>
+        cases.Where(one => one.Outcome != PeriodEnds.OutOfScope).TakeWhile(one => IsMissed(one.Outcome)).Count();
+
+    /// <summary>The subject's cases of this procedure before this one, the latest first.</summary>
+    internal ImmutableArray<EarlierCase> Earlier() => Others(State.Occasion?.Period?.Id);
+
+    /// <param name="before">only those of periods before this one</param>
+    internal ImmutableArray<EarlierCase> Others(string? before) =>
+        Facts.EarlierCases(
+            new(
+                State.Procedure,
+                State.Subject.Person,
+                State.Subject.Person is null ? Facts.Organisations.PathAt(State.Organisation, Today) : null,
+                State.Id,
+                before
+            )
+        );
+
+    internal Decision Reopen()
+    {
+        RefuseUnless(
+            State.Missed is not null,
+            State.IsClosed
+                ? Refusal.CaseClosed
+                : new Refusal(
+                    "not-closed",
+                    "Hồ sơ này đang mở, đồng chí nhập bình thường.",
+                    "This case is open; enter it as usual."
+                )
+        );
+        Emit(new CaseReopened(Facts.StateBefore(State.Missed!.Value)));
+        RefuseUnless(
+            Run.Rights.IsHandler()
+                || State.WorkItems.Values.Any(item => Run.Rights.IsOnBehalf(Definition.Step(item.Step))),
+            Refusal.NotAllowed
+        );
+        Run.Deadlines.RecountRunning("Nhập sau");
+        Run.Deadlines.SkipMissedReminders();
+        AwaitClosing();
+        return Run.Rerouting.RerouteWork(new RerouteWork("Nhập sau") { By = By });
+    }
+}

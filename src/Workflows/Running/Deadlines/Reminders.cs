@@ -1,0 +1,156 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Mails that come on a day without being about a deadline: a letter nobody has answered, a suspended case to look at again.</summary>
+internal sealed class Reminders(Run run) : RunPart(run)
+{
+    /// <summary>One mail to come for each drawn row, the rule's time after the row's date; not for what is past already.</summary>
+    internal void RememberRows(int item, HumanStep step)
+    {
+        foreach (var reminder in step.Reminders)
+        {
+            var number = 0;
+            foreach (var row in Values().At(reminder.Rows).Items.OfType<ObjectValue>())
+            {
+                number++;
+                if (Value.At(row.Json, reminder.From).Day is not { } from)
+                    continue;
+                var day = Calendar.LastWorkingDayOnOrBefore(
+                    DeadlineArithmetic.Due(from, Rule(reminder.Rule, from).Duration.Duration, Calendar)
+                );
+                if (day > Today)
+                    Remember(
+                        day,
+                        string.Create(CultureInfo.InvariantCulture, $"{reminder.Id}:{number}"),
+                        State.WorkItems[item]
+                    );
+            }
+        }
+    }
+
+    internal void Remember(DateOnly day, string what, WorkItem? item) =>
+        Emit(
+            new DeadlineChanged(
+                new Deadline
+                {
+                    Id = Run.NextId(),
+                    Of = item?.Step ?? what,
+                    IsSpan = false,
+                    WorkItem = item?.Id,
+                    Token = item?.Token,
+                    Reminder = what,
+                    Start = Today,
+                    Due = day,
+                    OriginalDue = day,
+                    Next = Instant.StartOf(day) + DeadlineCounting.Morning,
+                    Explanation = new($"Nhắc ngày {day:dd/MM/yyyy}", $"A mail on {day:dd/MM/yyyy}"),
+                },
+                "started",
+                null
+            )
+        );
+
+    internal void SendReminder(Deadline mail)
+    {
+        if (Now < mail.Next)
+            return;
+        if (mail.Reminder == Deadline.ByItself)
+        {
+            Run.Deadlines.End(mail, null, null);
+            if (mail.WorkItem is { } untouched && State.WorkItems.TryGetValue(untouched, out var waiting))
+                Run.AutomaticCompletion.DoByItself(waiting);
+            return;
+        }
+        if (mail.Reminder == WrittenRound.Closing)
+        {
+            Run.WrittenRounds.CloseRound(mail);
+            return;
+        }
+        if (mail.Reminder == Deadline.Closing)
+        {
+            Run.Periods.ClosePeriod(mail);
+            return;
+        }
+        if (mail.Reminder == Deadline.Lapse)
+            Run.HeldSanctions.HoldSanctions(mail.Due);
+        else if (mail.Reminder == Deadline.Review)
+            RemindOfReview(mail);
+        else if (mail.WorkItem is { } id && State.WorkItems.TryGetValue(id, out var item))
+            RemindOfRow(mail, item);
+        Run.Deadlines.End(mail, null, null);
+    }
+
+    private void RemindOfReview(Deadline mail)
+    {
+        var handlers = State
+            .WorkItems.Values.Where(item => item.Id == mail.WorkItem)
+            .SelectMany(item => item.Assignees)
+            .DistinctBy(one => one.Person);
+        Emit(
+            new NoticeSent(
+                mail.Of,
+                [.. handlers.Select(one => new Recipient(one.Person, one.Name, "handler"))],
+                new($"Xem lại hồ sơ tạm dừng {State.Number}", $"Look again at the suspended case {State.Number}"),
+                new(
+                    $"Hồ sơ {State.Number} tạm dừng, hẹn xem lại ngày {mail.Due:dd/MM/yyyy}.",
+                    $"The case {State.Number} is suspended and was to be looked at again on {mail.Due:dd/MM/yyyy}."
+                )
+            )
+        );
+    }
+
+    private void RemindOfRow(Deadline mail, WorkItem item)
+    {
+        var step = Definition.Step(item.Step);
+        var parts = mail.Reminder!.Split(':');
+        if (
+            step.Reminders.FirstOrDefault(one => one.Id == parts[0]) is not { } drawn
+            || IsAnswered(drawn, parts[1], item.Id)
+        )
+            return;
+        var values = Values();
+        var rows = values.At(drawn.Rows).Items;
+        var row = int.Parse(parts[1], CultureInfo.InvariantCulture) - 1;
+        if (row < rows.Length && rows[row] is ObjectValue found)
+            values = values.InRow(found);
+        ImmutableArray<Recipient> to =
+        [
+            .. drawn
+                .To.SelectMany(who => Run.Routing.Assignees(who, null))
+                .DistinctBy(one => one.Person)
+                .Select(one => new Recipient(one.Person, one.Name, one.Role)),
+        ];
+        Emit(
+            new NoticeSent(
+                item.Step,
+                to,
+                Merge.Fill(drawn.Subject ?? step.Label, values),
+                Merge.Fill(drawn.Body ?? step.Label, values)
+            )
+        );
+    }
+
+    private bool IsAnswered(RowReminder drawn, string row, int item) =>
+        Facts.Draft(item) is { } draft
+        && Value
+            .At(draft, drawn.Answers)
+            .Items.OfType<ObjectValue>()
+            .Any(answer =>
+                Value.At(answer.Json, drawn.Key).Print() == row && !Value.At(answer.Json, drawn.Answered).IsEmpty
+            );
+
+    internal void EndReminders(WorkItem item)
+    {
+        foreach (
+            var mail in State.Deadlines.Values.Where(deadline =>
+                deadline.Reminder is not null && deadline.WorkItem == item.Id
+            )
+        )
+            Run.Deadlines.End(mail, null, null);
+    }
+}

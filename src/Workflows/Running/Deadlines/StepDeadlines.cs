@@ -1,0 +1,361 @@
+using System.Collections.Immutable;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Starts, keeps, extends, recounts and ends the deadlines of a case.</summary>
+internal sealed class StepDeadlines(Run run) : RunPart(run)
+{
+    internal void StartFor(int item, HumanStep step)
+    {
+        if (step.Deadline is not { } drawn)
+            return;
+        if (step.Part(State.WorkItems[item].Part)?.Due is { } ofPart)
+            drawn = drawn with { Rule = null, From = null, Due = ofPart };
+        if (
+            State.Deadlines.Values.FirstOrDefault(one =>
+                one.Of == step.Id
+                && !one.IsSpan
+                && one.Reminder is null
+                && one.WorkItem is null
+                && !one.AwaitsSupplement
+                && one.Token == State.WorkItems[item].Token
+            ) is
+            { } own
+        )
+        {
+            var moved = MovedDay(own, step);
+            Emit(
+                new DeadlineChanged(
+                    (moved is { } day ? Run.Counting.Afresh(DeadlineCounting.Until(own, day)) : own) with
+                    {
+                        WorkItem = item,
+                    },
+                    moved is null ? "kept" : "restarted",
+                    null
+                )
+            );
+            Attach(item, own.Id);
+            return;
+        }
+        if (State.Deadlines.Values.FirstOrDefault(one => one.Of == step.Id && one.AwaitsSupplement) is { } resting)
+        {
+            var back = Run.Counting.AfterRest(resting, State.Visits.GetValueOrDefault(step.Id)?.At.Day) with
+            {
+                WorkItem = item,
+                Token = State.WorkItems[item].Token,
+            };
+            Emit(new DeadlineChanged(back, "resumed", null));
+            Attach(item, back.Id);
+            return;
+        }
+        var values = Values();
+        var from = drawn.When.FirstOrDefault(start => start.When.Holds(values))?.From ?? drawn.From;
+        var start = from?.Of(values).Day ?? State.WorkItems[item].OpenedOn;
+        var deadline = new Deadline
+        {
+            Id = Run.NextId(),
+            Of = step.Id,
+            IsSpan = false,
+            WorkItem = item,
+            Token = State.WorkItems[item].Token,
+            Statutory = drawn.Statutory,
+            Rule = drawn.Rule,
+            Ladder = drawn.Ladder,
+            Remind = drawn.Remind,
+            Start = start,
+            Due = start,
+            OriginalDue = start,
+            Explanation = new(""),
+        };
+        if (drawn.Due is { } fixedDay)
+        {
+            if (fixedDay.Of(values).Day is not { } due)
+                return;
+            deadline = DeadlineCounting.Until(deadline, due);
+        }
+        else
+        {
+            if (Run.Counting.LengthOf(drawn, start, values) is not { } length)
+                return;
+            deadline = Run.Counting.Count(deadline with { Length = length });
+            deadline = deadline with { OriginalDue = deadline.Due };
+        }
+        Emit(
+            new DeadlineChanged(
+                Run.Counting.Afresh(Run.Counting.InTimeOnArrival(Run.Counting.CaughtUp(deadline))),
+                "started",
+                null
+            )
+        );
+        Attach(item, deadline.Id);
+    }
+
+    /// <summary>The fixed day of a step that went back to itself, where what was entered has moved it. Null: it stays, with what was extended.</summary>
+    private DateOnly? MovedDay(Deadline own, HumanStep step) =>
+        step.Deadline?.Due is { } fixedDay
+        && State.Parts?.ContainsKey(step.Id) != true
+        && State.Visits.GetValueOrDefault(step.Id) is { } visit
+        && step.Outcome(visit.Outcome) is { ReturnsToItself: false }
+        && fixedDay.Of(Values()).Day is { } day
+        && day != own.OriginalDue
+            ? day
+            : null;
+
+    private void Attach(int item, int deadline) => Emit(new DeadlineAttached(item, deadline));
+
+    internal void EndFor(WorkItem item, DateOnly? on, string? reason)
+    {
+        if (item.Deadline is { } id && State.Deadlines.TryGetValue(id, out var deadline))
+            End(deadline, on, reason);
+    }
+
+    internal void End(Deadline deadline, DateOnly? on, string? reason) =>
+        Emit(
+            new DeadlineEnded(
+                deadline.Id,
+                deadline.Of,
+                on,
+                on is { } day && IsLate(deadline, day)
+                    ? Math.Max(1, Calendar.WorkingDaysBetween(deadline.Due, day))
+                    : 0,
+                reason
+            )
+        );
+
+    /// <summary>The step goes back to itself: its deadline, with what was sent and extended, goes on for the next work item.</summary>
+    internal void KeepFor(WorkItem item)
+    {
+        if (item.Deadline is { } id && State.Deadlines.TryGetValue(id, out var deadline))
+            Emit(new DeadlineChanged(deadline with { WorkItem = null }, "kept", null));
+    }
+
+    internal static bool IsLate(Deadline deadline, DateOnly on) => on > deadline.Due;
+
+    /// <summary>What the law gives begins anew when the papers are complete, unless it had run out before anything was asked for.</summary>
+    internal void RestForSupplement(WorkItem item, DateOnly on)
+    {
+        if (item.Deadline is not { } id || !State.Deadlines.TryGetValue(id, out var deadline))
+            return;
+        if (deadline is { Statutory: true, Length: not null } && !IsLate(deadline, on))
+            End(deadline, null, null);
+        else
+            Emit(
+                new DeadlineChanged(
+                    Run.Counting.Rested(deadline, Today) with
+                    {
+                        AwaitsSupplement = true,
+                        WorkItem = null,
+                    },
+                    "rested",
+                    null
+                )
+            );
+    }
+
+    internal Decision Extend(ExtendDeadline extend)
+    {
+        RefuseUnless(
+            State.Deadlines.TryGetValue(extend.Deadline, out var deadline),
+            new Refusal("no-such-deadline", "Thời hạn này không còn.", "There is no such deadline any more.")
+        );
+        var span = Definition.Spans.FirstOrDefault(one => one.Id == deadline!.Of);
+        RefuseUnless(
+            span?.Extension is not null,
+            new Refusal("not-extendable", "Thời hạn này không được gia hạn.", "This deadline may not be extended.")
+        );
+        RefuseUnless(
+            By.Person is { } person
+                && span!
+                    .ExtendedBy.SelectMany(who => Run.Routing.Assignees(who, null))
+                    .Any(one => one.Person == person),
+            Refusal.NotAllowed
+        );
+        RequireReason(extend.Reason);
+        var rule = Rule(span!.Extension!, deadline!.Start).Extension;
+        RefuseUnless(
+            deadline.Extensions < rule.Times,
+            new Refusal(
+                "extended-already",
+                $"Thời hạn này chỉ được gia hạn {rule.Times} lần.",
+                $"This deadline may be extended {rule.Times} time(s) only."
+            )
+        );
+        RefuseUnless(
+            extend.WorkingDays > 0 && extend.WorkingDays <= rule.AtMost.Amount,
+            Refusal.At(
+                "workingDays",
+                "too-long",
+                new(
+                    $"Chỉ được gia hạn từ 1 đến {rule.AtMost.Amount} ngày làm việc.",
+                    $"It may be extended by 1 to {rule.AtMost.Amount} working days."
+                )
+            )
+        );
+        RefuseUnless(
+            Today <= deadline.Due,
+            new Refusal(
+                "expired",
+                $"Đã quá hạn {deadline.Due:dd/MM/yyyy}: chỉ gia hạn khi thời hạn còn.",
+                $"The deadline of {deadline.Due:dd/MM/yyyy} has passed; extend before it does."
+            )
+        );
+        Emit(
+            new DeadlineChanged(
+                Run.Counting.Afresh(
+                    Run.Counting.Count(
+                        deadline with
+                        {
+                            ExtendedBy = deadline.ExtendedBy + extend.WorkingDays,
+                            Extensions = deadline.Extensions + 1,
+                            Passed = false,
+                        }
+                    )
+                ),
+                "extended",
+                extend.Reason
+            )
+        );
+        return Accept(Nothing);
+    }
+
+    /// <summary>The calendar or a rule changed: every running deadline is counted again; those that move leave a line in the case.</summary>
+    internal Decision Recount(RecountDeadlines recount)
+    {
+        RecountRunning(recount.Reason);
+        Run.TakingBack.KeepTakeBack();
+        return Accept(Nothing);
+    }
+
+    internal void RecountRunning(string reason)
+    {
+        foreach (
+            var deadline in State.Deadlines.Values.Where(one =>
+                one.RestingWith is null && one.Length is not null && (!State.IsClosed || Run.Spans.OutlivesCase(one))
+            )
+        )
+        {
+            var length =
+                deadline.Rule is { } rule && Facts.Rules.TryAt(rule, deadline.Start, out _, Facts.Province)
+                    ? Run.Counting.RuleOn(rule, deadline.Start).Duration.Duration
+                    : deadline.Length!;
+            // no calendar moves months and years
+            if (length == deadline.Length && length.Unit != DeadlineUnit.WorkingDays)
+                continue;
+            var counted = Run.Counting.Count(deadline with { Length = length });
+            if (counted.Due != deadline.Due)
+                Emit(
+                    new DeadlineChanged(
+                        Run.Counting.Afresh(counted with { Passed = counted.Due < Today && deadline.Passed }),
+                        "recounted",
+                        reason
+                    )
+                );
+            // a new length and new days off may give the same day, but the explanation names the length
+            else if (length != deadline.Length)
+                Emit(new DeadlineChanged(counted, "kept", null));
+        }
+    }
+
+    /// <param name="head">with what the paths begin that have changed: an event's id, or "campaign"</param>
+    internal void FollowDays(string head, string reason)
+    {
+        foreach (
+            var deadline in State.Deadlines.Values.Where(one =>
+                one is { Reminder: null, RestingWith: null, Length: null }
+            )
+        )
+            if (
+                DrawnDay(deadline) is { } drawn
+                && LooksAt(drawn, head)
+                && drawn.Of(Values()).Day is { } day
+                && day != deadline.Due
+            )
+                Emit(
+                    new DeadlineChanged(
+                        deadline.IsWait
+                            ? Run.Counting.Schedule(deadline with { Due = day })
+                            : Run.Counting.Afresh(
+                                DeadlineCounting.Until(deadline, day) with
+                                {
+                                    OriginalDue = deadline.OriginalDue,
+                                }
+                            ),
+                        "extended",
+                        reason
+                    )
+                );
+    }
+
+    private Term? DrawnDay(Deadline deadline) =>
+        deadline.IsSpan
+            ? Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of)?.Due
+            : Definition.Nodes.GetValueOrDefault(deadline.Of) switch
+            {
+                HumanStep step => step.Deadline?.Due,
+                WaitStep wait => wait.Until,
+                _ => null,
+            };
+
+    /// <summary>Whether the term, or a term that it stands on, reads a path with this head.</summary>
+    private bool LooksAt(Term term, string head)
+    {
+        var seen = new HashSet<string>();
+        var open = new Stack<Term>([term]);
+        while (open.TryPop(out var next))
+        {
+            if (
+                next.References.Any(reference =>
+                    !reference.IsRule && reference.Name.StartsWith($"{head}.", StringComparison.Ordinal)
+                )
+            )
+                return true;
+            foreach (var name in Definition.TermsNamedBy(next).Where(seen.Add))
+                open.Push(Definition.Terms[name]);
+        }
+        return false;
+    }
+
+    /// <summary>Work that somebody else has reopened arrives anew.</summary>
+    internal void GiveReopenedWorkTime(string reason)
+    {
+        foreach (
+            var deadline in State.Deadlines.Values.Where(own =>
+                own is { WorkItem: not null, Reminder: null, RestingWith: null }
+            )
+        )
+        {
+            if (Run.Counting.InTimeOnArrival(deadline) is var inTime && inTime.Due != deadline.Due)
+                Emit(new DeadlineChanged(Run.Counting.Afresh(inTime), "restarted", reason));
+        }
+    }
+
+    /// <summary>What fell due while the case was closed is not reminded of now.</summary>
+    internal void SkipMissedReminders()
+    {
+        // a restored deadline keeps the later timer of its sent reminders, so its day may have gone by without a timer
+        var missed = State.Deadlines.Values.Where(deadline =>
+            deadline is { Reminder: null, IsWait: false, RestingWith: null }
+            && (deadline.Next < Now || !deadline.Passed && deadline.Due < Today)
+        );
+        foreach (var deadline in missed)
+        {
+            var passed = deadline with { Passed = deadline.Passed || deadline.Due < Today };
+            Emit(new DeadlineChanged(Run.Counting.Afresh(passed), "kept", null));
+        }
+    }
+
+    internal Deadline? LateDeadline(WorkItem item, HumanStep step)
+    {
+        var own = item.Deadline is { } id ? State.Deadlines.GetValueOrDefault(id) : null;
+        var spans = Definition
+            .Spans.Where(span => span.Until.Contains(step.Id) && !span.Watch)
+            .Select(span => State.Deadlines.Values.FirstOrDefault(one => one.IsSpan && one.Of == span.Id));
+        return spans
+            .Prepend(own)
+            .OfType<Deadline>()
+            .FirstOrDefault(one => one.Statutory && one.RestingWith is null && Today > one.Due);
+    }
+}

@@ -1,0 +1,79 @@
+using System.Collections.Immutable;
+using Procedures.Definitions;
+
+namespace Procedures.Running;
+
+/// <summary>Notes which papers of the dossier have come and are checked.</summary>
+internal sealed class DossierTicks(Run run) : RunPart(run)
+{
+    /// <summary>What is wrong with the lines themselves, whatever the step asks for.</summary>
+    internal void CheckLines(ImmutableSortedDictionary<string, DossierTick> lines, Errors errors)
+    {
+        foreach (var (code, tick) in lines)
+        {
+            if (Definition.DossierLine(code) is null)
+                errors.Add(
+                    $"dossier.{code}",
+                    new($"Hồ sơ này không có mục “{code}”.", $"This case has no line “{code}”.")
+                );
+            if (tick.PaperDate > Today)
+                errors.Add(
+                    $"dossier.{code}",
+                    new(
+                        $"{code}: ngày của giấy {tick.PaperDate:dd/MM/yyyy} ở sau hôm nay ({Today:dd/MM/yyyy}).",
+                        $"{code}: the paper's date {tick.PaperDate:dd/MM/yyyy} is after today ({Today:dd/MM/yyyy})."
+                    )
+                );
+        }
+    }
+
+    internal Decision Tick(TickDossier tick)
+    {
+        RefuseUnless(
+            Definition.DossierLine(tick.Code) is not null,
+            Refusal.At(
+                $"dossier.{tick.Code}",
+                "unknown-line",
+                new($"Hồ sơ này không có mục “{tick.Code}”.", $"This case has no line “{tick.Code}”.")
+            )
+        );
+        RefuseUnless(
+            tick.Tick.PaperDate is not { } date || date <= Today,
+            Refusal.At(
+                "paperDate",
+                "invalid",
+                new(
+                    $"Ngày của giấy {tick.Tick.PaperDate:dd/MM/yyyy} ở sau hôm nay ({Today:dd/MM/yyyy}).",
+                    $"The paper's date {tick.Tick.PaperDate:dd/MM/yyyy} is after today ({Today:dd/MM/yyyy})."
+                )
+            )
+        );
+        TickLine(tick.Code, tick.Tick);
+        return Accept(Nothing);
+    }
+
+    internal Decision Tick(TickPapers papers)
+    {
+        var errors = new Errors([]);
+        CheckLines(papers.Lines, errors);
+        RefuseOn(errors);
+        foreach (var (code, tick) in papers.Lines)
+            TickLine(code, tick);
+        return Accept(Nothing);
+    }
+
+    internal void TickLine(string code, DossierTick tick)
+    {
+        var known = State.Dossier.GetValueOrDefault(code);
+        var line = new DossierState(
+            tick.State,
+            tick.PaperDate,
+            tick.ValidUntil,
+            TrimOrNull(tick.KeptAt),
+            tick.State == DossierState.Checked ? By.Person : null,
+            tick.Scan ?? known?.Scan
+        );
+        if (known != line)
+            Emit(new DossierTicked(code, line));
+    }
+}

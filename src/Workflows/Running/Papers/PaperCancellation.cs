@@ -1,0 +1,68 @@
+using Procedures.Definitions;
+
+namespace Procedures.Running;
+
+/// <summary>A numbered paper that has not left the office is cancelled: its number stays taken, and the step that issued it is due again.</summary>
+internal sealed class PaperCancellation(Run run) : RunPart(run)
+{
+    private static readonly Refusal PaperIsOut = new(
+        "paper-is-out",
+        "Văn bản đã đi hoặc đã có việc làm theo nên không hủy được. Đề nghị ban hành văn bản mới để bãi bỏ.",
+        "The paper has gone out, or something was done by it. Issue a new one that revokes it."
+    );
+
+    private static readonly Refusal PaperOfMany = new(
+        "paper-of-many",
+        "Văn bản này ban hành cùng văn bản khác trong một bước. Đề nghị trả lại bước đó trong hồ sơ.",
+        "This paper was issued together with others. Return that step in the case."
+    );
+
+    internal Decision CancelPaper(CancelPaper cancel)
+    {
+        RequireReason(cancel.Reason);
+        var paper = State.Papers.LastOrDefault(one => one.Code == cancel.Code && one.Number == cancel.Number);
+        RefuseUnless(paper is { Lapsed: false }, Refusal.AlreadyDone);
+        RefuseUnless(
+            !State.IsClosed
+                && State.Visits.TryGetValue(paper!.Step, out var issued)
+                && !issued.Lapsed
+                && State.Visits.Values.All(visit => visit.Number <= issued.Number)
+                && Facts.StaysInside(issued.Number),
+            PaperIsOut
+        );
+        var step = Definition.Step(paper!.Step);
+        RefuseUnless(
+            step.Issues is { List: false } && State.Papers.Count(one => one.Code == paper.Code && !one.Lapsed) == 1,
+            PaperOfMany
+        );
+        RefuseUnless(
+            State.Tokens.Values.Where(token => token.From == step.Id && token.Host is null).ToArray() is [_],
+            PaperIsOut
+        );
+        var here = State.Tokens.Values.Single(token => token.From == step.Id && token.Host is null);
+        foreach (var item in State.WorkItems.Values.Where(item => item.Token == here.Id))
+            Run.WorkItems.Close(item, cancel.Reason);
+        foreach (var deadline in State.Deadlines.Values.Where(one => one.Token == here.Id))
+            Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
+        var from = State.Visits[step.Id].From;
+        Run.Lapse([paper.Code], [step.Id], $"Hủy số {paper.Number}: {cancel.Reason.Trim()}");
+        Run.GoBack(State.Tokens[here.Id], step.Id, from, new Returned(step.Id, By.Name, cancel.Reason.Trim(), Now));
+        Run.Settle();
+        return Accept(Nothing);
+    }
+
+    /// <summary>Whether what happened in an entry can be seen in the case alone: no register, no other case and nobody outside has heard of it.</summary>
+    internal static bool StaysInside(CaseEntry entry) =>
+        !entry.Events.Any(@event =>
+            @event
+                is RegisterChanged
+                    or NoticeSent
+                    or DataSent
+                    or MeetingCalled
+                    or OtherOpened
+                    or CampaignLaunched
+                    or PapersHandedOver
+                    or CaseMoved
+                    or CaseFinished
+        );
+}

@@ -1,0 +1,41 @@
+namespace Procedures.Running;
+
+/// <summary>Adds scans to a line of the dossier, and takes them off.</summary>
+internal sealed class ScanFiles(Run run) : RunPart(run)
+{
+    /// <summary>More pages than that are one file of a scanner.</summary>
+    private const int MostScans = 30;
+
+    internal Decision Add(AddScans scans)
+    {
+        RefuseUnless(
+            scans.Files is { IsDefaultOrEmpty: false, Length: <= MostScans } files
+                && files.Distinct().Count() == files.Length
+                && files.All(Facts.FileExists),
+            Refusal.At(
+                "files",
+                "invalid",
+                new(
+                    $"Đề nghị chọn ảnh hoặc bản quét, nhiều nhất {MostScans} tệp một lần.",
+                    $"Choose photos or scans, {MostScans} files at a time at most."
+                )
+            )
+        );
+        Emit(new PaperScanned(scans.Line, scans.Files));
+        return Accept(Nothing);
+    }
+
+    internal Decision TakeOff(TakeOffScan scan)
+    {
+        RefuseUnless(
+            !string.IsNullOrWhiteSpace(scan.Reason),
+            Refusal.At("reason", "invalid", new("Đề nghị ghi rõ lý do bỏ ảnh này.", "Say why it is taken off."))
+        );
+        RefuseUnless(
+            Facts.FileExists(scan.File),
+            Refusal.At("file", "invalid", new("Không có ảnh này.", "There is no such photo."))
+        );
+        Emit(new ScanTakenOff(scan.Line, scan.File, scan.Reason.Trim()));
+        return Accept(Nothing);
+    }
+}

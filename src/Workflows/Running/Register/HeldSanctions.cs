@@ -1,0 +1,95 @@
+using System.Collections.Immutable;
+using Procedures.Organisations;
+
+namespace Procedures.Running;
+
+/// <summary>
+/// A sanction lapses by itself, but not while a case that only its circle knows is open about the person: on its last day it is held, and who handles the case is asked. Nobody else
+/// sees a difference.
+/// </summary>
+internal sealed class HeldSanctions(Run run) : RunPart(run)
+{
+    private IEnumerable<RegisterRecord> SanctionsOfSubject =>
+        Concerned is { } person ? Run.PendingRegister.Records(RecordKinds.Sanction, person, null) : [];
+
+    /// <summary>When the case is opened: it will be looked at on the last day of each.</summary>
+    internal void WatchSanctions()
+    {
+        if (!Run.Circle.IsReview)
+            return;
+        foreach (
+            var last in SanctionsOfSubject
+                .Where(one => one.State is null && Sanctions.IsInForce(one, Today))
+                .Select(one => one.To)
+                .OfType<DateOnly>()
+                .Distinct()
+                .Order()
+        )
+            Run.Reminders.Remember(last, Deadline.Lapse, null);
+    }
+
+    internal void HoldSanctions(DateOnly last)
+    {
+        RegisterRecord[] ending = [.. SanctionsOfSubject.Where(one => one.State is null && one.To == last)];
+        if (ending.Length == 0)
+            return;
+        Renote(ending, RegisterRecord.UnderReview);
+        var names = string.Join(
+            ", ",
+            ending.Select(one => Sanctions.NameOf(Sanctions.GradeOf(one)).Vi.ToLowerInvariant())
+        );
+        var english = string.Join(
+            ", ",
+            ending.Select(one => Sanctions.NameOf(Sanctions.GradeOf(one)).En.ToLowerInvariant())
+        );
+        ImmutableArray<Assignee> handlers = [.. State.WorkItems.Values.SelectMany(item => item.Assignees)];
+        if (handlers.IsEmpty)
+            handlers = [.. Definition.Start.Who.SelectMany(who => Run.Routing.Assignees(who, null))];
+        Emit(
+            new NoticeSent(
+                Deadline.Lapse,
+                [
+                    .. handlers
+                        .DistinctBy(one => one.Person)
+                        .Select(one => new Recipient(one.Person, one.Name, "handler")),
+                ],
+                new(
+                    $"Kỷ luật trước của {State.Subject.Name} hết thời hạn",
+                    $"An earlier sanction of {State.Subject.Name} comes to its end"
+                ),
+                new(
+                    $"Ngày {last:dd/MM/yyyy} là ngày cuối của kỷ luật trước ({names}). Hồ sơ này còn mở nên kỷ luật đó vẫn còn hiệu lực đến khi hồ sơ kết thúc. Nếu không có vi phạm mới, đồng chí ghi “Kỷ luật trước hết hiệu lực”.",
+                    $"{last:dd/MM/yyyy} is the last day of an earlier sanction ({english}). As this case is open it stays in force until the case ends. Where there is no new violation, record that it has lapsed."
+                )
+            )
+        );
+    }
+
+    /// <summary>What was held only for this case ends with it.</summary>
+    internal void ReleaseSanctions()
+    {
+        if (!Run.Circle.IsReview || Concerned is not { } person)
+            return;
+        RegisterRecord[] held =
+        [
+            .. SanctionsOfSubject.Where(one => one.State == RegisterRecord.UnderReview && one.To < Today),
+        ];
+        if (held.Length > 0 && !Facts.IsUnderReview(new(person, State.Id)))
+            Renote(held, null);
+    }
+
+    private void Renote(IEnumerable<RegisterRecord> rows, string? state)
+    {
+        ImmutableArray<RegisterEffect> effects =
+        [
+            .. rows.Select(row => new RecordChanged(row.Kind, row.From, row.Data, Until: row.To, State: state)
+            {
+                Of = Concerned,
+                Replaced = row.Id,
+            }),
+        ];
+        foreach (var effect in effects.OfType<RecordEffect>())
+            Run.PendingRegister.Add(new(Concerned, null, effect.Replaced, effect.Row));
+        Emit(new RegisterChanged(Deadline.Lapse, effects));
+    }
+}

@@ -1,0 +1,178 @@
+using System.Collections.Immutable;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Records;
+
+namespace Procedures.Running;
+
+/// <summary>On which day an effect is checked against the register.</summary>
+internal enum CheckedOn
+{
+    Today,
+
+    /// <summary>An effect that begins later is checked as of its first day. A preview does so.</summary>
+    ItsFirstDay,
+}
+
+/// <summary>The register as the effects of this decision leave it, before anything is stored.</summary>
+internal sealed class PendingRegister(Run run) : RunPart(run)
+{
+    private ImmutableDictionary<PersonId, MemberRecord> changed = ImmutableDictionary<PersonId, MemberRecord>.Empty;
+    private ImmutableList<NotedRecord> noted = [];
+
+    /// <param name="Replaced">the id of the record whose place it takes</param>
+    internal sealed record NotedRecord(
+        PersonId? Person,
+        OrganisationId? Organisation,
+        long? Replaced,
+        RegisterRecord Record
+    );
+
+    internal sealed record Savepoint(
+        Facts Facts,
+        ImmutableDictionary<PersonId, MemberRecord> Changed,
+        ImmutableList<NotedRecord> Noted,
+        OrganisationId? Founded
+    );
+
+    /// <summary>Null: this decision has not changed the member.</summary>
+    internal MemberRecord? Changed(PersonId person) => changed.GetValueOrDefault(person);
+
+    internal MemberRecord? Member(PersonId person) => Changed(person) ?? Facts.Member(person, Today);
+
+    internal Savepoint Save() => new(Facts, changed, noted, Founded);
+
+    internal void RollBackTo(Savepoint savepoint)
+    {
+        Run.ReplaceFacts(savepoint.Facts);
+        changed = savepoint.Changed;
+        noted = savepoint.Noted;
+        Founded = savepoint.Founded;
+    }
+
+    /// <summary>Adds a record that needs no check.</summary>
+    internal void Add(NotedRecord record) => noted = noted.Add(record);
+
+    /// <summary>The sentence of a refusal; null when the change is made.</summary>
+    internal Text? Apply(RegisterEffect effect, CheckedOn day) =>
+        effect switch
+        {
+            MemberEffect member => ApplyTo(member, member.Of ?? Concerned!.Value, day),
+            TreeEffect tree => ChangeTree(tree, day),
+            RecordEffect record => Note(record),
+            _ => throw new InvalidOperationException($"Nobody applies {effect.GetType().Name}."),
+        };
+
+    private Text? ApplyTo(MemberEffect effect, PersonId person, CheckedOn day)
+    {
+        DateOnly? foreseen = day == CheckedOn.ItsFirstDay && effect.From > Today ? effect.From : null;
+        if (Member(person) is not { } record)
+        {
+            if (effect.Of is not null)
+                return new("Không tìm thấy đảng viên này trong danh sách.", "There is no such member in the register.");
+            record = new MemberRecord(
+                person,
+                State.Subject.Name,
+                null,
+                "",
+                "",
+                MemberStates.Sympathiser,
+                State.Organisation
+            );
+        }
+        if (effect.MayApply(record) is { } reason)
+            return new(reason);
+        // typed later, it has to have been possible on its own day too
+        if (
+            effect is MovedToCell or MovedOut or MovedIn or MembershipRestored
+            && effect.From < Today
+            && !changed.ContainsKey(person)
+            && Facts.Member(person, effect.From) is { } then
+            && effect.MayApply(then) is { } early
+        )
+            return new(early);
+        var after = effect.Apply(record);
+        // everybody is counted by exactly one cell on each day of his membership
+        if (MemberActs.Homeless(effect, record, after, Facts.Organisations, foreseen ?? Today) is { } homeless)
+            return homeless;
+        changed = changed.SetItem(person, after);
+        return null;
+    }
+
+    private Text? ChangeTree(TreeEffect effect, CheckedOn day)
+    {
+        var later = day == CheckedOn.ItsFirstDay && effect.From > Today;
+        var look = new TreeLook(
+            Facts.Organisations,
+            later ? effect.From : Today,
+            later ? Instant.StartOf(effect.From) : Now,
+            Run.RegisterValues.SeatsOf,
+            (organisation, on) =>
+                Facts
+                    .Roll(organisation, on)
+                    .Count(one =>
+                        changed.GetValueOrDefault(one.Person) is not { } moved
+                        || moved.IsMember && moved.Cell == organisation
+                    )
+        );
+        if (effect.Refusal(look) is { } refused)
+            return refused;
+        var change = effect.Change(look);
+        if (effect is OrganisationFounded)
+            Founded = change.Organisations[0].Id;
+        Run.ReplaceFacts(Facts.With(Facts.Organisations.With(change)));
+        return null;
+    }
+
+    /// <summary>What an earlier effect of this very step has founded: members and successors may be sent there.</summary>
+    internal OrganisationId? Founded { get; private set; }
+
+    internal Text? Note(RecordEffect effect)
+    {
+        var row = effect.Row;
+        var (person, organisation) = effect.Organisation is { } at
+            ? ((PersonId?)null, (OrganisationId?)at)
+            : (effect.Of, null);
+        if (Run.RegisterValues.KindOfRecord(row.Kind) is not { } kind)
+            return new($"Không có loại ghi nhận “{row.Kind}”.", $"There is no kind of record “{row.Kind}”.");
+        if (effect is RecordChanged or Recorded { Which: not null } && effect.Replaced is null)
+            return new(
+                $"Chưa có ghi nhận nào về “{kind.Name.Vi}” để sửa.",
+                $"Nothing is noted of “{kind.Name.En}” yet."
+            );
+        // an office may note how one of its own records ended, also after its last day
+        if (
+            effect.Replaced is { } replaced
+            && Facts.Rules.OfficeKind(row.Kind, Today) is null
+            && Records(row.Kind, person, organisation).FirstOrDefault(one => one.Id == replaced)
+                is { To: { } ended, State: not RegisterRecord.UnderReview }
+            && ended < Today
+        )
+            return new(
+                $"Dòng này đã hết hiệu lực từ {ended.AddDays(1):dd/MM/yyyy}.",
+                $"It has lapsed since {ended.AddDays(1):dd/MM/yyyy}."
+            );
+        if (
+            kind.Unique is { } unique
+            && Value.At(row.Data, unique).Print() is { Length: > 0 } number
+            && Facts.IsRecordNumberTaken(new(row.Kind, unique, number, person))
+        )
+            return new($"Số {number} đã cấp cho người khác.", $"Number {number} belongs to somebody else.");
+        Add(new(person, organisation, effect.Replaced, row));
+        return null;
+    }
+
+    /// <summary>As this very step leaves them.</summary>
+    internal ImmutableArray<RegisterRecord> Records(string kind, PersonId? person, OrganisationId? organisation) =>
+        [
+            .. Facts.Records(kind, person, organisation).Where(row => noted.All(one => one.Replaced != row.Id)),
+            .. noted
+                .Where(one =>
+                    one.Person == person
+                    && one.Organisation == organisation
+                    && one.Record.Kind == kind
+                    && one.Record.Counts
+                )
+                .Select(one => one.Record),
+        ];
+}

@@ -1,0 +1,86 @@
+using Procedures.Organisations;
+
+namespace Procedures.Running;
+
+/// <summary>
+/// What keeps somebody from a transfer, a post or an honour: a case that only its circle knows, or a sanction. Whoever asks is told with whom to speak and nothing more; the case hears of it.
+/// </summary>
+internal sealed class RegisterBars(Run run) : RunPart(run)
+{
+    /// <summary>Whom a change may not touch now; null: nothing is in its way. A case of the circle's own kind knows what it does.</summary>
+    internal PersonId? BarredBy(RegisterEffect effect)
+    {
+        if (Run.Circle.IsReview)
+            return null;
+        var person = effect.Of ?? (effect is TreeEffect or RecordEffect { Organisation: not null } ? null : Concerned);
+        return effect switch
+        {
+            // nobody gets the letter with which he could leave
+            MovedToCell
+            or MovedOut
+            or Marked { Mark: "transfer-pending" or "temporary-elsewhere" }
+                when person is { } moved && IsUnderReview(moved) => moved,
+            PostGiven given when person is { } named && (IsUnderReview(named) || MayHoldNoPost(named, given.From)) =>
+                named,
+            SeatsSet { Rows.IsDefault: false } seats => seats
+                .Rows.Select(row => row.Member)
+                .Where(one => !HasSeat(one, seats))
+                .Cast<PersonId?>()
+                .FirstOrDefault(one => MayHoldNoPost(one!.Value, seats.From)),
+            Recorded { Record: RecordKinds.Award or RecordKinds.Badge } honour
+                when person is { } honoured
+                    && (
+                        IsUnderReview(honoured)
+                        || honour.Record == RecordKinds.Badge && MayHaveNoBadge(honoured, honour.From)
+                    ) => honoured,
+            _ => null,
+        };
+    }
+
+    private bool IsUnderReview(PersonId person) => Facts.IsUnderReview(new(person, State.Id));
+
+    /// <summary>After a removal from a post nobody gets another one, or a seat, for a time.</summary>
+    internal bool MayHoldNoPost(PersonId person, DateOnly on) =>
+        on <= Sanctions.NoPostUntil(Run.PendingRegister.Records(RecordKinds.Sanction, person, null), Months);
+
+    /// <summary>
+    /// Whether a sanction, also a lapsed one, or an open review keeps somebody from a higher post. It answers only for
+    /// today: by trying other days an officer could work out the sanction.
+    /// </summary>
+    internal bool MayNotRise(PersonId person) =>
+        IsUnderReview(person)
+        || Today <= Sanctions.NoPromotionUntil(Run.PendingRegister.Records(RecordKinds.Sanction, person, null), Months);
+
+    private bool MayHaveNoBadge(PersonId person, DateOnly on) =>
+        on <= Sanctions.NoBadgeUntil(Run.PendingRegister.Records(RecordKinds.Sanction, person, null), Months);
+
+    private int Months(string rule, DateOnly on) => Facts.Rules.At(rule, on, Facts.Province).Duration.Duration.Amount;
+
+    private bool HasSeat(PersonId person, SeatsSet seats) =>
+        seats.Organisation is { } place
+        && Facts.Organisations.Body(place, seats.Body, seats.From.AddDays(-1)).Any(seat => seat.Person == person);
+
+    /// <summary>Somebody outside wanted to do what the case bars: who handles it is told, once a day however often it is tried.</summary>
+    internal Decision HearOfAttempt()
+    {
+        if (State.IsClosed || State.Deadlines.Values.Any(one => one.Reminder == AttemptBarred.Name))
+            return Accept(Nothing);
+        Run.Reminders.Remember(Today.AddDays(1), AttemptBarred.Name, null);
+        var handlers = State.WorkItems.Values.SelectMany(item => item.Assignees).DistinctBy(one => one.Person);
+        Emit(
+            new NoticeSent(
+                AttemptBarred.Name,
+                [.. handlers.Select(one => new Recipient(one.Person, one.Name, "handler"))],
+                new(
+                    $"Có thủ tục khác về {State.Subject.Name}",
+                    $"Something else is under way about {State.Subject.Name}"
+                ),
+                new(
+                    "Có đơn vị đang làm thủ tục chuyển sinh hoạt, giao chức danh hoặc khen thưởng cho đồng chí này; thủ tục đó chưa thực hiện được và đơn vị được đề nghị trao đổi với đảng ủy cơ sở.",
+                    "Somebody wants to transfer, appoint or honour this member; it was not done, and they were asked to speak with the grassroots committee."
+                )
+            )
+        );
+        return Accept(Nothing);
+    }
+}

@@ -1,0 +1,424 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Nobody holds a post or a seat after he has left.</summary>
+internal sealed class RegisterEffects(Run run) : RunPart(run)
+{
+    /// <summary>False when the register refuses: the token is parked with the sentence. What somebody has just typed is refused while he can still correct it.</summary>
+    internal bool ChangeRegister(Token token, string step, IEnumerable<Effect> drawn, IValues values)
+    {
+        var (effects, hindrance) = ApplyAll(step, drawn, values, CheckedOn.Today);
+        if (hindrance is { } no)
+        {
+            if (no.Barred is { } barred && By.Person is not null)
+                throw new RefusedException(
+                    no.At is { } path ? Refusal.At(path, Refusal.SpeakFirst.Code, no.Sentence) : Refusal.SpeakFirst
+                )
+                {
+                    Barred = barred,
+                };
+            RefuseUnless(
+                no.Effect is MemberEffect { Of: null } || Definition.Nodes.GetValueOrDefault(step) is not HumanStep,
+                no.At is { } at
+                    ? Refusal.At(at, "register-refuses", no.Sentence)
+                    : new Refusal("register-refuses", no.Sentence.Vi, no.Sentence.En)
+            );
+            Run.Park(token, no.Sentence.Vi);
+            return false;
+        }
+        if (effects.IsEmpty)
+            return true;
+        Emit(new RegisterChanged(step, effects));
+        if (Concerned is { } subject && Run.PendingRegister.Changed(subject) is { } own)
+            Emit(new SubjectLookedUp(own.Name, SubjectFacts.Of(own)));
+        return true;
+    }
+
+    /// <summary>Does one after the other, all or none.</summary>
+    private (ImmutableArray<RegisterEffect> Done, Hindrance? Hindrance) ApplyAll(
+        string step,
+        IEnumerable<Effect> drawn,
+        IValues values,
+        CheckedOn day
+    )
+    {
+        var before = Run.PendingRegister.Save();
+        var effects = ImmutableArray.CreateBuilder<RegisterEffect>();
+        foreach (
+            var (effect, row, at) in drawn
+                .SelectMany(effect => Rows(effect, values, step))
+                .Where(one => one.Effect.When?.Holds(one.Values) != false)
+        )
+        {
+            if (Read(effect, row) is not { } read)
+            {
+                Run.PendingRegister.RollBackTo(before);
+                return ([], new(null, Incomplete(effect, row), null, null));
+            }
+            if (Resolved(read) is not { } found)
+                continue;
+            // the register may have been told of the death before the case
+            if (
+                found is MembershipEnded { State: MemberStates.Deceased } death
+                && Run.PendingRegister.Member(death.Of ?? Concerned!.Value)?.State == death.State
+            )
+                continue;
+            var barred = Run.Bars.BarredBy(found);
+            if (
+                (
+                    barred is null
+                        ? SentTwice(found, effects) ?? HitsSuccessor(found) ?? Run.PendingRegister.Apply(found, day)
+                    : State.Subject.Kind == Subject.OrganisationKind ? SpeakWithInspection
+                    : Refusal.SpeakFirst.Sentence
+                ) is
+                { } reason
+            )
+            {
+                Run.PendingRegister.RollBackTo(before);
+                return ([], new(found, reason, at, barred));
+            }
+            effects.Add(found);
+        }
+        foreach (var ending in EndsOfPosts(effects).Concat(EndsOfLateSeats(effects)).ToArray())
+        {
+            if (Run.PendingRegister.Apply(ending, day) is null)
+                effects.Add(ending);
+        }
+        return (effects.ToImmutable(), null);
+    }
+
+    /// <summary>One decision that sends somebody to two cells on the same day.</summary>
+    private Text? SentTwice(RegisterEffect effect, IEnumerable<RegisterEffect> before) =>
+        effect is MovedToCell { Of: { } person } move
+        && before
+            .OfType<MovedToCell>()
+            .FirstOrDefault(other => other.Of == person && other.From == move.From && other.Cell != move.Cell)
+            is { } other
+            ? new(
+                $"{Run.Names.NameOf(person)} có hai chi bộ nơi đến: {Facts.Organisations.NameOf(other.Cell)} và {Facts.Organisations.NameOf(move.Cell)}.",
+                $"{Run.Names.NameOf(person)} is sent to two cells: {Facts.Organisations.NameOf(other.Cell)} and {Facts.Organisations.NameOf(move.Cell)}."
+            )
+            : null;
+
+    /// <summary>A case follows its ended organisation to the successor. It must not dissolve, rename or elect that one instead.</summary>
+    private Text? HitsSuccessor(RegisterEffect effect)
+    {
+        if (
+            effect is not (OrganisationDissolved or OrganisationChanged or SeatsSet)
+            || ((TreeEffect)effect).Organisation != State.Organisation
+            || State.Subject is not { Kind: Subject.OrganisationKind, Organisation: { } own }
+            || own == State.Organisation
+            || Facts.Organisations.SuccessorAt(own, Today) is null
+        )
+            return null;
+        var ownEffects = Run.EventsSince(1).OfType<RegisterChanged>().SelectMany(change => change.Effects);
+        if (ownEffects.OfType<OrganisationDissolved>().Any(dissolved => dissolved.Organisation == own))
+            return null;
+        var (name, successor) = (State.Subject.Name, Facts.Organisations.NameOf(State.Organisation));
+        return new(
+            $"Hồ sơ này là của {name}, nay không còn hoạt động, nên không áp dụng cho {successor} được. Đề nghị thu hồi hồ sơ.",
+            $"This case is about {name}, which has ended. It cannot change {successor}. Withdraw the case."
+        );
+    }
+
+    private Text Incomplete(Effect effect, IValues row)
+    {
+        var named =
+            effect.Values.GetValueOrDefault("of") is { } of && !IsOrganisation(of, effect.Each)
+                ? of.Of(row).Whole
+                : null;
+        var name = named is { } person ? Run.Names.NameOf(new PersonId(person)) : State.Subject.Name;
+        return new(
+            $"Hồ sơ còn thiếu thông tin để ghi thay đổi của {name} vào danh sách. Đề nghị bổ sung ở bước đã nhập.",
+            $"The case lacks a value that the register needs for {name}. Add it in the step where it is entered."
+        );
+    }
+
+    /// <summary>What a later step will do to the register as things stand today, or why it could not be done. Nothing is changed.</summary>
+    internal (ImmutableArray<RegisterEffect> Effects, Text? Trouble) Foresee(string step, IValues values)
+    {
+        if (Definition.Nodes.GetValueOrDefault(step) is not HumanStep later)
+            return ([], null);
+        var before = Run.PendingRegister.Save();
+        try
+        {
+            var (effects, hindrance) = ApplyAll(
+                step,
+                later.Effects.Where(effect => effect.On is null || effect.On == later.Outcomes[0].Id),
+                values,
+                CheckedOn.ItsFirstDay
+            );
+            // until the step is due, a form may still say where, or from when
+            var isEarly = hindrance is { Effect: null } && State.WorkItems.Values.All(item => item.Step != step);
+            return (effects, isEarly ? null : hindrance?.Sentence);
+        }
+        finally
+        {
+            Run.PendingRegister.RollBackTo(before);
+        }
+    }
+
+    /// <summary>Said to a committee that rearranges its cells.</summary>
+    private static readonly Text SpeakWithInspection = new(
+        "Cần trao đổi với Ủy ban Kiểm tra trước khi tiếp tục.",
+        "Speak with the inspection commission before you go on."
+    );
+
+    /// <param name="Effect">null: a value that it needs is missing</param>
+    /// <param name="At">where whom it is about was typed in this very form</param>
+    /// <param name="Barred">about whom something else is under way</param>
+    private sealed record Hindrance(RegisterEffect? Effect, Text Sentence, string? At, PersonId? Barred);
+
+    /// <summary>Once, or for each row; At is where the row's member or organisation was typed, when that was in this very form.</summary>
+    internal static IEnumerable<(Effect Effect, IValues Values, string? At)> Rows(
+        Effect effect,
+        IValues values,
+        string step
+    )
+    {
+        if (effect.Each is not { } path)
+            return [(effect, values, null)];
+        var typed =
+            path.StartsWith(step + ".", StringComparison.Ordinal) ? path[(step.Length + 1)..]
+            : path.Contains('.', StringComparison.Ordinal) ? null
+            : path;
+        var field =
+            effect.Values.GetValueOrDefault("of") is PathTerm { Path: var of }
+            && !of.Contains('.', StringComparison.Ordinal)
+                ? of
+                : null;
+        return values
+            .At(path)
+            .Items.Select(
+                (item, index) =>
+                    (
+                        effect,
+                        values.InRow(Condition.Row(item)),
+                        typed is null || field is null
+                            ? null
+                            : string.Create(
+                                System.Globalization.CultureInfo.InvariantCulture,
+                                $"{typed}[{index}].{field}"
+                            )
+                    )
+            );
+    }
+
+    /// <summary>The effect with all that decides written into it: whom, where, the roster, the row that is replaced. Null: it is about nobody.</summary>
+    private RegisterEffect? Resolved(RegisterEffect effect) =>
+        effect switch
+        {
+            MemberEffect => effect.Of is null && Concerned is null ? null : effect,
+            PostGiven given => given with
+            {
+                Of = given.Of ?? Concerned,
+                Organisation = given.Organisation ?? State.Organisation,
+                PersonName = Run.Names.NameOf(given.Of ?? Concerned),
+            },
+            PostEnded { Everywhere: true } ended => ended with { Of = ended.Of ?? Concerned },
+            PostEnded ended => ended with
+            {
+                Of = ended.Of ?? (ended.Role is null ? Concerned : null),
+                Organisation = ended.Organisation ?? State.Organisation,
+            },
+            SeatsSet set => set with
+            {
+                Organisation = set.Organisation ?? State.Organisation,
+                Rows = set.Rows.IsDefault
+                    ? []
+                    : [.. set.Rows.Select(seat => seat with { Name = Run.Names.NameOf(seat.Member) })],
+            },
+            TreeEffect tree => tree with { Organisation = tree.Organisation ?? State.Organisation },
+            RecordEffect record => Resolved(record),
+            _ => effect,
+        };
+
+    internal RecordEffect Resolved(RecordEffect effect)
+    {
+        effect = Run.RegisterValues.WithKeeper(effect);
+        if (effect.Of is null && effect.Organisation is null)
+            effect =
+                Concerned is { } person && Run.RegisterValues.KindOfRecord(effect.Row.Kind)?.OfOrganisations != true
+                    ? effect with
+                    {
+                        Of = person,
+                    }
+                    : effect with
+                    {
+                        Organisation = State.Subject.Organisation ?? State.Organisation,
+                    };
+        var all = Run.PendingRegister.Records(
+            effect.Row.Kind,
+            effect.Organisation is null ? effect.Of : null,
+            effect.Organisation
+        );
+        var latest = all.LastOrDefault(row => IsAbout(effect.Row, row));
+        if (effect is Recorded recorded)
+            return
+                (
+                    recorded.Which is { } named ? all.FirstOrDefault(row => row.Id == named)
+                    : recorded.Replaces ? latest
+                    : null
+                )
+                    is { } former
+                ? recorded with
+                {
+                    Replaced = former.Id,
+                    Which = null,
+                }
+                : recorded;
+        var change = (RecordChanged)effect;
+        if ((change.Which is { } which ? all.FirstOrDefault(row => row.Id == which) : latest) is not { } before)
+            return change;
+        var values = JsonNode.Parse(before.Data.GetRawText())!.AsObject();
+        if (change.Values is { } given)
+            foreach (var value in given.EnumerateObject())
+                values[value.Name] = JsonNode.Parse(value.Value.GetRawText());
+        return change with
+        {
+            Replaced = before.Id,
+            Which = null,
+            From = change.From == default ? before.From : change.From,
+            Until = change.Until ?? before.To,
+            Values = JsonSerializer.SerializeToElement(values),
+        };
+    }
+
+    /// <summary>Whether a row says something of the same year and object, or whatever else tells rows of the kind apart.</summary>
+    private bool IsAbout(RegisterRecord said, RegisterRecord row) =>
+        Run.RegisterValues.KindOfRecord(row.Kind) is not { } kind
+        || kind.Keys.All(key =>
+            Value.At(said.Data, key) is var asked && (asked.IsEmpty || asked.IsSameAs(Value.At(row.Data, key)))
+        );
+
+    /// <summary>Null when a value that it needs is missing.</summary>
+    internal RegisterEffect? Read(Effect effect, IValues values)
+    {
+        // The discriminator has to come first.
+        var json = new JsonObject { ["kind"] = effect.Kind };
+        foreach (var (name, term) in effect.Values)
+        {
+            if (term.Of(values) is not { IsEmpty: false } value)
+                continue;
+            if (name.Split('.', 2) is ["values", var noted])
+                ((JsonObject)(json["values"] ??= new JsonObject()))[noted] = value.ToJson();
+            else if (name == "rows")
+                json[name] = Roster(effect, value, values);
+            // one word for people and organisations: what the path holds says which
+            else
+                json[name == "of" && IsOrganisation(term, effect.Each) ? "organisation" : name] = value.ToJson();
+        }
+        try
+        {
+            return json.Deserialize<RegisterEffect>(CaseJson.Options);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Who is on a roster: the members named in rows, or those who were there before the last election.</summary>
+    private JsonArray Roster(Effect effect, Value rows, IValues values)
+    {
+        if (rows.Print() != SeatsSet.Former)
+            return
+            [
+                .. rows
+                    .Items.Select(row =>
+                        Value.At(Condition.Row(row).Json, row is ObjectValue ? "member" : "row").Number
+                    )
+                    .OfType<decimal>()
+                    .Select(member => (JsonNode)new JsonObject { ["member"] = (int)member }),
+            ];
+        var organisation = effect.Values.GetValueOrDefault("organisation")?.Of(values).Number is { } at
+            ? new OrganisationId((int)at)
+            : State.Organisation;
+        // as it was noted before this very step annuls it
+        var electedOn = Facts.Records(RecordKinds.Congress, null, organisation) is [.., var congress]
+            ? Value.At(congress.Data, "heldOn").Day
+            : null;
+        return
+        [
+            .. SeatsSet
+                .RosterBefore(
+                    Facts.Organisations,
+                    organisation,
+                    effect.Values["body"].Of(values).Print(),
+                    Today,
+                    electedOn
+                )
+                .Select(seat => (JsonNode)new JsonObject { ["member"] = seat.Member.Value }),
+        ];
+    }
+
+    internal bool IsOrganisation(Term term, string? each)
+    {
+        if (term is not PathTerm { Path: var path })
+            return false;
+        if (SystemPaths.Find(path, Facts.Organisations.Roles) is { } system)
+            return system.Type == "organisation";
+        var names = ((each is null ? "" : each + ".") + path).Split('.');
+        var fields = Definition.Nodes.GetValueOrDefault(names[0]) is HumanStep step ? step.Fields : [];
+        Field? found = null;
+        foreach (var name in names.Skip(1))
+            (found, fields) = (
+                fields.FirstOrDefault(field => field.Id == name),
+                fields.FirstOrDefault(field => field.Id == name)?.Fields ?? []
+            );
+        return found?.Type == FieldType.Organisation;
+    }
+
+    /// <summary>Whoever leaves the Party or the province leaves his posts and seats, also where the drawing forgets to say so.</summary>
+    private IEnumerable<RegisterEffect> EndsOfPosts(IReadOnlyCollection<RegisterEffect> effects) =>
+        from leaving in effects.OfType<MemberEffect>()
+        where leaving is MembershipEnded or StruckOffProbationary or MovedOut
+        let person = leaving.Of ?? Concerned
+        where !effects.Any(other => other is PostEnded { Everywhere: true } && (other.Of ?? Concerned) == person)
+        let ending = new PostEnded(leaving.From, Everywhere: true) { Of = person, Organisation = State.Organisation }
+        let change = ending.Change(TreeLook.Of(Facts.Organisations, Now))
+        where change.Posts.Length + change.Seats.Length > 0
+        select ending;
+
+    /// <summary>An election may be entered after one of the elected has left. His seat then ends on the day when he left.</summary>
+    private IEnumerable<RegisterEffect> EndsOfLateSeats(IReadOnlyCollection<RegisterEffect> effects) =>
+        from given in effects.OfType<TreeEffect>()
+        from person in ReceiversOf(given)
+        where HasLeft(Run.PendingRegister.Member(person))
+        select new PostEnded(DayOfLeaving(person, given.From), Everywhere: true)
+        {
+            Of = person,
+            Organisation = State.Organisation,
+        };
+
+    private static IEnumerable<PersonId> ReceiversOf(TreeEffect effect) =>
+        effect switch
+        {
+            SeatsSet set => set.Rows.Select(seat => seat.Member),
+            PostGiven { Of: { } person } => [person],
+            _ => [],
+        };
+
+    private static bool HasLeft(MemberRecord? member) => member is not null && MemberStates.HasLeft(member.State);
+
+    /// <summary>The first day from <paramref name="since"/> on which he had left. The register answers for one day at a time, so this halves the range.</summary>
+    private DateOnly DayOfLeaving(PersonId person, DateOnly since)
+    {
+        var (earliest, latest) = (Math.Min(since.DayNumber, Today.DayNumber), Today.DayNumber);
+        while (earliest < latest)
+        {
+            var middle = (earliest + latest) / 2;
+            if (HasLeft(Facts.Member(person, DateOnly.FromDayNumber(middle))))
+                latest = middle;
+            else
+                earliest = middle + 1;
+        }
+        return DateOnly.FromDayNumber(latest);
+    }
+}

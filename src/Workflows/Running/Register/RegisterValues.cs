@@ -1,0 +1,324 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Campaigns;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Records;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Reads and writes the kinds of records that an office defines.</summary>
+internal sealed class RegisterValues(Run run) : RunPart(run)
+{
+    /// <summary><c>records.kind</c>: the rows; <c>records.kind.value</c>: of the latest.</summary>
+    /// <param name="member">of whom, when not of the subject</param>
+    internal Value Noted(string rest, PersonId? member = null)
+    {
+        var (kind, value) = rest.Split('.', 2) is [var head, var tail] ? (head, tail) : (rest, null);
+        var person = member ?? State.Subject.Person;
+        OrganisationId? organisation = person is null ? State.Subject.Organisation ?? State.Organisation : null;
+        var rows = WithEnds(kind, Run.PendingRegister.Records(kind, person, organisation), person, organisation);
+        return value is null ? Value.Of([.. rows.Select(Row)])
+            : rows.IsEmpty ? Value.Empty
+            : Value.At(Row(rows[^1]).Json, value);
+    }
+
+    /// <summary>What is noted of whom, or what, the case is about.</summary>
+    internal ImmutableArray<RegisterRecord> OfSubject(string kind) =>
+        Run.PendingRegister.Records(
+            kind,
+            State.Subject.Person,
+            State.Subject.Person is null ? State.Subject.Organisation ?? State.Organisation : null
+        );
+
+    /// <summary>On whose committees somebody sits, from below: rows organisation.</summary>
+    internal Value CommitteesOf(PersonId person, DateOnly on) =>
+        Value.Of([
+            .. Facts
+                .Organisations.AllSeats.Where(seat =>
+                    seat.Person == person
+                    && seat.Covers(on)
+                    && seat.Body is Bodies.CellCommittee or Bodies.FullCommittee or Bodies.StandingCommittee
+                )
+                .Select(seat => seat.Organisation)
+                .Distinct()
+                .OrderByDescending(at => Facts.Organisations.AncestorsAt(at, on).Count)
+                .Select(at =>
+                    (Value)new ObjectValue(JsonSerializer.SerializeToElement(new { organisation = at.Value }))
+                ),
+        ]);
+
+    /// <summary>A record as a row of conditions: its values, and the days from and to which it counts.</summary>
+    private static ObjectValue Row(RegisterRecord record) => RowsOfRecords.GetValue(record, NewRow);
+
+    // the terms of one condition read the same record many times
+    private static readonly ConditionalWeakTable<RegisterRecord, ObjectValue> RowsOfRecords = [];
+
+    private static ObjectValue NewRow(RegisterRecord record)
+    {
+        var row = JsonNode.Parse(record.Data.GetRawText())!.AsObject();
+        row["id"] ??= record.Id;
+        row["from"] ??= record.From.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        if (record.To is { } to)
+            row["to"] ??= to.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        if (record.State is { } state)
+            row["state"] ??= state;
+        return new ObjectValue(JsonSerializer.SerializeToElement(row));
+    }
+
+    /// <summary>What the cases of a procedure have come to in the case's organisation and below it.</summary>
+    internal CaseTally? Tally(string procedure, DateOnly since) =>
+        Facts.Organisations.Find(State.Organisation) is null
+            ? null
+            : Facts.Tally(new(procedure, Facts.Organisations.PathAt(State.Organisation, Today), since));
+
+    /// <param name="other">another one than the case's</param>
+    internal Value OfOrganisation(string name, DateOnly on, OrganisationId? other = null)
+    {
+        var (directory, id) = (Facts.Organisations, other ?? State.Organisation);
+        if (directory.Find(id) is not { } organisation)
+            return Value.Empty;
+        return name switch
+        {
+            "type" => Value.Of(directory.TypeAt(id, on)),
+            "kind" => Value.Of(organisation.KindAt(on)),
+            "area" => Value.Of(organisation.Area),
+            "flags" => Value.Of([.. organisation.MarksAt(on).Select(mark => Value.Of(mark))]),
+            "founded" => Value.Of(organisation.Founded),
+            "members" => Value.Of(MembersOf(id, on).Length),
+            "officials" => Value.Of(MembersOf(id, on).Count(one => one.State == MemberStates.Official)),
+            "hasCommittee" => Value.Of(!Committee(id, on).IsEmpty),
+            "committee" => Value.From(
+                JsonSerializer.SerializeToElement(Committee(id, on).Select(seat => new { member = seat.Person.Value }))
+            ),
+            "overdue" => Value.Of(Facts.Overdue(new(directory.PathAt(id, Today), Today))),
+            "disciplined" => Value.Of(IsDisciplined(id, on)),
+            "vacantSeats" => SeatsOf(id) is { } seats
+                ? Value.Of(Math.Max(0, seats - Committee(id, on).Length))
+                : Value.Empty,
+            "meetingDay" => Latest(id, RecordKinds.Profile, name) is { IsEmpty: false } own
+                ? own
+                : Value.Of(Rule("meeting.day", on).Count),
+            // rows with who heads each, or names alone
+            "villages" => Latest(id, RecordKinds.Profile, "villages.name") is { IsEmpty: false } names
+                ? names
+                : Latest(id, RecordKinds.Profile, name),
+            _ when name.StartsWith(SystemPaths.Posts, StringComparison.Ordinal) => directory
+                .PostAt(id, name[SystemPaths.Posts.Length..], on)
+                .FirstOrDefault()
+                is { } post
+                ? Value.Of(post.Person.Value)
+                : Value.Empty,
+            _ => RecordKinds.All.FirstOrDefault(kind =>
+                kind.OfOrganisations && kind.Values.Any(value => value.Id == name)
+            )
+                is { } kind
+                ? Latest(id, kind.Id, name)
+                : Value.Empty,
+        };
+    }
+
+    private Value Latest(OrganisationId organisation, string kind, string value) =>
+        Run.PendingRegister.Records(kind, null, organisation) is [.., var latest]
+            ? Value.At(latest.Data, value)
+            : Value.Empty;
+
+    /// <summary>How many seats its congress has decided; null when nobody has said it.</summary>
+    internal int? SeatsOf(OrganisationId organisation) =>
+        Latest(organisation, RecordKinds.Congress, "seats").Number is { } seats ? (int)seats : null;
+
+    private ImmutableArray<BodyMember> Committee(OrganisationId organisation, DateOnly on) =>
+        Facts.Organisations.Committee(organisation, on);
+
+    /// <summary>The cell that counted the subject before the one he is in on the day; of a case of a period, where he was when it began. Null for who has been there all the time.</summary>
+    internal OrganisationId? FormerCell(DateOnly on) =>
+        State.Subject.Person is not { } person ? null
+        : State.Occasion?.Period is not { } period ? Facts.FormerCell(person, on)
+        : Facts.Member(person, period.Start) is { IsMember: true } then && then.Cell != State.Organisation ? then.Cell
+        : null;
+
+    /// <summary>Whether somebody sits on the committee of the case's organisation.</summary>
+    internal bool IsInCommittee(PersonId person, DateOnly on) =>
+        Committee(State.Organisation, on).Any(seat => seat.Person == person);
+
+    /// <summary>Whether one of its leaders, or an organisation below it, was disciplined in the case's period; without one, in the year of the day.</summary>
+    private bool IsDisciplined(OrganisationId organisation, DateOnly on)
+    {
+        var (first, last) = State.Occasion?.Period is { } period
+            ? (period.Start, period.End)
+            : (new DateOnly(on.Year, 1, 1), new DateOnly(on.Year, 12, 31));
+        var directory = Facts.Organisations;
+        string[] heads =
+        [
+            Roles.CellSecretary,
+            Roles.CellDeputy,
+            Roles.CommitteeSecretary,
+            Roles.StandingDeputySecretary,
+        ];
+        return Committee(organisation, on)
+                .Select(seat => seat.Person)
+                .Concat(heads.SelectMany(role => directory.PostAt(organisation, role, on)).Select(post => post.Person))
+                .Distinct()
+                .Any(person => HasSanction(person, null))
+            || directory.WithinAt(organisation, on).Any(below => below != organisation && HasSanction(null, below));
+
+        bool HasSanction(PersonId? person, OrganisationId? at) =>
+            Run
+                .PendingRegister.Records(RecordKinds.Sanction, person, at)
+                .Any(row => first <= row.From && row.From <= last);
+    }
+
+    /// <summary>Whom the cells of these organisations and below count, as this very step leaves them; cell by cell, by name.</summary>
+    internal IEnumerable<MemberRecord> MembersIn(ImmutableArray<OrganisationId> organisations, DateOnly on)
+    {
+        var directory = Facts.Organisations;
+        ImmutableArray<OrganisationId> cells =
+        [
+            .. organisations
+                .Where(one => directory.Find(one) is not null)
+                .SelectMany(one => directory.WithinAt(one, on))
+                .Distinct()
+                .Where(one => OrganisationTypes.IsCell(directory.TypeAt(one, on))),
+        ];
+        return Facts
+            .In(cells, on)
+            .Select(record => Run.PendingRegister.Changed(record.Id) ?? record)
+            .Where(record => record.IsMember && cells.Contains(record.Cell))
+            .OrderBy(record => cells.IndexOf(record.Cell))
+            .ThenBy(record => NameOrder.Of(record.Name), StringComparer.Ordinal);
+    }
+
+    /// <summary>The members of a cell; of a committee those of all cells below.</summary>
+    internal ImmutableArray<Votes.RollMember> MembersOf(OrganisationId organisation, DateOnly on) =>
+        [
+            .. Facts
+                .Organisations.WithinAt(organisation, on)
+                .Where(one => OrganisationTypes.IsCell(Facts.Organisations.TypeAt(one, on)))
+                .SelectMany(cell => Facts.Roll(cell, on)),
+        ];
+
+    /// <summary>The rows of an earlier case for which cases were opened that are not done.</summary>
+    private Value Left(CaseState before, SubCases step, string? column)
+    {
+        var (left, missing) = (ImmutableArray.CreateBuilder<Value>(), new List<FactKey>());
+        foreach (var (index, opens) in step.Opened.Opens.Index())
+            if (
+                opens.For is RowsAt { Path: var path }
+                && path.Split('.', 2) is [var at, var rows]
+                && before.Visits.GetValueOrDefault(at) is { } listed
+            )
+                foreach (var (number, row) in Value.At(listed.Data, rows).Items.OfType<ObjectValue>().Index())
+                    try
+                    {
+                        if (
+                            Facts.InScope(before.Id, step.Id, new ScopeKey(index, number + 1).Row) is
+                            { IsMeant: true, State: not "done" }
+                        )
+                            left.Add(column is null ? row : Value.At(row.Json, column));
+                    }
+                    // all of them are asked about at once
+                    catch (FactMissing one)
+                    {
+                        missing.AddRange(one.Keys);
+                    }
+        return missing.Count == 0 ? Value.Of(left.ToImmutable()) : throw new FactMissing([.. missing]);
+    }
+
+    /// <summary>What was entered in the subject's last case of this procedure. What a step of a circle said stays with its case.</summary>
+    internal Value Previous(string rest)
+    {
+        if (
+            rest.Split('.', 2) is not [var step, var field]
+            || Definition.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } own } && own.IsNeedToKnow()
+            || Run.Periods.Earlier().Select(one => Facts.OtherCase(one.Id)).FirstOrDefault(Tells) is not { } before
+        )
+            return Value.Empty;
+        if (
+            field.Split('.', 2) is [SubCases.Left, .. var column]
+            && Definition.Nodes.GetValueOrDefault(step) is SubCases opened
+        )
+            return before.Class > State.Class ? Value.Empty : Left(before, opened, column.FirstOrDefault());
+        if (before.Visits.GetValueOrDefault(step) is not { } visit || before.Class > State.Class)
+            return Value.Empty;
+        return field switch
+        {
+            "outcome" => Value.Of(visit.Outcome),
+            "eventDate" => Value.Of(visit.EventDate),
+            _ => visit.ValueAt(field, Definition.Nodes.GetValueOrDefault(step)),
+        };
+
+        // one that has not come to the step yet says nothing of it
+        bool Tells(CaseState one) =>
+            one.IsClosed
+            || one.Visits.ContainsKey(step)
+            || Definition.Nodes.GetValueOrDefault(step) is SubCases
+                && one.WorkItems.Values.Any(item => item.Step == step);
+    }
+
+    internal RecordKind? KindOfRecord(string kind) => Facts.Rules.AnyKind(kind, Today);
+
+    /// <summary>The records about a member, or all that an organisation keeps, as they were before this step.</summary>
+    internal IEnumerable<KeptRecord> KeptRecords(string kind, PersonId? member, OrganisationId? keeper)
+    {
+        if (Facts.Rules.OfficeKind(kind, Today) is not { } rule)
+            return [];
+        if (member is null)
+            return Facts.KeptRecords(new(kind, keeper ?? State.Organisation, rule.EndedBy));
+        return KeptAbout(kind, member, null).Where(kept => keeper is null || kept.KeptBy == keeper);
+    }
+
+    /// <summary>An occasion for each record of the subject that no other follows. The one that ends first is first.</summary>
+    internal IEnumerable<Occasion> OccasionsOfRecords(string kind)
+    {
+        if (Facts.Rules.OfficeKind(kind, Today) is not { } rule)
+            return [];
+        var person = State.Subject.Person;
+        var records = KeptAbout(kind, person, person is null ? State.Organisation : null);
+        return KeptRecord
+            .WithoutFollower(records, rule)
+            .Where(kept => !kept.IsOfFormerMember)
+            .OrderBy(kept => kept.Record.To ?? DateOnly.MaxValue)
+            .Select(kept => new Occasion(Period: null)
+            {
+                Record = kept.ToRow(),
+                // a changed record gets a new number, and must not open a second case
+                Once = [kind, $"{kept.KeptBy}", kept.Key(rule), $"{kept.Record.From.DayNumber}"],
+            });
+    }
+
+    private IEnumerable<KeptRecord> KeptAbout(string kind, PersonId? person, OrganisationId? organisation) =>
+        WithEnds(kind, Facts.Records(kind, person, organisation), person, organisation)
+            .Select(record => new KeptRecord(
+                record,
+                person is { } id ? Run.PendingRegister.Member(id) : null,
+                organisation
+            ));
+
+    /// <summary>The records with the last day that a sanction or a congress has given them.</summary>
+    private ImmutableArray<RegisterRecord> WithEnds(
+        string kind,
+        ImmutableArray<RegisterRecord> records,
+        PersonId? person,
+        OrganisationId? organisation
+    )
+    {
+        if (records.IsEmpty || Facts.Rules.OfficeKind(kind, Today)?.EndedBy is not { } endingKind)
+            return records;
+        var ending = Facts.Records(endingKind, person, organisation);
+        return [.. records.Select(record => KeptRecord.EndedBy(record, ending))];
+    }
+
+    /// <summary>The organisation of the case keeps a new record, unless the drawing names another.</summary>
+    internal RecordEffect WithKeeper(RecordEffect effect)
+    {
+        if (effect is not Recorded recorded || Facts.Rules.OfficeKind(recorded.Record, Today) is null)
+            return effect;
+        var values = JsonObject.Create(recorded.Row.Data)!;
+        values[KeptRecord.Keeper] = Value.At(recorded.Row.Data, KeptRecord.Keeper).Whole ?? State.Organisation.Value;
+        return recorded with { Values = JsonSerializer.SerializeToElement(values) };
+    }
+}

@@ -1,0 +1,111 @@
+using System.Collections.Immutable;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Steps;
+using Procedures.Votes;
+
+namespace Procedures.Running;
+
+/// <summary>Bodies on a day: where they sit, who counts in them, what their votes must reach.</summary>
+internal sealed class VotingBodies(Run run) : RunPart(run)
+{
+    /// <summary>The base of the cell's votes on a day; nobody who is concerned counts.</summary>
+    internal VoteBase CellBase(DateOnly on) => CellBase(on, Concerned);
+
+    /// <param name="except">Who is concerned, if anybody is.</param>
+    internal VoteBase CellBase(DateOnly on, PersonId? except)
+    {
+        return VoteBase.OfCell(
+            WhoCounts.By(Rule("vote.base.cell", on)),
+            Facts.Roll(State.Organisation, on),
+            on,
+            Attendance.Unknown,
+            except
+        );
+    }
+
+    internal VoteBase BaseOf(VotingBody body, DateOnly on) =>
+        body.IsCell ? CellBase(on) : VoteBase.OfCommittee(WhoCounts.Everybody, MembersOf(body, on), Concerned);
+
+    /// <param name="by">base of a threshold: a rule, or all members of the body</param>
+    /// <param name="everybody">who is concerned counts too</param>
+    internal VoteBase BaseOf(VotingBody body, DateOnly on, string by, bool everybody)
+    {
+        var (organisation, kind) = Seat(body, on);
+        var who = by is WhoCounts.MembersOfBody or WhoCounts.Present ? WhoCounts.Everybody : WhoCounts.By(Rule(by, on));
+        var concerned = everybody ? null : Concerned;
+        if (kind == VotingBody.CellMeeting)
+            return VoteBase.OfCell(who, Facts.Roll(organisation, on), on, Attendance.Unknown, concerned);
+        var members = MembersOf(body, on);
+        // a seat rests while its holder is suspended, from the Party's activity or from the committee's alone
+        return VoteBase.OfCommittee(
+            who,
+            who.WithoutSuspended
+                ? members.Select(one =>
+                    one with
+                    {
+                        Suspended = Facts.Member(one.Person, on) is { Suspended: true } or { CommitteeSuspended: true },
+                    }
+                )
+                : members,
+            concerned
+        );
+    }
+
+    /// <summary>Whoever belongs to the body's meetings: of a cell those without a vote too.</summary>
+    internal ImmutableArray<RollMember> MembersOf(VotingBody body, DateOnly on)
+    {
+        var (organisation, kind) = Seat(body, on);
+        return kind == VotingBody.CellMeeting
+            ? Facts.WhoMeets(organisation, on)
+            :
+            [
+                .. Facts
+                    .Organisations.Body(organisation, kind, on)
+                    .Select(one => new RollMember(
+                        one.Person,
+                        one.Name,
+                        MemberStates.Official,
+                        null,
+                        false,
+                        false,
+                        false,
+                        false
+                    )
+                    {
+                        HasMail = true,
+                    }),
+            ];
+    }
+
+    internal Seat Seat(VotingBody body, DateOnly on)
+    {
+        if (body.CompetentAs is not { } part)
+        {
+            var at = Run.Routing.PlaceOf(body.Of ?? Places.Cell) ?? State.Organisation;
+            var chosen =
+                body.ChosenAt is { } step && State.Visits.TryGetValue(step, out var visit)
+                    ? Value.TextAt(visit.Data, SittingFields.Body)
+                    : null;
+            return new(at, Facts.Organisations.ActingBody(at, chosen ?? body.Kind, on));
+        }
+        var table = Run.Competence.On(on);
+        return part == Places.Proposer
+            ? new(table.Proposer ?? table.Decider, table.ProposerBody ?? table.DeciderBody)
+            : new(table.Decider, table.DeciderBody);
+    }
+
+    internal RuleValue ThresholdOf(string rule, VotingBody body, DateOnly on)
+    {
+        if (rule != VotingBody.OfCompetence)
+            return Rule(rule, on);
+        var (table, seat) = (Run.Competence.On(on), Seat(body, on));
+        return Rule(
+            table.RuleOf(seat.Organisation, seat.Body)
+                ?? (body.CompetentAs == Places.Proposer ? table.ProposerRule : null)
+                ?? table.DeciderRule,
+            on
+        );
+    }
+}

@@ -1,0 +1,298 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>The circle of a need-to-know case follows its work: every entry says who is in and who is out from then on.</summary>
+internal sealed class CaseCircle(Run run) : RunPart(run)
+{
+    /// <summary>Who has just sent something may still look at it, and take it back.</summary>
+    private static readonly TimeSpan HandedOn = TimeSpan.FromHours(1);
+
+    internal void Update()
+    {
+        if (State.Circle is null)
+            return;
+        Run.Involvement.TakeFromInvolved();
+        var then = State.Circle.Values.ToImmutableArray();
+        var rows = State.IsClosed ? OnceClosed(then) : WhileOpen(then);
+        ImmutableArray<Knower> changed =
+        [
+            .. rows.Where(row => !then.Contains(row))
+                .Select(row => row.Id == 0 ? row with { Id = Run.NextId(), By = By.Name } : row),
+        ];
+        ImmutableArray<int> gone = [.. then.Where(row => rows.All(one => one.Id != row.Id)).Select(row => row.Id)];
+        if (!changed.IsEmpty || !gone.IsEmpty)
+            Emit(new CircleChanged(changed, gone));
+    }
+
+    /// <summary>Who has to do with the open work, who was let in for a time, and who has just acted. New rows have no id yet.</summary>
+    private ImmutableArray<Knower> WhileOpen(ImmutableArray<Knower> then)
+    {
+        var never = Run.Involvement.Excluded;
+        var rows = ImmutableArray.CreateBuilder<Knower>();
+        // a case that waits for a day, or for who gets it going again, stays with those who had it last
+        var needed = State.WorkItems.IsEmpty ? then.Where(row => row is { Until: null, Person: not null }) : Needed();
+        foreach (var row in needed.Where(row => !never.Contains(row.Person!.Value)).Concat(never.Select(KeptOut)))
+            if (!rows.Any(row.IsSameAs))
+                rows.Add(then.FirstOrDefault(row.IsSameAs) is { } same ? same with { Until = null } : row);
+        rows.AddRange(
+            then.Where(row =>
+                row is { Until: not null, Person: { } person }
+                && row.KnowsAt(Now)
+                && !never.Contains(person)
+                && rows.All(one => one.Id != row.Id)
+            )
+        );
+        if (By.Person is { } actor && !never.Contains(actor) && rows.All(row => row.Person != actor))
+            rows.Add(
+                (
+                    then.FirstOrDefault(row => row.Person == actor)
+                    ?? KnowerOf(
+                        actor,
+                        By.Name,
+                        By.Role ?? "",
+                        By.Organisation ?? State.Organisation,
+                        Knower.Handles,
+                        null
+                    )
+                ) with
+                {
+                    Until = Now + HandedOn,
+                }
+            );
+        return [.. rows, .. Keepers()];
+    }
+
+    /// <summary>Those who knew it at the end read it for a while; then the inspection commission of the body that decided does.</summary>
+    private ImmutableArray<Knower> OnceClosed(ImmutableArray<Knower> then)
+    {
+        if (then.Any(row => row.As == Knower.Inspects))
+            return then;
+        var never = Run.Involvement.Excluded;
+        var end = Definition.Circle?.AfterClose is { } rule ? EndOf(rule) : Now + HandedOn;
+        ImmutableArray<Knower> people =
+        [
+            .. never.Select(KeptOut).Select(row => then.FirstOrDefault(row.IsSameAs) ?? row),
+            .. then.Where(row => row.KnowsAt(Now) && row.Person is { } person && !never.Contains(person))
+                .Select(row => row with { Until = row.Until is { } sooner && sooner < end ? sooner : end }),
+        ];
+        if (IsPersonnel)
+            return [.. people, .. then.Where(row => row.As == Knower.Keeps)];
+        return
+        [
+            .. people,
+            new Knower(
+                0,
+                null,
+                "",
+                Roles.InspectionOfficer,
+                CommissionOf(
+                    State
+                        .Visits.Values.Where(visit => visit.Body is not null)
+                        .MaxBy(visit => visit.Number)
+                        ?.Body?.Organisation
+                        ?? State.Organisation
+                ),
+                Knower.Inspects,
+                null,
+                end
+            ),
+        ];
+    }
+
+    /// <summary>The first moment after the time that a rule gives from today.</summary>
+    internal Instant EndOf(string rule) =>
+        Instant.StartOf(
+            DeadlineArithmetic
+                .Due(Today, Facts.Rules.At(rule, Today, Facts.Province).Duration.Duration, Calendar)
+                .AddDays(1)
+        );
+
+    internal Knower KnowerOf(
+        PersonId person,
+        string name,
+        string role,
+        OrganisationId organisation,
+        string @as,
+        string? step
+    ) => new(0, person, name, role, organisation, @as, step, Now);
+
+    /// <summary>Who is involved stands among them by name: a post that he may hold one day opens nothing to him.</summary>
+    private Knower KeptOut(PersonId person) =>
+        KnowerOf(
+            person,
+            person == Concerned ? State.Subject.Name : Run.Names.NameOf(person),
+            "",
+            State.Organisation,
+            Knower.Involved,
+            null
+        );
+
+    private IEnumerable<Knower> Needed()
+    {
+        // whom the case names works for the inspection commission that named him
+        var commission = IsPersonnel ? Boards().First() : CommissionOf(State.Organisation);
+        foreach (var item in State.WorkItems.Values)
+        {
+            foreach (var one in item.Assignees)
+                yield return KnowerOf(
+                    one.Person,
+                    one.Name,
+                    one.Role,
+                    one.How == Routing.AsPerson ? commission : one.Organisation,
+                    Knower.Handles,
+                    item.Step
+                );
+            // lent work comes back, and a count that is disputed goes back
+            if (item.DelegatedBy is { } lender && item.Assignees is [.., var borrower])
+                yield return KnowerOf(
+                    lender,
+                    Run.Names.NameOf(lender),
+                    borrower.Role,
+                    borrower.Organisation,
+                    Knower.Handles,
+                    item.Step
+                );
+            if (item.Pending is { } sheet)
+            {
+                foreach (var one in sheet.First.Where(one => one.Person == sheet.EnteredBy))
+                    yield return KnowerOf(one.Person, one.Name, one.Role, one.Organisation, Knower.Handles, item.Step);
+                foreach (var part in IsPersonnel ? [] : OfMeeting)
+                    if (Value.At(JsonElement.Parse(sheet.Data), part).Whole is { } leads)
+                        yield return KnowerOf(
+                            new(leads),
+                            Run.Names.NameOf(new(leads)),
+                            part,
+                            commission,
+                            Knower.Named,
+                            item.Step
+                        );
+            }
+            foreach (var path in Definition.Circle?.Knows.GetValueOrDefault(item.Step, []) ?? [])
+            foreach (var person in PeopleAt(path))
+                yield return KnowerOf(
+                    person,
+                    Run.Names.NameOf(person),
+                    path.Split('.')[^1],
+                    commission,
+                    Knower.Named,
+                    item.Step
+                );
+        }
+    }
+
+    internal static readonly string[] OfMeeting = [VoteSheetFields.Chair, VoteSheetFields.MinutesTaker];
+
+    /// <summary>Who is named at a path: a person, or everybody in the rows of a repeat.</summary>
+    internal IEnumerable<PersonId> PeopleAt(string path)
+    {
+        var columns =
+            path.Split('.', 2) is [var step, var rest]
+            && Definition.Nodes.GetValueOrDefault(step) is HumanStep human
+            && human.Field(rest) is { Type: FieldType.Repeat } rows
+                ? rows.Fields.Where(field => field.Type == FieldType.Member).Select(field => field.Id).ToArray()
+                : [];
+        return Values()
+            .At(path)
+            .Items.SelectMany(value =>
+                value is ObjectValue row ? columns.Select(column => Value.At(row.Json, column).Whole) : [value.Whole]
+            )
+            .OfType<int>()
+            .Select(id => new PersonId(id));
+    }
+
+    /// <summary>Whether somebody may know of the case at all; anybody of a case that has no circle.</summary>
+    internal bool Knows(PersonId? person) =>
+        State.Circle is not { } circle
+        || person is not { } one
+        || !Run.Involvement.Excluded.Contains(one)
+            && (
+                State.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == one))
+                || circle.Values.Any(row =>
+                    row.KnowsAt(Now) && (row.Person == one || row.Person is null && HoldsPostOf(one, row))
+                )
+            );
+
+    private bool HoldsPostOf(PersonId person, Knower row) =>
+        Facts
+            .Organisations.PostsOf(person, Today)
+            .Where(post => post.Organisation == row.Organisation)
+            .Any(post =>
+                row.As == Knower.Keeps ? Roles.IsOfBoard(post.Role) : Facts.Organisations.Roles.IsInspection(post.Role)
+            );
+
+    /// <summary>Where the inspection commission sits that sees to an organisation: a cell has none of its own.</summary>
+    private OrganisationId CommissionOf(OrganisationId organisation) =>
+        Facts
+            .Organisations.AncestorsAt(organisation, Today)
+            .Prepend(organisation)
+            .FirstOrDefault(
+                place =>
+                    Facts
+                        .Organisations.Roles.At(Facts.Organisations.TypeAt(place, Today))
+                        .Contains(Roles.InspectionHead),
+                Facts.Organisations.Root
+            );
+
+    /// <summary>No mail leaves the circle: what others would hear of a deadline hears who handles the step.</summary>
+    internal CaseEvent WithinCircle(CaseEvent @event) =>
+        @event switch
+        {
+            Reminded reminded => reminded with
+            {
+                To = Inside(reminded.To) is { IsEmpty: false } known ? known : HandlersOf(reminded.Deadline),
+            },
+            NoticeSent notice => notice with { To = Inside(notice.To) },
+            MeetingCalled called => called with { To = Inside(called.To) },
+            _ => @event,
+        };
+
+    private ImmutableArray<Recipient> Inside(ImmutableArray<Recipient> to) => [.. to.Where(one => Knows(one.Person))];
+
+    private ImmutableArray<Recipient> HandlersOf(int deadline) =>
+        State.Deadlines.GetValueOrDefault(deadline)?.WorkItem is { } item
+        && State.WorkItems.TryGetValue(item, out var open)
+            ? [.. open.Assignees.Select(one => new Recipient(one.Person, one.Name, "handler"))]
+            : [];
+
+    internal bool IsPersonnel => Definition.Circle is { IsPersonnel: true };
+
+    internal bool IsReview => State.Class.IsNeedToKnow() && !IsPersonnel;
+
+    /// <summary>The rows of the circle by which the boards know the case.</summary>
+    private IEnumerable<Knower> Keepers() =>
+        from board in IsPersonnel ? Boards() : []
+        let row = new Knower(0, null, "", Roles.OrganisationOfficer, board, Knower.Keeps, null, Now)
+        select State.Circle!.Values.FirstOrDefault(row.IsSameAs) ?? row;
+
+    /// <summary>The proposer and the decider; without a row of the competence table, the grassroots committee.</summary>
+    private IEnumerable<OrganisationId> Boards() =>
+        Run.Competence.OfPaper(State.EventDate) is { } table
+            ? new[] { table.Proposer ?? table.Decider, table.Decider }.Distinct()
+            : [Run.Routing.PlaceOf(Places.Grassroots)!.Value];
+
+    /// <summary>Opens what was drawn as secret until this step was done, or done with this outcome.</summary>
+    internal void Disclose(string step, string outcome)
+    {
+        ImmutableArray<string> open =
+        [
+            .. Definition
+                .Nodes.Values.OfType<HumanStep>()
+                .Where(one =>
+                    one.SecretUntil is { } until
+                    && (until == step || until == $"{step}.{outcome}")
+                    && State.Disclosed?.Contains(one.Id) != true
+                )
+                .Select(one => one.Id),
+        ];
+        if (!open.IsEmpty)
+            Emit(new Disclosed(open));
+        if (Definition.Passing is { } passing && passing.EndsWith(step, outcome) && State.Class > passing.Then)
+            Emit(new ClassEased(passing.Then));
+    }
+}

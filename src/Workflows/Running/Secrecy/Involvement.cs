@@ -1,0 +1,175 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.Json;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Who is involved in a need-to-know case gets no work in it; who heads the body that handles it, or may take it over, is let in when he says why.</summary>
+internal sealed class Involvement(Run run) : RunPart(run)
+{
+    /// <summary>The rule that says for how long he is.</summary>
+    internal const string ForHead = "circle.head";
+
+    internal Decision Ask(AskToKnow ask)
+    {
+        var post =
+            By.Person is { } asks && State is { Circle: not null, IsClosed: false } && !Excluded.Contains(asks)
+                ? HeadingPost(asks) ?? PostAbove(asks)
+                : null;
+        RefuseUnless(post is not null, Refusal.NoSuchCase);
+        RefuseUnless(
+            !string.IsNullOrWhiteSpace(ask.Reason),
+            Refusal.At(
+                "reason",
+                Refusal.ReasonMissing.Code,
+                new("Đồng chí nêu lý do cần biết hồ sơ này.", "Say why you need to know.")
+            )
+        );
+        if (Remarks.TooLong(ask.Reason) is { } tooLong)
+            return Decision.Refuse(tooLong);
+        var before = State
+            .Circle!.Values.Where(row => row.As == Knower.Asked && row.Person == By.Person)
+            .Select(row => row.Id);
+        Emit(
+            new CircleChanged(
+                [
+                    Run.Circle.KnowerOf(post!.Person, post.Name, post.Role, post.Organisation, Knower.Asked, null) with
+                    {
+                        Id = Run.NextId(),
+                        Until = Run.Circle.EndOf(ForHead),
+                        Why = ask.Reason!.Trim(),
+                        By = By.Name,
+                    },
+                ],
+                [.. before]
+            )
+        );
+        return Accept(Nothing);
+    }
+
+    /// <summary>The post through which somebody heads a body that has work in the case.</summary>
+    private Position? HeadingPost(PersonId person) =>
+        Facts
+            .Organisations.PostsOf(person, Today)
+            .FirstOrDefault(post =>
+                State.Circle!.Values.Any(row =>
+                    row.KnowsAt(Now) && row.IsHeadedBy(post.Role, post.Organisation, Facts.Organisations.Roles)
+                )
+            );
+
+    /// <summary>The inspection post of a body above that may take the case over, as the drawing says.</summary>
+    private Position? PostAbove(PersonId person) =>
+        NamedBy(Definition.Interrupts.Where(one => one.TakesOver), person) is { } may
+            ? Facts
+                .Organisations.PostsOf(person, Today)
+                .FirstOrDefault(post =>
+                    post.Role == may.Role
+                    && post.Organisation == may.Organisation
+                    && Facts.Organisations.Roles.IsInspection(post.Role)
+                )
+            : null;
+
+    private Assignee? NamedBy(IEnumerable<Interrupt> interrupts, PersonId person) =>
+        interrupts
+            .SelectMany(one => one.Who)
+            .SelectMany(who => Run.Routing.Assignees(who, null))
+            .FirstOrDefault(one => one.Person == person);
+
+    /// <summary>Whether who gives a command may know of the case at all. What comes in between may come from outside, by a post that the drawing names.</summary>
+    internal bool Admits(Command command) =>
+        Run.Circle.Knows(command.By.Person)
+        || command is InterruptCommand { By.Person: { } person }
+            && !Excluded.Contains(person)
+            && NamedBy(Definition.Interrupts, person) is not null;
+
+    /// <summary>Who turns out to be involved loses his open work at once: it goes to others.</summary>
+    internal void TakeFromInvolved()
+    {
+        var never = Excluded;
+        foreach (var item in State.WorkItems.Values)
+        {
+            if (item.Assignees.FirstOrDefault(one => never.Contains(one.Person)) is not { } involved)
+                continue;
+            var reason = Refusal.Involved(involved.Name).Sentence.Vi;
+            var others = Run.Routing.Assignees(Definition.Step(item.Step), State.Tokens[item.Token]);
+            if (item.Pending is { } sheet)
+            {
+                Emit(
+                    new SheetDisputed(
+                        item.Id,
+                        By.Person ?? default,
+                        reason,
+                        sheet.First.All(one => never.Contains(one.Person))
+                            ? others
+                            : [.. sheet.First.Where(one => !never.Contains(one.Person))],
+                        new Returned(item.Step, By.Name, reason, Now)
+                    )
+                );
+                continue;
+            }
+            Emit(
+                new WorkItemAssigned(
+                    item.Id,
+                    "rerouted",
+                    others,
+                    others.Any(one => one.Person == item.ClaimedBy) ? item.ClaimedBy : null,
+                    null,
+                    reason
+                )
+            );
+            Run.SharedSheets.FollowSheet(State.WorkItems[item.Id]);
+        }
+    }
+
+    /// <summary>A form gives nobody work, or a look at the case, who is involved in it.</summary>
+    internal void CheckInvolved(HumanStep step, JsonElement data, Errors errors)
+    {
+        if (State.Circle is null)
+            return;
+        var never = Excluded;
+        var named = Definition
+            .Nodes.Values.OfType<HumanStep>()
+            .SelectMany(one => one.Who)
+            .Select(who => who.Person)
+            .OfType<string>()
+            .Concat(Definition.Circle?.Knows.Values.SelectMany(paths => paths) ?? [])
+            .Where(path => path.StartsWith($"{step.Id}.", StringComparison.Ordinal))
+            .Select(path => path[(step.Id.Length + 1)..])
+            .Concat(CaseCircle.OfMeeting)
+            .Append(Confirmations.SecondPerson);
+        foreach (var field in named.Distinct().Select(step.Field).OfType<Field>())
+        {
+            if (field.Type == FieldType.Member)
+                Refuse(field.Id, Value.At(data, field.Id));
+            if (field.Type != FieldType.Repeat)
+                continue;
+            foreach (var (index, row) in Value.At(data, field.Id).Items.OfType<ObjectValue>().Index())
+            foreach (var column in field.Fields.Where(column => column.Type == FieldType.Member))
+                Refuse(
+                    string.Create(CultureInfo.InvariantCulture, $"{field.Id}[{index}].{column.Id}"),
+                    Value.At(row.Json, column.Id)
+                );
+        }
+
+        void Refuse(string path, Value value)
+        {
+            if (value.Whole is { } id && never.Contains(new PersonId(id)) && !errors.Has(path))
+                errors.Add(path, Refusal.Involved(Run.Names.NameOf(new PersonId(id))).Sentence);
+        }
+    }
+
+    /// <summary>Who handles nothing here: the person concerned, and who is involved beside him.</summary>
+    internal ImmutableHashSet<PersonId> Excluded
+    {
+        get
+        {
+            ImmutableHashSet<PersonId> concerned = Concerned is { } person ? [person] : [];
+            return State.Circle is null || Definition.Circle is not { } circle
+                ? concerned
+                : concerned.Union(circle.Never.SelectMany(Run.Circle.PeopleAt));
+        }
+    }
+}

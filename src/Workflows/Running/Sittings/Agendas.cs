@@ -1,0 +1,85 @@
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>What stands on the agenda of a sitting.</summary>
+internal sealed class Agendas(Run run) : RunPart(run)
+{
+    private static readonly Refusal AgendaFull = Refusal.At(
+        SittingFields.Items,
+        "agenda-full",
+        new($"Một hội nghị xét nhiều nhất {AgendaItem.Most} hồ sơ.", $"A sitting has {AgendaItem.Most} items at most.")
+    );
+
+    internal Decision ChangeAgenda(ChangeAgenda change)
+    {
+        var sitting = Sitting.Of(State, Definition) ?? throw new RefusedException(Sitting.AgendaClosed);
+        RefuseUnless(change.Seen == State.Version, Refusal.StaleVersion);
+        RefuseUnless(KeepsAgendaOf(sitting), Refusal.NotAllowed);
+        RefuseUnless(change.Items.Length <= AgendaItem.Most, AgendaFull);
+
+        var known = sitting.Items.Select(item => (item.Case, item.WorkItem)).ToHashSet();
+        var added = change.Items.Count(IsNew);
+        RefuseUnless(added == 0 || !sitting.HasResults, Sitting.AgendaClosed);
+        var reason = added > 0 ? ReasonToAdd(sitting, change.Reason) : null;
+
+        Emit(
+            new AgendaChanged(
+                [.. change.Items.Select(item => IsNew(item) ? item with { LateReason = reason } : item)],
+                added,
+                reason
+            )
+        );
+        return Accept(Nothing);
+
+        bool IsNew(AgendaItem item) => !known.Contains((item.Case, item.WorkItem));
+    }
+
+    internal Decision PlaceAtSitting(PlaceAtSitting place)
+    {
+        var item = Run.WorkItems.Require(place.WorkItem);
+        Run.Rights.RightTo(item, Definition.Step(item.Step));
+        if (SittingOf(place.Sitting) is not { TakesItems: true } sitting)
+            return Decision.Refuse(Sitting.AgendaClosed);
+        RefuseUnless(
+            Run.SittingVotes.SeatOfVote(item) == sitting.SeatOn(Today, Facts.Organisations),
+            SittingVotes.OtherBody
+        );
+
+        var before = Math.Clamp(place.Before, 1, sitting.Items.Length + 1);
+        Emit(
+            new PlacedAtSitting(
+                item.Id,
+                item.Step,
+                new(place.Sitting, sitting.Case.Number, before),
+                ReasonToAdd(sitting, place.Reason)
+            )
+        );
+        return Accept(Nothing);
+    }
+
+    /// <summary>Whoever has work in the sitting, or convenes or holds it.</summary>
+    private bool KeepsAgendaOf(Sitting sitting) =>
+        State.WorkItems.Values.Any(item =>
+            item.Assignees.Any(holder => holder.Person == By.Person)
+            || Run.Rights.IsOnBehalf(Definition.Step(item.Step))
+        )
+        || sitting
+            .Step.Who.SelectMany(who => Run.Routing.Assignees(who, null))
+            .Any(holder => holder.Person == By.Person);
+
+    /// <summary>Null: nobody is invited yet, so no reason is needed.</summary>
+    private static string? ReasonToAdd(Sitting sitting, string? reason)
+    {
+        if (sitting.Holding is null)
+            return null;
+        RequireReason(reason);
+        return TrimOrNull(reason);
+    }
+
+    internal Sitting? SittingOf(CaseId id)
+    {
+        var other = Facts.OtherCase(id);
+        return Facts.Drawings?.Invoke(other.DefinitionVersion) is { } drawing ? Sitting.Of(other, drawing) : null;
+    }
+}

@@ -1,0 +1,110 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>A vote at a sitting. The sitting only fills in the vote's own form, so the case records what it would record alone.</summary>
+internal sealed class SittingVotes(Run run) : RunPart(run)
+{
+    /// <summary>The right by which the holder of a sitting enters a vote that is not his own work.</summary>
+    private const string AsSitting = "sitting";
+
+    internal static readonly Refusal OtherBody = new(
+        "other-body",
+        "Hồ sơ này không chờ tập thể đang họp biểu quyết.",
+        "This case does not wait for a vote of the body that sits."
+    );
+
+    private static readonly Refusal NotInBlock = new(
+        "not-in-block",
+        "Việc này phải bỏ phiếu kín. Đề nghị xét riêng và ghi số phiếu.",
+        "This needs a secret ballot. Take it by itself and enter its counts."
+    );
+
+    internal WaitingVote AsWaitingVote(WorkItem item)
+    {
+        var step = Definition.Step(item.Step);
+        var drawn = Run.Offers.Drawn(step);
+        var ofSheet = step.OwnFields.Select(field => field.Id);
+        var asksForMore = step
+            .Fields.ExceptBy(ofSheet, field => field.Id)
+            .Any(field => field.Required && !drawn.ContainsKey(field.Id));
+        var mayBeOpen = WaitingVote.MayBeOpen(State, step, VoteSheetFields.MemberCard);
+        return new(
+            SeatOfVote(item),
+            FitsBlock: mayBeOpen && !asksForMore && Run.Deadlines.LateDeadline(item, step) is null
+        );
+    }
+
+    /// <summary>The body for which the vote was opened; null: the step is no vote of a committee.</summary>
+    internal Seat? SeatOfVote(WorkItem item)
+    {
+        var step = Definition.Step(item.Step);
+        return WaitingVote.MayJoin(State, step)
+            ? WaitingVote.SeatWhenOpened(item, step) ?? Run.Routing.SeatOf(step)
+            : null;
+    }
+
+    internal Accepted VoteAtSitting(WorkItem item, HumanStep step, CompleteWorkItem done, SittingCall call)
+    {
+        RefuseUnless(
+            !WaitingVote.IsRestricted(State, step) && item is { Pending: null, InWriting: null },
+            Refusal.AlreadyDone
+        );
+        RefuseUnless(SeatOfVote(item) == call.Seat, OtherBody);
+        var way = Value.TextAt(done.Data, ItemWays.Field) ?? ItemWays.Own;
+        if (way == ItemWays.PutOff)
+            return PutOffAtSitting(item, done.Data, call.Link);
+        RefuseUnless(way is ItemWays.Own or ItemWays.Block, Refusal.UnknownOutcome);
+        RefuseUnless(way == ItemWays.Own || WaitingVote.MayBeOpen(State, step, VoteSheetFields.MemberCard), NotInBlock);
+
+        var form = Run.Offers.Drawn(step);
+        if (way == ItemWays.Own)
+            Offers.Lay(form, done.Data, step);
+        var sheet = new ItemSheet(new Look(Run, step, item) { Typed = call.Form }, call.Link.Item);
+        var errors = new Errors([]);
+        sheet.FillHead(form, errors);
+        sheet.FillCounts(form, withoutObjection: way == ItemWays.Block, errors);
+        RefuseOn(errors);
+
+        var how = item.Assignees.FirstOrDefault(holder => holder.Person == By.Person)?.How ?? AsSitting;
+        return Run.Completion.Enter(item, step, done with { Data = JsonSerializer.SerializeToElement(form) }, how);
+    }
+
+    private Accepted PutOffAtSitting(WorkItem item, JsonElement entry, SittingLink sitting)
+    {
+        var reason = Value.TextAt(entry, MeetingFields.Reason)?.Trim() ?? "";
+        var day = TypedDay.Read(Value.TextAt(entry, MeetingFields.NewDate)) ?? default;
+        Run.SharedSheets.CheckPutOff(item, reason, day);
+        RequireReason(reason);
+
+        Emit(new VotePutOff(item.Id, item.Step, sitting, day, reason));
+        var words = new Text($"Hoãn đến ngày {day:dd/MM/yyyy}: {reason}", $"Put off to {day:dd/MM/yyyy}: {reason}");
+        return Accept(Nothing with { AtSitting = new(ItemResult.PutOff, words) });
+    }
+
+    /// <summary>A restricted vote is entered on its own page. That page starts with what its sitting has said so far.</summary>
+    internal void TakeOverSitting(JsonObject start, Look look)
+    {
+        if (
+            look.Item!.Sitting is not { } link
+            || Run.Agendas.SittingOf(link.Case) is not { Day: { } day } sitting
+            || day > Today
+        )
+            return;
+        start[VoteSheetFields.MeetingDate] = Value.Of(day).ToJson();
+        if (!sitting.HasResults)
+            return;
+        new ItemSheet(look with { Typed = sitting.Form }, link.Item, isBefore: true).FillHead(start, new Errors([]));
+        // whoever confirms is let into the circle, so the holder chooses him anew
+        start.Remove(VoteSheetFields.SecondPerson);
+    }
+
+    /// <summary>The sitting at which a vote of that day was taken; null: it was taken alone.</summary>
+    internal SittingLink? SittingOfVote(WorkItem item, CompleteWorkItem done, DateOnly on) =>
+        done.Sitting?.Link
+        ?? item.Pending?.Sitting
+        ?? (item.Sitting is { } place && Run.Agendas.SittingOf(place.Case)?.Day == on ? place : null);
+}

@@ -1,0 +1,307 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>A vote in writing, between sittings. The answers fill in the vote's own form.</summary>
+internal sealed class WrittenRounds(Run run) : RunPart(run)
+{
+    private const string AsMember = "member";
+
+    internal static readonly Refusal BeingAsked = new(
+        "asked-in-writing",
+        "Việc này đang xin ý kiến bằng văn bản.",
+        "The members are being asked about this in writing."
+    );
+
+    private static readonly Refusal AnswersOver = new(
+        "answers-closed",
+        "Việc này không còn nhận ý kiến bằng văn bản.",
+        "This takes no more answers in writing."
+    );
+
+    private static readonly Refusal NotInWriting = new(
+        "not-in-writing",
+        "Việc này phải biểu quyết tại hội nghị, không xin ý kiến bằng văn bản được.",
+        "This needs a vote at a sitting. It cannot be asked in writing."
+    );
+
+    private static readonly Refusal CompetenceMoved = new(
+        NotInWriting.Code,
+        "Thẩm quyền đã chuyển sang cấp ủy khác từ khi việc này mở, nên chưa xin ý kiến bằng văn bản được.",
+        "Another committee has become competent since this work opened. It cannot be asked in writing now."
+    );
+
+    internal Decision AskInWriting(AskInWriting ask)
+    {
+        var item = Run.WorkItems.Require(ask.WorkItem);
+        var step = Definition.Step(item.Step);
+        RefuseUnless(item.InWriting is null, BeingAsked);
+        RefuseUnless(item.Pending is null, Refusal.AlreadyDone);
+        RefuseUnless(
+            WaitingVote.MayBeOpen(State, step, VoteSheetFields.WrittenOpinion) && !item.MustBeDiscussed,
+            NotInWriting
+        );
+        var seat = Run.SittingVotes.SeatOfVote(item)!.Value;
+        RefuseUnless(Run.Routing.SeatOf(step)?.Organisation == seat.Organisation, CompetenceMoved);
+        RefuseUnless(
+            By.Person is { } asker && WrittenRound.MayAsk(asker, seat.Organisation, Facts.Organisations, Today),
+            Refusal.NotAllowed
+        );
+
+        var form = Run.Offers.Drawn(step);
+        Offers.Lay(form, ask.Data, step);
+        var until = new Look(Run, step, item).After(Today, WrittenRound.Rule);
+        var members = Run
+            .Bodies.BaseOf(step.Voters!, Today)
+            .Counted.Select(member => new AskedMember(member.Member, member.Name));
+        var round = new WrittenRound(By, until, JsonSerializer.SerializeToElement(form), item.Assignees, [.. members]);
+        RequireUsableForm(item, round);
+
+        ChangeRound(
+            item,
+            round,
+            new(
+                $"Xin ý kiến {round.Members.Length} đồng chí bằng văn bản, hạn {until:dd/MM/yyyy}.",
+                $"Asked {round.Members.Length} members in writing, until {until:dd/MM/yyyy}."
+            )
+        );
+        Run.Reminders.Remember(until.AddDays(1), WrittenRound.Closing, item);
+        Emit(
+            new NoticeSent(
+                item.Step,
+                [.. round.Members.Select(member => new Recipient(member.Person, member.Name, AsMember))],
+                new($"Xin ý kiến về hồ sơ {State.Number}", $"Your opinion on case {State.Number}"),
+                new(
+                    $"Đề nghị đồng chí cho ý kiến chậm nhất ngày {until:dd/MM/yyyy}. Không trả lời thì không tính là tán thành.",
+                    $"Please answer by {until:dd/MM/yyyy}. Silence is not consent."
+                )
+            )
+        );
+        return Accept(Nothing);
+    }
+
+    internal Decision AnswerInWriting(AnswerInWriting answer)
+    {
+        if (
+            State.WorkItems.GetValueOrDefault(answer.WorkItem) is not { InWriting: { } round } item
+            || Today > round.Until
+        )
+            return Decision.Refuse(AnswersOver);
+        var member = round.Members.FirstOrDefault(asked => asked.Person == answer.Member)
+            ?? throw new RefusedException(Refusal.NotYours);
+        var onPaper = member.Person != By.Person;
+        var hasAnsweredHimself = member is { Answer: not null, OnPaper: false };
+        RefuseUnless(!onPaper || round.IsKeptBy(By.Person) && !hasAnsweredHimself, Refusal.NotYours);
+        RefuseUnless(
+            answer.Answer is WrittenRound.Agree or WrittenRound.Disagree or WrittenRound.Discuss,
+            Refusal.At("answer", "invalid", new("Đề nghị chọn một ý kiến.", "Choose an answer."))
+        );
+
+        if (answer.Answer == WrittenRound.Discuss)
+        {
+            EndRound(
+                item with
+                {
+                    MustBeDiscussed = true,
+                },
+                new(
+                    $"Đồng chí {member.Name} đề nghị thảo luận. Việc này chờ hội nghị gần nhất.",
+                    $"{member.Name} asks for a discussion. This waits for the next sitting."
+                ),
+                TrimOrNull(answer.Remark)
+            );
+            return Accept(Nothing);
+        }
+
+        var answered = member with { Answer = answer.Answer, Remark = TrimOrNull(answer.Remark), OnPaper = onPaper };
+        if (answered == member)
+            return Accept(Nothing);
+        round = round with { Members = round.Members.Replace(member, answered) };
+        ChangeRound(
+            item,
+            round,
+            onPaper
+                ? new(
+                    $"Ghi phiếu ý kiến của đồng chí {member.Name}.",
+                    $"Entered the answer of {member.Name} from paper."
+                )
+                : new($"Đồng chí {member.Name} đã cho ý kiến.", $"{member.Name} has answered.")
+        );
+        if (round.Members.All(asked => asked.Answer is not null))
+            CountAnswers(State.WorkItems[item.Id], Today);
+        return Accept(Nothing);
+    }
+
+    internal Decision StopAskingInWriting(StopAskingInWriting stop)
+    {
+        if (State.WorkItems.GetValueOrDefault(stop.WorkItem) is not { InWriting: { } round } item)
+            return Decision.Refuse(AnswersOver);
+        RefuseUnless(round.IsKeptBy(By.Person), Refusal.NotYours);
+        RequireReason(stop.Reason);
+        EndRound(item, new("Thôi xin ý kiến bằng văn bản.", "Stopped asking in writing."), TrimOrNull(stop.Reason));
+        return Accept(Nothing);
+    }
+
+    /// <summary>The round follows the holders of the vote. A member who has lost his seat is asked no more, and his answer does not count.</summary>
+    internal void FollowAskedMembers(WorkItem item)
+    {
+        var round = item.InWriting!;
+        var step = Definition.Step(item.Step);
+        var seated = Run.Bodies.BaseOf(step.Voters!, Today).Counted.Select(member => member.Member).ToHashSet();
+        var gone = round.Members.RemoveAll(member => seated.Contains(member.Person));
+        var holders = Run.Routing.Assignees(step, State.Tokens[item.Token]);
+        if (gone.IsEmpty && holders.SequenceEqual(round.Holders))
+            return;
+
+        var names = string.Join(", ", gone.Select(member => member.Name));
+        Text words = gone.IsEmpty
+            ? new("Người theo dõi việc xin ý kiến đã thay đổi.", "Somebody else keeps the asking now.")
+            : new(
+                $"Đồng chí {names} không còn trong tập thể được hỏi; ý kiến đã gửi, nếu có, không được tính.",
+                $"{names} no longer sits in the body that is asked. An answer that was given does not count."
+            );
+        round = round with { Holders = holders, Members = round.Members.RemoveRange(gone) };
+        ChangeRound(item, round, words);
+        if (State.Status == CaseStatus.Running && round.Members.All(asked => asked.Answer is not null))
+            CountAnswers(State.WorkItems[item.Id], Today < round.Until ? Today : round.Until);
+    }
+
+    /// <summary>Nobody can answer in a suspended case, so the members get those working days back.</summary>
+    internal void ProlongRounds(DateOnly suspendedOn)
+    {
+        foreach (
+            var item in State.WorkItems.Values.Where(open =>
+                open.InWriting?.Until >= suspendedOn && suspendedOn < Today
+            )
+        )
+        {
+            var until = Calendar.AddWorkingDays(Today, Calendar.WorkingDaysBetween(suspendedOn, item.InWriting!.Until));
+            if (until <= item.InWriting.Until)
+                continue;
+            EndClosingOf(item);
+            ChangeRound(
+                item,
+                item.InWriting with
+                {
+                    Until = until,
+                },
+                new(
+                    $"Hạn cho ý kiến lùi đến {until:dd/MM/yyyy} vì hồ sơ đã tạm dừng.",
+                    $"The case was suspended, so the members may answer until {until:dd/MM/yyyy}."
+                )
+            );
+            Run.Reminders.Remember(until.AddDays(1), WrittenRound.Closing, item);
+        }
+    }
+
+    internal void EndClosingOf(WorkItem item)
+    {
+        var closings = State.Deadlines.Values.Where(timer =>
+            timer.Reminder == WrittenRound.Closing && timer.WorkItem == item.Id
+        );
+        foreach (var closing in closings)
+            Run.Deadlines.End(closing, null, null);
+    }
+
+    internal void CloseRound(Deadline closing)
+    {
+        Run.Deadlines.End(closing, null, null);
+        if (State.WorkItems.GetValueOrDefault(closing.WorkItem ?? 0) is { InWriting: { } round } item)
+            CountAnswers(item, round.Until);
+    }
+
+    /// <summary>Nobody is asked while the form would be refused even if all agreed.</summary>
+    private void RequireUsableForm(WorkItem item, WrittenRound round)
+    {
+        var unanimous = round with
+        {
+            Members = [.. round.Members.Select(member => member with { Answer = WrittenRound.Agree })],
+        };
+        var tried = EnterAnswers(item, unanimous, Today);
+        RefuseUnless(tried.Answer.Outcome != Answer.Rerouted, SittingVotes.OtherBody);
+    }
+
+    private void CountAnswers(WorkItem item, DateOnly closingDay)
+    {
+        var round = item.InWriting!;
+        var answers = $"{round.Members.Count(member => member.Answer is not null)}/{round.Members.Length}";
+        EndRound(
+            item with
+            {
+                Prefill = round.SheetOn(closingDay),
+            },
+            new(
+                $"Kết thúc xin ý kiến: {answers} đồng chí trả lời.",
+                $"The asking has ended: {answers} members answered."
+            )
+        );
+        try
+        {
+            Run.Adopt(EnterAnswers(State.WorkItems[item.Id], round, closingDay));
+        }
+        catch (Exception refused) when (refused is RefusedException or Rules.RuleFaultException)
+        {
+            // The form lacks something by now, such as a reason for being late. Its holder finds it filled in.
+        }
+    }
+
+    /// <summary>What happens when the asker enters the answers. It changes nothing in this run.</summary>
+    private Accepted EnterAnswers(WorkItem item, WrittenRound round, DateOnly day)
+    {
+        var done = new CompleteWorkItem(
+            item.Id,
+            null,
+            null,
+            round.SheetOn(day),
+            ImmutableSortedDictionary<string, DossierTick>.Empty,
+            null,
+            null
+        )
+        {
+            By = round.AskedBy,
+        };
+        return new Run(State, Definition, Facts, round.AskedBy, Now).Completion.Enter(
+            item,
+            Definition.Step(item.Step),
+            done,
+            Holder.AsHolder
+        );
+    }
+
+    /// <summary>The vote stands in the inbox of each member until he has answered.</summary>
+    private void ChangeRound(WorkItem item, WrittenRound round, Text words)
+    {
+        var committee = Run.SittingVotes.SeatOfVote(item)!.Value.Organisation;
+        var silent = round
+            .Members.Where(member => member.Answer is null)
+            .Select(member => new Assignee(member.Person, member.Name, AsMember, committee, Routing.AsPerson));
+        var waiting = item with
+        {
+            InWriting = round,
+            Assignees = [.. round.Holders.UnionBy(silent, holder => holder.Person)],
+            ClaimedBy = null,
+            DelegatedBy = null,
+            Together = null,
+            Version = item.Version + 1,
+        };
+        Emit(new WrittenRoundChanged(waiting, words));
+    }
+
+    private void EndRound(WorkItem item, Text words, string? reason = null)
+    {
+        EndClosingOf(item);
+        var step = Definition.Step(item.Step);
+        var token = State.Tokens[item.Token];
+        var ordinary = item with
+        {
+            InWriting = null,
+            Assignees = Run.Routing.Assignees(step, token),
+            Together = Run.SharedSheets.RowOf(step, token),
+            Version = item.Version + 1,
+        };
+        Emit(new WrittenRoundChanged(ordinary, words, reason));
+    }
+}

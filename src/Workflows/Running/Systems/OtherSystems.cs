@@ -1,0 +1,92 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Guarding;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Messages to other systems, and their answers.</summary>
+internal sealed class OtherSystems(Run run) : RunPart(run)
+{
+    private const string MayNotLeave = "Bước này không gửi được: có nội dung không được đưa sang hệ thống khác.";
+
+    internal void Send(Token token, SendStep step)
+    {
+        if (!MaySend(step.Id, step.Sending))
+        {
+            Run.Park(token, MayNotLeave);
+            return;
+        }
+        Emit(MessageOf(Run.NextId(), step.Id, step.Sending));
+        Run.Leave(token, "Done", token.From);
+    }
+
+    internal void AskSystem(Token token, AskSystemStep step, Returned? returned)
+    {
+        if (!MaySend(step.Id, step.Sending))
+        {
+            Run.Park(token, MayNotLeave);
+            return;
+        }
+        Run.WorkItems.Open(token, step, returned);
+        var item = State.WorkItems.Values.Last(open => open.Token == token.Id);
+        Emit(MessageOf(item.Id, step.Id, step.Sending) with { AwaitsAnswer = true, Due = AnswerDue(item) });
+    }
+
+    internal Decision TakeAnswer(AnswerFromSystem answer)
+    {
+        if (
+            State.WorkItems.GetValueOrDefault(answer.WorkItem) is not { } item
+            || Definition[item.Step] is not AskSystemStep step
+            || AnswerDue(item) < Today
+        )
+            return Decision.Refuse(AnswerFromSystem.NotAwaited);
+        return Run.Completion.Enter(
+            item,
+            step,
+            CompletionOf(item, AskSystemStep.Answered, answer.Data),
+            AnswerFromSystem.How
+        );
+    }
+
+    internal void EndWithoutAnswer(WorkItem item, AskSystemStep step)
+    {
+        // the handler is not late when another system stays silent
+        Run.Deadlines.EndFor(item, null, null);
+        var done = CompletionOf(item, AskSystemStep.NoAnswer, CaseJson.Empty);
+        Run.Completion.Write(
+            item,
+            new Look(Run, step, item),
+            new Settled(done.Outcome),
+            done,
+            done.Data,
+            Deadline.ByItself
+        );
+    }
+
+    private bool MaySend(string step, Sending sending) =>
+        !State.Class.IsNeedToKnow()
+        && !OutgoingContent.IsRestrictedStep(Definition, step)
+        && sending.Fields.All(field =>
+            OutgoingContent.IsSendable(Definition, field.Path) && !OutgoingContent.IsRestricted(Definition, field.Path)
+        );
+
+    private DataSent MessageOf(int number, string step, Sending sending)
+    {
+        var values = new JsonObject();
+        foreach (var field in sending.Fields)
+            values[field.Id] = Values().At(field.Path).ToJson();
+        return new(number, step, sending.Connection, sending.Fields, Settled.Recorded(values));
+    }
+
+    private DateOnly? AnswerDue(WorkItem item) =>
+        item.Deadline is { } id ? State.Deadlines.GetValueOrDefault(id)?.Due : null;
+
+    private CompleteWorkItem CompletionOf(WorkItem item, string outcome, JsonElement data) =>
+        new(item.Id, item.Version, outcome, data, ImmutableSortedDictionary<string, DossierTick>.Empty, null, null)
+        {
+            By = By,
+        };
+}

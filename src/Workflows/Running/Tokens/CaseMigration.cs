@@ -1,0 +1,298 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>
+/// Carries a running case over to another version of its procedure, on purpose and with a reason. The definition of the run is the new one. Work stays with the same
+/// work item where its step is still drawn; where it vanished the mapping names the step that takes its place. Deadlines are counted again where the drawing gives another one.
+/// </summary>
+internal sealed class CaseMigration(Run run) : RunPart(run)
+{
+    internal Decision Migrate(MigrateCase migrate)
+    {
+        RefuseUnless(By.Administrator, Refusal.NotAllowed);
+        RequireReason(migrate.Reason);
+        if (Definition.VersionId != migrate.Version || Definition.Id != State.Procedure)
+            throw new InvalidOperationException("A case is carried over with the definition that it comes to.");
+        if (State.DefinitionVersion == migrate.Version)
+            return Accept(Nothing);
+        RefuseUnless(State.DefinitionVersion == migrate.From.VersionId, Refusal.StaleVersion);
+
+        var places = State
+            .Tokens.Values.Select(token => token.Node)
+            .Concat(State.Scopes.Values.Select(scope => scope.Fork))
+            .Distinct()
+            .ToImmutableSortedDictionary(node => node, node => PlaceOf(node, migrate), StringComparer.Ordinal);
+        var due = State.Deadlines.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.Due);
+        // what everybody has read is no secret again
+        var isEased = State.Class < migrate.From.Class;
+        var redrawn = DrawnNodes.Redrawn(migrate.From, Definition);
+        Emit(
+            new CaseMigrated(
+                State.DefinitionVersion,
+                Definition.VersionId,
+                Definition.Version,
+                migrate.Reason.Trim(),
+                places.Where(pair => pair.Key != pair.Value).ToImmutableSortedDictionary(StringComparer.Ordinal),
+                Definition.Class > State.Class && !isEased ? Definition.Class : State.Class,
+                [.. Definition.Dossier.Select(line => line.Code).Where(code => !State.Dossier.ContainsKey(code))],
+                [
+                    .. State
+                        .Dossier.Where(line =>
+                            line.Value.State == DossierState.None && Definition.DossierLine(line.Key) is null
+                        )
+                        .Select(line => line.Key),
+                ]
+            )
+            {
+                HasCircle = Definition.HasCircle && !isEased,
+                Redrawn = redrawn,
+            }
+        );
+        foreach (var token in State.Tokens.Values)
+            CarryOver(token, places[token.Node], !redrawn.Contains(token.Node), migrate.Reason);
+        foreach (var asked in State.Deadlines.Values.Where(one => one.AwaitsSupplement))
+        {
+            if (
+                Definition.Nodes.GetValueOrDefault(migrate.Mapping.GetValueOrDefault(asked.Of, asked.Of))
+                is HumanStep asker
+            )
+                Run.DeadlineMigration.CarryDeadlineOver(asked, asker, migrate.Reason);
+            else
+                Run.Deadlines.End(asked, null, null);
+        }
+        Run.DeadlineMigration.CarrySpansOver(migrate.Reason);
+        if (State.Suspension is { } halt)
+            foreach (
+                var begun in State.Deadlines.Values.Where(one =>
+                    one is { IsWait: false, RestingWith: null, Reminder: null }
+                )
+            )
+                Emit(new DeadlineChanged(Run.Counting.Rested(begun, halt.At.Day), "rested", migrate.Reason));
+        foreach (
+            var late in State.Deadlines.Values.Where(one =>
+                DeadlineMigration.IsRunning(one) && due.TryGetValue(one.Id, out var was) && was != one.Due
+            )
+        )
+            Run.DeadlineMigration.NotifyHandlers(late, due[late.Id]);
+        if (State.Status == CaseStatus.Running)
+            Run.Settle();
+        if (
+            redrawn.IsEmpty
+            && State.Dossier.Keys.SequenceEqual(Run.Before!.Dossier.Keys)
+            && State.Class == Run.Before.Class
+        )
+            Run.TakingBack.KeepTakeBack();
+        return Accept(Nothing);
+    }
+
+    internal Decision UndoMigration(UndoMigration undo)
+    {
+        RefuseUnless(By.Administrator, Refusal.NotAllowed);
+        RequireReason(undo.Reason);
+        RefuseUnless(
+            State.Migration is not null,
+            new Refusal(
+                "acted-since",
+                "Hồ sơ đã được xử lý tiếp theo phiên bản mới nên không trả về phiên bản trước được.",
+                "Somebody has acted in the case since it was carried over; it cannot go back to the version before."
+            )
+        );
+        if (Definition.VersionId != State.Migration!.From)
+            throw new InvalidOperationException("A case goes back with the definition that it came from.");
+        var (entry, withdrawn) = (
+            State.Migration.Entry,
+            State.Deadlines.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.Due)
+        );
+        Emit(
+            new MigrationUndone(
+                State.DefinitionVersion,
+                State.Migration.From,
+                Definition.Version,
+                undo.Reason.Trim(),
+                Facts.StateBefore(entry)
+            )
+        );
+        // what still waits for the morning goes to nobody; who has read of another day is told that the old one holds
+        foreach (
+            var back in State.Deadlines.Values.Where(one =>
+                DeadlineMigration.IsRunning(one) && withdrawn.TryGetValue(one.Id, out var was) && was != one.Due
+            )
+        )
+            Run.DeadlineMigration.NotifyHandlers(back, withdrawn[back.Id], Facts.NoticeReaders(entry));
+        Run.TakingBack.KeepTakeBack();
+        return Accept(Nothing);
+    }
+
+    /// <summary>Where what waits at a node waits in the new drawing: what the mapping says, else the same node when it can hold it.</summary>
+    private string PlaceOf(string node, MigrateCase migrate)
+    {
+        var place = migrate.Mapping.GetValueOrDefault(node, node);
+        var name = migrate.From.Nodes.GetValueOrDefault(node)?.Label ?? new Text(node);
+        var holds = Definition.Nodes.GetValueOrDefault(place) switch
+        {
+            { Holds: true } or FlowJoin or FlowFork => true,
+            // what forked by two lines of a port, or parked where the drawing led nowhere
+            { } other => State.Scopes.Values.Any(scope => scope.Fork == node)
+                || State.Tokens.Values.Any(token => token.Node == node && token.Fault is not null)
+                    && other is not UnknownNode,
+            null => false,
+        };
+        RefuseUnless(
+            holds,
+            Refusal.At(
+                $"mapping.{node}",
+                "step-vanished",
+                new(
+                    $"Hồ sơ đang ở bước “{name.Vi}”, phiên bản mới không còn bước này{(place == node ? "" : $" và cũng không có bước “{place}”")}. Đề nghị chọn bước thay thế.",
+                    $"The case is at the step “{name.En}”, which the new version no longer has{(place == node ? "" : $", nor “{place}”")}. Choose the step that takes its place."
+                )
+            )
+        );
+        // what was shown to a circle alone would lie open
+        RefuseUnless(
+            (migrate.From.Nodes.GetValueOrDefault(node) as HumanStep)?.Class.IsNeedToKnow() != true
+                || (Definition[place] as HumanStep)?.Class.IsNeedToKnow() == true
+                || Definition.Class.IsNeedToKnow(),
+            Refusal.At(
+                $"mapping.{node}",
+                "step-less-secret",
+                new(
+                    $"Bước “{name.Vi}” chỉ người cần biết mới được xem; bước thay thế phải cùng mức bảo mật.",
+                    $"“{name.En}” is need-to-know; the step that takes its place must be, too."
+                )
+            )
+        );
+        return place;
+    }
+
+    /// <param name="isSame">the new version has not changed the token's node</param>
+    private void CarryOver(Token token, string place, bool isSame, string reason)
+    {
+        if (!State.Tokens.ContainsKey(token.Id))
+            return;
+        var item = State.WorkItems.Values.FirstOrDefault(one => one.Token == token.Id);
+        if (token.Fault is not null)
+        {
+            if (place != token.Node)
+                Emit(new TokenPlaced(token with { Node = place }));
+        }
+        // work that moves to a step which asks another system begins anew, so that the system is asked
+        else if (
+            item is not null
+            && Definition[place] is HumanStep step
+            && (step is not AskSystemStep || place == item.Step)
+        )
+        {
+            if (place != token.Node)
+                Emit(new TokenPlaced(token with { Node = place }));
+            Redraw(item, step, isSame && place == item.Step);
+            foreach (
+                var mail in State.Deadlines.Values.Where(one =>
+                    one.WorkItem == item.Id
+                    && one.Reminder is { } named
+                    && named != Deadline.Review
+                    && named != WrittenRound.Closing
+                    && !(isSame && named == Deadline.ByItself)
+                    && step.Reminders.All(drawn => drawn.Id != named.Split(':')[0])
+                )
+            )
+                Run.Deadlines.End(mail, null, null);
+            if (item.Deadline is { } id && State.Deadlines.TryGetValue(id, out var own))
+                Run.DeadlineMigration.CarryDeadlineOver(own, step, reason);
+            else
+                Run.Deadlines.StartFor(item.Id, step);
+        }
+        else if (place != token.Node || item is not null)
+        {
+            if (item is not null)
+                Run.WorkItems.Close(item, reason);
+            foreach (var deadline in State.Deadlines.Values.Where(one => one.Token == token.Id))
+                Run.Deadlines.End(deadline, null, null);
+            Run.Move(token, place, token.From);
+        }
+        else if (
+            Definition[place] is WaitStep wait
+            && State.Deadlines.Values.FirstOrDefault(one => one.IsWait && one.Token == token.Id) is { } waiting
+            && wait.Until.Of(Values()).Day is { } day
+            && day != waiting.Due
+        )
+        {
+            Emit(
+                new DeadlineChanged(
+                    waiting with
+                    {
+                        Due = day,
+                        Next = Instant.StartOf(day),
+                        Explanation = new($"Chờ đến ngày {day:dd/MM/yyyy}", $"Waits until {day:dd/MM/yyyy}"),
+                    },
+                    "migrated",
+                    reason
+                )
+            );
+        }
+    }
+
+    /// <summary>It is the same piece of work, and what was saved stays. Whoever has the form of a changed step open is told that it changed.</summary>
+    private void Redraw(WorkItem item, HumanStep step, bool isSame)
+    {
+        var token = State.Tokens[item.Token];
+        var isOwnStep = step.Id == item.Step;
+        if (
+            item.InWriting is not null
+            && !(
+                isOwnStep
+                && step.Voters is not null
+                && WaitingVote.MayBeOpen(State, step, VoteSheetFields.WrittenOpinion)
+            )
+        )
+        {
+            Run.WrittenRounds.EndClosingOf(item);
+            item = item with { InWriting = null };
+            Emit(
+                new WrittenRoundChanged(
+                    item,
+                    new(
+                        "Thôi xin ý kiến bằng văn bản: phiên bản mới của quy trình không còn việc biểu quyết này.",
+                        "Stopped asking in writing: the new version of the procedure does not have this vote."
+                    )
+                )
+            );
+        }
+        if (item.Pending is { } sheet && !(isOwnStep && step.IsConfirmed))
+        {
+            const string Reason = "Phiên bản mới của quy trình đã thay đổi bước này.";
+            Emit(
+                new SheetDisputed(item.Id, default, Reason, sheet.First, new(item.Step, By.Name, Reason, Now))
+                {
+                    Unconfirmed = JsonElement.Parse(sheet.Data),
+                }
+            );
+            item = State.WorkItems[item.Id];
+        }
+
+        var isGivenByName = item.Assignees.Any(holder =>
+            holder.How == Holder.Colleague && Facts.HasAccount(holder.Person)
+        );
+        var staysWithHolders = item.Pending is not null || item.InWriting is not null || isOwnStep && isGivenByName;
+        var assignees = staysWithHolders ? item.Assignees : Run.Routing.Assignees(step, token);
+        // work that was lent stays with the borrower while its lender has it
+        var staysClaimed = assignees.Any(holder => holder.Person == (item.DelegatedBy ?? item.ClaimedBy));
+        var redrawn = item with
+        {
+            Step = step.Id,
+            Version = isSame ? item.Version : item.Version + 1,
+            Assignees = staysClaimed && item.DelegatedBy is not null ? item.Assignees : assignees,
+            ClaimedBy = staysClaimed ? item.ClaimedBy : null,
+            DelegatedBy = staysClaimed ? item.DelegatedBy : null,
+            Bodies = isSame ? item.Bodies : Run.Routing.BodiesFor(step),
+            Part = step.Part(item.Part)?.Id,
+            Together = item.InWriting is null ? Run.SharedSheets.RowOf(step, token, item.Together) : null,
+        };
+        Emit(new WorkItemRedrawn(redrawn, item.Step));
+    }
+}

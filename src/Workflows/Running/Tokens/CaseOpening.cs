@@ -1,0 +1,210 @@
+using System.Text.Json;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Opens a case: finds its subject and its occasion, checks who may open it, and places the first token.</summary>
+internal sealed class CaseOpening(Run run) : RunPart(run)
+{
+    internal Decision Open(OpenCase open)
+    {
+        // a suggestion of the morning may name a cell that has merged since
+        var successor = Facts.Organisations.SuccessorAt(open.Organisation, Today);
+        if (successor is { } cell && open.Subject.Kind != Subject.OrganisationKind)
+            open = open with { Organisation = cell };
+        var subject = SubjectFromRegister(open.Subject, open.Organisation);
+        RefuseUnless(
+            Facts.Organisations.Find(open.Organisation) is { } place
+                && (
+                    Definition.SubjectKind == Subject.OrganisationKind
+                    || OrganisationTypes.IsCell(Facts.Organisations.TypeAt(place.Id, Today))
+                ),
+            Refusal.At(
+                "organisation",
+                "not-a-cell",
+                new("Đề nghị chọn chi bộ mở hồ sơ.", "Choose the cell that opens the case.")
+            )
+        );
+        if (
+            subject is { Kind: Subject.Applicant, Facts.BirthDate: { } born }
+            && Run.BirthDates.WrongBirth(born) is { } wrong
+        )
+            RefuseUnless(false, Refusal.At("subject.birthDate", "invalid", wrong));
+        Emit(
+            new CaseOpened(
+                open.Id,
+                Definition.Id,
+                Definition.VersionId,
+                NumberOf(open),
+                open.Organisation,
+                subject,
+                Definition.Class,
+                Now,
+                [.. Definition.Dossier.Select(line => line.Code)]
+            )
+            {
+                Occasion = OccasionOf(open, subject),
+                Parent = open.Parent,
+                HasCircle = Definition.HasCircle,
+            }
+        );
+        Run.WorkItems.StartFirstFormWith(WithOpenersCommittee(open.Data));
+        // a suggestion was made to a post that could start the case that morning, and it stays good for the day
+        var isSuggested =
+            open.Occasion is not null && By.Person is { } opener && !Run.Involvement.Excluded.Contains(opener);
+        RefuseUnless(
+            isSuggested || MayStart(),
+            new Refusal(
+                "may-not-start",
+                "Đồng chí không được mở hồ sơ theo quy trình này tại tổ chức này.",
+                "You may not open a case of this procedure in this organisation."
+            )
+        );
+        if (
+            Facts.Competence.Refusal(Definition.Matter, open.Organisation, Today, Facts.Organisations, target =>
+                Run.Competence.IsTarget(target, Today)
+            ) is
+            { } elsewhere
+        )
+            throw new RefusedException(Refusal.At("subject", "kept-elsewhere", elsewhere));
+        RefuseUnless(
+            Definition.Start.Daily is not { } daily || daily.Members.Holds(Values()),
+            new Refusal(
+                "not-eligible",
+                "Quy trình này không áp dụng cho người này theo danh sách đảng viên.",
+                "By the register this procedure does not apply to this person."
+            )
+        );
+        if (open.IsPreview)
+            return new Accepted(State, [], Nothing);
+        foreach (var span in Definition.Spans.Where(span => span.StartsAt is null))
+            Run.Spans.Start(span, Values());
+        Run.Place(Definition.First, 0, null);
+        Run.Settle();
+        Run.Periods.AwaitClosing();
+        if (!State.IsClosed)
+            Run.HeldSanctions.WatchSanctions();
+        if (!State.IsClosed)
+            Run.Moves.FollowMerger($"{Facts.Organisations.NameOf(State.Organisation)} đã sáp nhập.");
+        return Accept(Nothing);
+    }
+
+    /// <summary>Its own number, or that of the case that asks with a serial behind it.</summary>
+    private string NumberOf(OpenCase open) =>
+        open.Parent is { Given: { } given } parent && given.TryGetValue(AnswerDrawing.Number, out var asking)
+            ? $"{asking.GetString()}-{Campaigns.ScopeKey.Of(parent.Row).Id}"
+            : $"{Definition.Prefix} {Today.Year}/{Facts.NextCaseNumber(Definition.Prefix, Today.Year):0000}";
+
+    private bool MayStart() =>
+        By.Person is not { } person
+        || Definition.Start.Who.IsEmpty
+        || Definition.Start.Who.SelectMany(who => Run.Routing.Assignees(who, null)).Any(one => one.Person == person);
+
+    private Occasion? OccasionOf(OpenCase open, Subject subject)
+    {
+        var look = new OpeningLook(Definition, Facts, subject, open.Organisation, Now);
+        // what is at most suggested may be opened for anybody
+        if (
+            Definition.Start.Openings.IsEmpty
+            || open.Occasion is null && Definition.Start.Openings.All(opening => opening.Suggest is not null)
+        )
+        {
+            if (open.Occasion is not null || Definition.Start.Every is not { } every)
+                return open.Occasion;
+            var named = look.In(every, open.Period);
+            RefuseUnless(
+                named is not null,
+                Refusal.At(
+                    "period",
+                    "invalid",
+                    new($"Không có kỳ “{open.Period}”.", $"There is no period “{open.Period}”.")
+                )
+            );
+            return named;
+        }
+        // whoever launches a campaign has said whom it means, and of which year
+        if (open.Parent is not null)
+            return open.Occasion;
+        var occasion =
+            open.Occasion is not { } found ? look.ByHand(open.Period)
+            : look.IsInScope(found.Period) ? found
+            : null;
+        // the register may not have the record yet
+        if (open.Occasion is null && Definition.Start.Openings.All(opening => opening.Records is not null))
+            return occasion;
+        RefuseUnless(
+            occasion is not null,
+            subject.Kind == Subject.OrganisationKind
+                ? new Refusal(
+                    "not-eligible",
+                    $"Quy trình này không áp dụng cho {subject.Name} trong kỳ này.",
+                    $"This procedure does not apply to {subject.Name} in this period."
+                )
+                : new Refusal(
+                    "not-eligible",
+                    "Quy trình này không áp dụng cho người này theo danh sách đảng viên.",
+                    "By the register this procedure does not apply to this person."
+                )
+        );
+        return occasion;
+    }
+
+    /// <summary>What a field of the first form starts with, until that form is sent.</summary>
+    internal Value GivenAtOpening(string path) =>
+        path.Split('.') is [var step, var field]
+        && Definition.Nodes.ContainsKey(step)
+        && (Run.WorkItems.FirstForm ?? State.WorkItems.Values.FirstOrDefault(item => item.Step == step)?.Prefill)
+            is { } form
+            ? Value.At(form, field)
+            : Value.Empty;
+
+    /// <summary>Where a field names the place of the matter and nobody has given it, it is the committee for which the opener works.</summary>
+    private JsonElement WithOpenersCommittee(JsonElement given)
+    {
+        if (
+            Definition.MatterAt?.Split('.') is not [_, var field]
+            || !Value.At(given, field).IsEmpty
+            || By.Organisation is not { } office
+        )
+            return given;
+        var tree = Facts.Organisations;
+        if (!tree.IsWithin(State.Organisation, office, Today) || OrganisationTypes.IsCell(tree.TypeAt(office, Today)))
+            return given;
+        return FormFields.Over(
+            given,
+            JsonSerializer.SerializeToElement(new Dictionary<string, int> { [field] = office.Value })
+        );
+    }
+
+    /// <summary>Whom the case is about, with the name and the dates of the register.</summary>
+    private Subject SubjectFromRegister(Subject subject, OrganisationId at)
+    {
+        if (subject is { Kind: Subject.Member, Person: { } person })
+        {
+            var record = Facts.Member(person, Today);
+            RefuseUnless(
+                record is not null,
+                Refusal.At(
+                    "subject.id",
+                    "unknown-member",
+                    new("Không tìm thấy đảng viên này trong danh sách.", "There is no such member in the register.")
+                )
+            );
+            return subject with { Name = record!.Name, Facts = SubjectFacts.Of(record) };
+        }
+        if (subject.Kind != Subject.OrganisationKind)
+            return subject;
+        var organisation = subject.Organisation ?? at;
+        RefuseUnless(
+            Facts.Organisations.Find(organisation) is not null,
+            Refusal.At(
+                "subject.id",
+                "unknown-organisation",
+                new("Không tìm thấy tổ chức này trong danh sách.", "There is no such organisation in the register.")
+            )
+        );
+        return subject with { Organisation = organisation, Name = Facts.Organisations.NameOf(organisation) };
+    }
+}

@@ -1,0 +1,228 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>What a drawing lets happen at any time: a withdrawal, a move or a named event.</summary>
+internal sealed class Interrupts(Run run) : RunPart(run)
+{
+    internal Decision Withdraw(Withdraw withdraw)
+    {
+        var interrupt = Fitting(withdraw);
+        RefuseUnless(
+            interrupt is not null,
+            new Refusal(
+                "cannot-withdraw",
+                "Ở bước này không rút hồ sơ được nữa.",
+                "The case cannot be withdrawn at this step any more."
+            )
+        );
+        Record(interrupt!, withdraw, Read(interrupt!, withdraw));
+        if (interrupt!.GoTo is { } target)
+            StartAgainAt(interrupt, target);
+        else
+            Run.Finish(FinishNode.Withdrawn, withdrawn: true);
+        Run.Settle();
+        return Accept(Nothing);
+    }
+
+    internal Decision Raise(RaiseInterrupt raise)
+    {
+        var interrupt = Fitting(raise);
+        RefuseUnless(
+            interrupt is not null,
+            new Refusal(
+                "no-such-event",
+                "Việc này không áp dụng ở bước hiện tại.",
+                "This does not apply at the current step."
+            )
+        );
+        var data = Read(interrupt!, raise);
+        Record(interrupt!, raise, data);
+        if (interrupt!.GoTo is { } target)
+            StartAgainAt(interrupt, target);
+        else
+            Run.Deadlines.FollowDays(interrupt.Id, raise.Reason);
+        Run.Settle();
+        // what has come to its place by now rests there
+        if (interrupt.SuspendsUntil is { } until && !State.IsClosed)
+            Run.Suspensions.Halt(
+                raise.Reason,
+                raise.On,
+                until.Of(new CaseValues(Run, interrupt.Id, data, raise.On, [])).Day,
+                drawn: true
+            );
+        return Accept(Nothing);
+    }
+
+    /// <summary>The first drawn interrupt of the command that fits; of events the named one.</summary>
+    internal Interrupt? Fitting(InterruptCommand command) =>
+        Definition.Interrupts.FirstOrDefault(one =>
+            command switch
+            {
+                Procedures.Running.Withdraw => one.Command == "withdraw",
+                Procedures.Running.MoveCase => one.Command == "move",
+                RaiseInterrupt raise => one.Command == "event" && one.Id == raise.Interrupt,
+                _ => false,
+            } && Fits(one, command)
+        );
+
+    // What is filled in belongs to the interrupt once it is raised; whether it fits is a question about the case, the day and where a move goes.
+    private bool Fits(Interrupt interrupt, InterruptCommand command) =>
+        Fits(interrupt, DataOf(null, command.On, null, (command as MoveCase)?.Organisation), command.On);
+
+    /// <summary>Whether it may be raised today, before anything is filled in.</summary>
+    internal bool Fits(Interrupt interrupt) => Fits(interrupt, DataOf(null, Today), Today);
+
+    private bool Fits(Interrupt interrupt, JsonElement data, DateOnly on) =>
+        (interrupt.At.IsEmpty || State.Tokens.Values.Any(token => interrupt.At.Contains(token.Node)))
+        && (interrupt.After is null || Run.IsDone(interrupt.After))
+        && (interrupt.Before is null || !Run.IsDone(interrupt.Before))
+        && interrupt.When?.Holds(new CaseValues(Run, interrupt.Id, data, on, [])) != false;
+
+    /// <summary>What was filled in, with the two fields that every interrupt has, and where a move goes.</summary>
+    internal static JsonElement DataOf(InterruptCommand command) =>
+        DataOf(command.Data, command.On, command.Reason, (command as MoveCase)?.Organisation);
+
+    private static JsonElement DataOf(
+        JsonElement? given,
+        DateOnly on,
+        string? reason = null,
+        OrganisationId? organisation = null
+    )
+    {
+        var data = given is { ValueKind: JsonValueKind.Object } form
+            ? JsonNode.Parse(form.GetRawText())!.AsObject()
+            : [];
+        if (!string.IsNullOrWhiteSpace(reason))
+            data["reason"] = reason.Trim();
+        data["on"] = on.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        if (organisation is { } place)
+            data["organisation"] = place.Value;
+        return JsonSerializer.SerializeToElement(data);
+    }
+
+    /// <summary>Checks who raises it and what was filled in; gives the data to keep.</summary>
+    internal JsonElement Read(Interrupt interrupt, InterruptCommand command)
+    {
+        RequireReason(command.Reason);
+        RequirePast(command.On);
+        RefuseUnless(
+            Run.Rights.IsHandler()
+                || interrupt
+                    .Who.SelectMany(who => Run.Routing.Assignees(who, null))
+                    .Any(one => one.Person == By.Person),
+            Refusal.NotAllowed
+        );
+        var form = new TaskStep(interrupt.Id, interrupt.Name) { Fields = interrupt.Fields };
+        var given = command.Data ?? CaseJson.Empty;
+        var read = FormReader.Read(
+            form,
+            null,
+            given,
+            new CaseValues(Run, interrupt.Id, DataOf(command), command.On, []),
+            Today,
+            new RunDirectory(Run, command.On)
+        );
+        var errors = new Errors([]);
+        foreach (var error in read.Errors)
+            errors.Add(error.Path, error.Sentence);
+        RefuseOn(errors);
+        return DataOf(read.Data, command.On, command.Reason, (command as MoveCase)?.Organisation);
+    }
+
+    internal void Record(Interrupt interrupt, InterruptCommand command, JsonElement json)
+    {
+        Emit(
+            new InterruptRaised(
+                interrupt.Id,
+                interrupt.Name,
+                command.Reason.Trim(),
+                command.On,
+                interrupt.GoTo,
+                interrupt.Document,
+                json,
+                Now,
+                By.Person ?? default
+            )
+            {
+                Handler = Run.Routing.HandledAt(interrupt.Who, null),
+            }
+        );
+        var values = new CaseValues(Run, interrupt.Id, json, command.On, []);
+        if (!interrupt.Effects.IsEmpty && State.Tokens.Values.FirstOrDefault() is { } token)
+            Run.Effects.ChangeRegister(token, interrupt.Id, interrupt.Effects, values);
+        Run.Sequels.Open(interrupt.Id, interrupt.Opens, values);
+    }
+
+    /// <summary>Closes what is open (of the target's branch alone where drawn so) and goes on at the target.</summary>
+    internal void StartAgainAt(Interrupt interrupt, string target)
+    {
+        var scope = 0;
+        var closing = State.Tokens.Values.ToArray();
+        // the innermost fork around the target
+        if (
+            interrupt.BranchOnly
+            && State.Scopes.Values.LastOrDefault(open =>
+                Definition.Map.Leads(open.Fork, target) && !Definition.Map.Leads(target, open.Fork)
+            )
+                is { } fork
+        )
+        {
+            scope = fork.Id;
+            closing =
+            [
+                .. closing.Where(token =>
+                    Run.IsWithin(token.Scope, fork.Id)
+                    && (
+                        token.Node == target
+                        || Definition.Map.Leads(target, token.Node)
+                        || Definition.Map.Leads(token.Node, target)
+                    )
+                    && Definition[token.Node] is not FlowJoin
+                ),
+            ];
+        }
+        foreach (var token in closing)
+            if (State.Tokens.ContainsKey(token.Id))
+                Run.Close(token, interrupt.Name.Vi);
+        ImmutableArray<string> steps = [.. Run.VisitedFrom(target)];
+        Run.Lapse(interrupt.Lapse, steps, interrupt.Name.Vi);
+        Run.Place(target, scope, null, interrupt.Id);
+    }
+
+    internal OfferedInterrupt Offer(InterruptCommand command)
+    {
+        Run.Moves.Consider(
+            command is MoveCase { Organisation: var to } && Facts.Organisations.Find(to) is not null ? to : null
+        );
+        if (Fitting(command) is not { } interrupt)
+            return new OfferedInterrupt(null, ImmutableSortedDictionary<string, ImmutableArray<FieldOption>>.Empty);
+        var values = new CaseValues(Run, interrupt.Id, DataOf(command), command.On, []);
+        var asked = interrupt with
+        {
+            Fields =
+            [
+                .. interrupt.Fields.Select(field =>
+                    field with
+                    {
+                        Required = field.Required || field.RequiredWhen?.Holds(values) == true,
+                    }
+                ),
+            ],
+        };
+        return new OfferedInterrupt(
+            asked,
+            Offers.Options(
+                new TaskStep(interrupt.Id, interrupt.Name) { Fields = interrupt.Fields },
+                values,
+                new RunDirectory(Run, command.On),
+                []
+            )
+        );
+    }
+}

@@ -1,0 +1,110 @@
+using System.Collections.Immutable;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Sends the mail of a notice step.</summary>
+internal sealed class Notices(Run run) : RunPart(run)
+{
+    /// <param name="row">what a mail for one row sees; null: one for all</param>
+    private IEnumerable<Recipient> RecipientsOf(Who who, OrganisationId? acting, IValues? row = null)
+    {
+        if (who is { Every: true, Role: { } role })
+            return who.When?.Holds(Values()) == false
+                ? []
+                : OrganisationsOf(who)
+                    .SelectMany(place => Run.Routing.Holders(role, place))
+                    .Select(one => new Recipient(one.Person, one.Name, one.Role));
+        // everybody whom rows of the case name, and not the first of them
+        if (
+            (who.Person ?? (who.Of is { } where && Places.IsPath(where) ? where : null)) is { } path
+            && (row ?? Values()).At(path).Items is var named
+            && (row is not null || named.Length > 1)
+        )
+            return who.When?.Holds(row ?? Values()) == false
+                ? []
+                : named
+                    .Select(one => one.Whole)
+                    .OfType<int>()
+                    .Distinct()
+                    .SelectMany(one =>
+                        who.Person is null
+                            ? Facts.Organisations.Find(new OrganisationId(one)) is null
+                                ? []
+                                : Run
+                                    .Routing.Holders(who.Role!, new OrganisationId(one))
+                                    .Select(holder => new Recipient(holder.Person, holder.Name, holder.Role))
+                            : Facts.HasAccount(new PersonId(one))
+                                ?
+                                [
+                                    new Recipient(
+                                        new PersonId(one),
+                                        Facts.Member(new PersonId(one), Today)?.Name ?? "",
+                                        "person"
+                                    ),
+                                ]
+                                : []
+                    );
+        if (who.Members is not { } of)
+            return Run.Routing.Assignees(who, acting).Select(one => new Recipient(one.Person, one.Name, one.Role));
+        return who.When?.Holds(Values()) == false || Run.Routing.PlaceOf(of, acting) is not { } place
+            ? []
+            : Run
+                .RegisterValues.MembersOf(place, Today)
+                .Where(one => one.Person != Concerned)
+                .Select(one => new Recipient(one.Person, one.Name, "member"));
+    }
+
+    /// <summary>All cells, or all grassroots organisations, of the province or of a place in it.</summary>
+    private IEnumerable<OrganisationId> OrganisationsOf(Who who) =>
+        Facts
+            .Organisations.WithinAt(
+                (who.Under is { } place ? Run.Routing.PlaceOf(place) : null) ?? Facts.Organisations.Root,
+                Today
+            )
+            .Where(one =>
+                Facts.Organisations.TypeAt(one, Today) is var type
+                && (who.Of == Places.Grassroots ? OrganisationTypes.IsGrassroots(type) : OrganisationTypes.IsCell(type))
+            );
+
+    internal void Notify(Token token, NoticeStep notice)
+    {
+        if (notice.Each is { } rows)
+        {
+            foreach (var row in Values().At(rows).Items.Select(item => Values().InRow(Condition.Row(item))))
+                if (
+                    notice
+                        .To.SelectMany(who => RecipientsOf(who, Run.Routing.ActingBody(token), row))
+                        .DistinctBy(one => one.Person)
+                        .ToImmutableArray() is
+                    { IsEmpty: false } asked
+                )
+                    Emit(
+                        new NoticeSent(
+                            notice.Id,
+                            asked,
+                            Merge.Fill(notice.Subject ?? notice.Label, row),
+                            Merge.Fill(notice.Body ?? notice.Label, row)
+                        )
+                    );
+            return;
+        }
+        var values = Values();
+        ImmutableArray<Recipient> to =
+        [
+            .. notice
+                .To.SelectMany(who => RecipientsOf(who, Run.Routing.ActingBody(token)))
+                .DistinctBy(one => one.Person),
+        ];
+        Emit(
+            new NoticeSent(
+                notice.Id,
+                to,
+                Merge.Fill(notice.Subject ?? notice.Label, values),
+                Merge.Fill(notice.Body ?? notice.Label, values)
+            )
+        );
+    }
+}

@@ -1,0 +1,60 @@
+using Procedures.Definitions;
+
+namespace Procedures.Running;
+
+/// <summary>An administrator retries, skips or moves a token.</summary>
+internal sealed class Repairs(Run run) : RunPart(run)
+{
+    internal Decision Repair(Repair repair)
+    {
+        RefuseUnless(By.Administrator, Refusal.NotAllowed);
+        RequireReason(repair.Reason);
+        RefuseUnless(State.Tokens.TryGetValue(repair.Token, out var token), Refusal.AlreadyDone);
+        RefuseUnless(
+            repair.Act == RepairAct.Move || token!.Fault is not null,
+            new Refusal("not-faulted", "Bước này không gặp sự cố.", "This step is not in trouble.")
+        );
+        RefuseUnless(
+            repair.Act != RepairAct.Move || repair.To is { } to && Definition.Nodes.ContainsKey(to),
+            Refusal.At(
+                "to",
+                "unknown-step",
+                new("Đề nghị chọn bước trong quy trình.", "Choose a step of the procedure.")
+            )
+        );
+        var port =
+            repair.Act != RepairAct.Skip
+                ? null
+                : repair.To
+                    ?? Definition[token!.Node]
+                        .Ports.FirstOrDefault(way => !Definition.Map.From(token.Node, way).IsEmpty);
+        RefuseUnless(
+            repair.Act != RepairAct.Skip || port is not null && !Definition.Map.From(token!.Node, port).IsEmpty,
+            Refusal.At(
+                "to",
+                "unknown-outcome",
+                new("Đề nghị chọn một kết quả của bước này.", "Choose an outcome of this step.")
+            )
+        );
+        foreach (var item in State.WorkItems.Values.Where(item => item.Token == token!.Id))
+            Run.WorkItems.Close(item, repair.Reason);
+        foreach (var deadline in State.Deadlines.Values.Where(one => one.Token == token!.Id))
+            Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
+        Emit(new TokenRepaired(token!.Id, repair.Act, port ?? repair.To, repair.Reason));
+        var repaired = State.Tokens[token.Id];
+        switch (repair.Act)
+        {
+            case RepairAct.Retry:
+                Run.Retry(repaired);
+                break;
+            case RepairAct.Skip:
+                Run.Leave(repaired, port!, repaired.From);
+                break;
+            case RepairAct.Move:
+                Run.GoBack(repaired, repair.To!, repaired.From, null);
+                break;
+        }
+        Run.Settle();
+        return Accept(Nothing);
+    }
+}

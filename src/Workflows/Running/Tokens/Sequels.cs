@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using Procedures.Campaigns;
+using Procedures.Definitions;
+
+namespace Procedures.Running;
+
+/// <summary>Cases that an outcome or event opens beside its own.</summary>
+internal sealed class Sequels(Run run) : RunPart(run)
+{
+    internal void Open(string step, ImmutableArray<Sequel> drawn, IValues values)
+    {
+        foreach (var sequel in drawn)
+        foreach (
+            var row in sequel.Each is { } path
+                ? values.At(path).Items.Select(item => values.InRow(Condition.Row(item)))
+                : [values]
+        )
+            if (sequel.When?.Holds(row) != false && AboutWhom(sequel, row) is (var subject, var at))
+                Emit(new OtherOpened(step, sequel.Procedure, at, subject, Launch.ValuesOf(sequel.Data, row)));
+    }
+
+    private (Subject Subject, OrganisationId At)? AboutWhom(Sequel sequel, IValues values)
+    {
+        if (sequel.Of is not { } of)
+            return (State.Subject, State.Organisation);
+        if (of.Of(values).Whole is not { } id)
+            return null;
+        if (Run.Effects.IsOrganisation(of, sequel.Each))
+            return (
+                new Subject(
+                    Subject.OrganisationKind,
+                    null,
+                    new OrganisationId(id),
+                    Facts.Organisations.NameOf(new OrganisationId(id))
+                ),
+                new OrganisationId(id)
+            );
+        return Facts.Member(new PersonId(id), Today) is { } record
+            ? (
+                new Subject(Subject.Member, record.Id, null, record.Name) { Facts = SubjectFacts.Of(record) },
+                record.Cell
+            )
+            : null;
+    }
+}

@@ -1,0 +1,103 @@
+using System.Text.Json;
+using Procedures.Definitions;
+using Procedures.Organisations;
+
+namespace Procedures.Running;
+
+/// <summary>A case follows what the register notes of the person concerned: a death, its undoing, and a second entry.</summary>
+internal sealed class SubjectChanges(Run run) : RunPart(run)
+{
+    private const string DiedReason = "Sổ đảng viên ghi đồng chí đã từ trần.";
+
+    internal Decision FollowLife()
+    {
+        if (Concerned is not { } person)
+            return Accept(Nothing);
+        var isDead = Facts.Member(person, Today)?.State == MemberStates.Deceased;
+        var lastNote = Facts.History().LastOrDefault(entry => entry.Events.Only<DeathNoted>().Any());
+        var knowsOfDeath = lastNote?.Events.Only<DeathNoted>() is [{ IsUndone: false }];
+        if (isDead && !knowsOfDeath && !State.IsClosed && !HasNotedDeathItself)
+            return EndByDeath();
+        if (!isDead && knowsOfDeath)
+            return GoOnAfterAll(lastNote!.Number);
+        return Accept(Nothing);
+    }
+
+    private bool HasNotedDeathItself =>
+        Run.EventsSince(1)
+            .OfType<RegisterChanged>()
+            .SelectMany(change => change.Effects)
+            .Any(effect => effect is MembershipEnded { State: MemberStates.Deceased, Of: null });
+
+    /// <summary>A drawing may say what follows. A need-to-know case may have to go on, so its handlers decide. Any other ends.</summary>
+    private Decision EndByDeath()
+    {
+        Emit(new DeathNoted(IsUndone: false));
+        var isRunning = State.Status == CaseStatus.Running;
+        if (
+            isRunning
+            && Definition.Interrupts.FirstOrDefault(interrupt => interrupt.ByRegister && Run.Interrupts.Fits(interrupt))
+                is { } drawn
+        )
+            return Run.Interrupts.Raise(
+                new RaiseInterrupt(drawn.Id, DiedReason, Today)
+                {
+                    By = By,
+                    Data = JsonSerializer.SerializeToElement(new { ground = "gone" }),
+                }
+            );
+        if (!State.Class.IsNeedToKnow())
+        {
+            Run.Finish(CaseEnds.SubjectDied, withdrawn: true);
+            return Accept(Nothing);
+        }
+        if (isRunning)
+            Run.Suspensions.Halt(DiedReason, Today, null, drawn: false);
+        var handlers = State.WorkItems.Values.SelectMany(item => item.Assignees).DistinctBy(handler => handler.Person);
+        Emit(
+            new NoticeSent(
+                DeathNoted.Name,
+                [.. handlers.Select(handler => new Recipient(handler.Person, handler.Name, "handler"))],
+                new($"{State.Subject.Name} đã từ trần", $"{State.Subject.Name} has died"),
+                new(
+                    "Hồ sơ tạm dừng. Đề nghị giải quyết tiếp để kết thúc hồ sơ theo quy trình.",
+                    "The case is suspended. Resume it to end it as its procedure says."
+                )
+            )
+        );
+        return Accept(Nothing);
+    }
+
+    /// <summary>What people have done since the wrong note stays. Without that, the case stands as before the note.</summary>
+    private Decision GoOnAfterAll(int note)
+    {
+        const string Reason = "Việc từ trần đã ghi nhầm.";
+        Emit(new DeathNoted(IsUndone: true));
+        if (
+            Run.EventsSince(note + 1)
+                .Any(@event =>
+                    @event is CaseResumed or WorkItemCompleted or InterruptRaised or CaseFinished or CaseMigrated
+                )
+        )
+            return Accept(Nothing);
+        Run.Undoing.Rewind(null, note, Reason, item => item);
+        return Run.Rerouting.RerouteWork(new RerouteWork(Reason) { By = By });
+    }
+
+    /// <summary>A campaign counts the entry that stays by its own case.</summary>
+    internal Decision JoinSubject(JoinSubject join)
+    {
+        if (State.Parent is not null)
+            return State.IsClosed
+                ? Accept(Nothing)
+                : Run.Campaigns.LeaveScope(
+                    new LeaveScope("Mục này trùng với mục khác trong sổ đảng viên.") { By = By }
+                );
+        if (Concerned == join.Person || Facts.Member(join.Person, Today) is not { } kept)
+            return Accept(Nothing);
+        Emit(new SubjectJoined(kept.Id, kept.Name));
+        return State.IsClosed
+            ? Accept(Nothing)
+            : Run.Rerouting.RerouteWork(new RerouteWork("Gộp hai mục của cùng một người.") { By = By });
+    }
+}

@@ -1,0 +1,153 @@
+using System.Collections.Immutable;
+using Procedures.Organisations;
+
+namespace Procedures.Running;
+
+/// <summary>Giving a case up, and reopening it from a step. Nothing is overwritten: new events say what is void.</summary>
+internal sealed class Undoing(Run run) : RunPart(run)
+{
+    private UndoRights Rights =>
+        new(State, Facts.History(), Definition, Facts.Organisations, By.Person ?? default, Today);
+
+    internal Decision Discard(Discard discard)
+    {
+        var rights = Rights;
+        RefuseUnless(
+            rights.IsDiscardable,
+            State.Parent is null
+                ? new(
+                    "cannot-discard",
+                    "Quy trình này không cho hủy hồ sơ.",
+                    "This procedure does not allow a case to be discarded."
+                )
+                : new(
+                    "cannot-discard",
+                    "Hồ sơ này do hồ sơ khác mở. Đề nghị điều chỉnh phạm vi ở hồ sơ đó.",
+                    "Another case opened this one. Adjust the scope there."
+                )
+        );
+        RefuseUnless(
+            rights.MayDiscard,
+            new(
+                Refusal.NotAllowed.Code,
+                "Hồ sơ đã có người khác xử lý hoặc đã có văn bản. Đề nghị cán bộ tổ chức phụ trách thu hồi.",
+                "Somebody else has acted, or a paper is issued. Ask the responsible officer to withdraw the case."
+            )
+        );
+        if (rights.NeedsReason)
+            RequireReason(discard.Reason);
+
+        Emit(new CaseDiscarded(TrimOrNull(discard.Reason)));
+        UndoRegister(since: 1);
+        Run.Lapse(OwnPaperCodes(State.Papers), [.. State.Visits.Keys], "Hồ sơ đã hủy.");
+        Run.Finish(CaseEnds.Discarded, withdrawn: true);
+        foreach (var step in Run.EventsSince(1).OfType<CampaignLaunched>().Select(launched => launched.Step).Distinct())
+            Emit(new AskingEnded(step, Answered: false) { Discarded = true });
+        return Accept(Nothing);
+    }
+
+    internal Decision ReopenFrom(ReopenFrom reopen)
+    {
+        if (Rights.RefusalToReopen(reopen.Step) is { } refusal)
+            return Decision.Refuse(refusal);
+        RequireReason(reopen.Reason);
+        var reason = reopen.Reason!.Trim();
+        var visit = State.Visits[reopen.Step];
+
+        Rewind(reopen.Step, visit.Number, reason, item => item.Step == reopen.Step ? DueAgain(item) : item);
+        return Run.Rerouting.RerouteWork(new RerouteWork(reason) { By = By });
+
+        // the form starts with what was sent, and a count needs its second person again
+        WorkItem DueAgain(WorkItem item) =>
+            item with
+            {
+                Version = item.Version + 1,
+                Assignees = item.Pending?.First ?? item.InWriting?.Holders ?? item.Assignees,
+                ClaimedBy = null,
+                DelegatedBy = null,
+                Pending = null,
+                InWriting = null,
+                Prefill = visit.Data,
+                Returned = new Returned(item.Step, By.Name, reason, Now),
+            };
+    }
+
+    /// <summary>Takes the case back to before an entry. It keeps its place, its person, its ticks, and the numbers of its papers.</summary>
+    /// <param name="asOpenAgain">what becomes of each work item that was open then</param>
+    internal void Rewind(string? step, int entry, string reason, Func<WorkItem, WorkItem> asOpenAgain)
+    {
+        foreach (var item in State.WorkItems.Values)
+            if (State.WorkItems.ContainsKey(item.Id))
+                Run.WorkItems.Close(item, reason);
+        UndoRegister(entry);
+
+        var earlier = Run.TakingBack.OnThisVersion(Facts.StateBefore(entry));
+        var issuedSince = State.Papers.Skip(earlier.Papers.Count).Where(paper => !paper.Lapsed).ToArray();
+        var restored = earlier with
+        {
+            WorkItems = earlier.WorkItems.ToImmutableSortedDictionary(
+                open => open.Key,
+                open => asOpenAgain(open.Value)
+            ),
+            Organisation = State.Organisation,
+            Subject = earlier.Subject with { Person = State.Subject.Person },
+            Parent = State.Parent,
+            Joined = State.Joined,
+            Dossier = State.Dossier,
+            Papers = earlier.Papers.AddRange(
+                State.Papers.Skip(earlier.Papers.Count).Select(paper => paper with { Lapsed = true })
+            ),
+            Last = null,
+        };
+        Emit(new CaseRewound(step, entry, reason, restored));
+        Run.Lapse(OwnPaperCodes(issuedSince), [], reason);
+        Run.Deadlines.RecountRunning(reason);
+        Run.Deadlines.GiveReopenedWorkTime(reason);
+        Run.Deadlines.SkipMissedReminders();
+        Run.Periods.AwaitClosing();
+    }
+
+    /// <summary>A paper that lists many cases keeps its force for the others.</summary>
+    private ImmutableArray<string> OwnPaperCodes(IEnumerable<IssuedPaper> papers) =>
+        [
+            .. papers
+                .Select(paper => paper.Code)
+                .Distinct()
+                .Where(code => !Definition.Papers.Any(drawn => drawn.Code == code && drawn.List)),
+        ];
+
+    /// <summary>Takes back members' rows and records. Posts and organisations stay: others may have acted through them.</summary>
+    private void UndoRegister(int since)
+    {
+        var effects = Run.EventsSince(since)
+            .OfType<RegisterChanged>()
+            .SelectMany(change => change.Effects)
+            .Where(effect => effect is not TreeEffect)
+            .ToArray();
+        if (effects.Length == 0)
+            return;
+        var ofPeople = effects.Where(effect => effect is not RecordEffect { Organisation: not null });
+        var undone = new RegisterUndone(
+            since,
+            [.. ofPeople.Select(effect => effect.Of ?? Concerned).OfType<PersonId>().Distinct()],
+            [
+                .. effects
+                    .OfType<RecordEffect>()
+                    .Select(effect => effect.Organisation)
+                    .OfType<OrganisationId>()
+                    .Distinct(),
+            ]
+        );
+        var causes = undone.Causes(State.Id, State.Version);
+        foreach (
+            var person in effects
+                .OfType<MemberEffect>()
+                .Select(effect => effect.Of ?? Concerned)
+                .OfType<PersonId>()
+                .Distinct()
+        )
+            if (MemberUndo.Of(Facts.RowsOf(person), causes, Facts.Organisations, Now, "").Fault is { } fault)
+                throw new RefusedException(new Refusal("register-refuses", fault.Vi, fault.En));
+        Emit(undone);
+    }
+}

@@ -1,0 +1,150 @@
+using System.Collections.Immutable;
+using Procedures.Definitions;
+using Procedures.Organisations;
+
+namespace Procedures.Running;
+
+/// <summary>Who has a work item: claim, release, lend, reassign.</summary>
+internal sealed class Assignment(Run run) : RunPart(run)
+{
+    private static readonly Refusal RunsByItself = new(
+        "runs-by-itself",
+        "Bước này tự chạy và chỉ chờ các hồ sơ khác, nên không giao cho ai được.",
+        "This step runs by itself and only waits for other cases, so nobody can be given it."
+    );
+
+    internal Decision Claim(Claim claim)
+    {
+        var item = Run.WorkItems.Require(claim.WorkItem);
+        Run.Rights.RightTo(item, Definition.Step(item.Step));
+        if (item.ClaimedBy != By.Person)
+            Emit(Assigned(item.Id, "claimed", item.Assignees, By.Person, item.DelegatedBy, null));
+        return Accept(Nothing);
+    }
+
+    internal Decision Release(Release release)
+    {
+        var item = Run.WorkItems.Require(release.WorkItem);
+        RefuseUnless(
+            item.ClaimedBy is not null && (item.ClaimedBy == By.Person || item.DelegatedBy == By.Person),
+            Refusal.NotYours
+        );
+        var assignees = AssigneesAfterRelease(item);
+        var lender = item.ClaimedBy == By.Person ? item.DelegatedBy : By.Person;
+        var isStillHis = assignees.Any(assignee => assignee.Person == lender);
+        Emit(Assigned(item.Id, "released", assignees, isStillHis ? lender : null, null, null));
+        return Accept(Nothing);
+    }
+
+    /// <summary>Posts may have changed hands since it was taken. Work that somebody has by name stays his.</summary>
+    private ImmutableArray<Assignee> AssigneesAfterRelease(WorkItem item)
+    {
+        var isLent = item.DelegatedBy is { } lender && lender != item.ClaimedBy;
+        var withoutBorrower = item with
+        {
+            Assignees = item.Assignees.RemoveAll(holder => isLent && holder.Person == item.ClaimedBy),
+        };
+        return item.Pending is null ? Run.Routing.HoldersAndColleagues(withoutBorrower) : withoutBorrower.Assignees;
+    }
+
+    internal static WorkItemAssigned Assigned(
+        int item,
+        string act,
+        ImmutableArray<Assignee> assignees,
+        PersonId? claimedBy,
+        PersonId? delegatedBy,
+        string? reason
+    ) => new(item, act, assignees, claimedBy, delegatedBy, reason) { KeepsForm = true };
+
+    internal Decision Lend(Delegate lend)
+    {
+        var item = Run.WorkItems.Require(lend.WorkItem);
+        Run.Rights.RightTo(item, Definition.Step(item.Step));
+        RequireReason(lend.Reason);
+        Emit(
+            Assigned(
+                item.Id,
+                "delegated",
+                [.. item.Assignees.Where(one => one.Person != lend.To), Colleague(item, lend.To)],
+                lend.To,
+                By.Person,
+                lend.Reason
+            )
+        );
+        return Accept(Nothing);
+    }
+
+    internal Decision Reassign(Reassign reassign)
+    {
+        var item = Run.WorkItems.Require(reassign.WorkItem);
+        RefuseUnless(item.InWriting is null, WrittenRounds.BeingAsked);
+        RefuseUnless(!Definition.Step(item.Step).IsUnattended, RunsByItself);
+        var hasWork = item.Assignees.Any(one => one.Person == By.Person);
+        var leads = reassign.AsLeader && LeadsHandOver(item, reassign.To);
+        RefuseUnless(By.Administrator || hasWork || leads, Refusal.NotAllowed);
+        RefuseUnless(
+            hasWork || reassign.To != By.Person,
+            Refusal.At("to", Refusal.OwnGrant.Code, Refusal.OwnGrant.Sentence)
+        );
+        RequireReason(reassign.Reason);
+        Emit(Assigned(item.Id, "reassigned", [Colleague(item, reassign.To)], null, null, reassign.Reason));
+        return Accept(Nothing);
+    }
+
+    private bool LeadsHandOver(WorkItem item, PersonId receiver)
+    {
+        if (
+            By.Person is not { } leader
+            || State.Class.IsNeedToKnow()
+            || Definition.Step(item.Step).Class.IsNeedToKnow()
+        )
+            return false;
+        var tree = Facts.Organisations;
+        return tree.PostsOf(leader, Today)
+            .Any(post => tree.Roles.May(post.Role, PostRight.Lead) && Covers(post.Organisation));
+
+        bool Covers(OrganisationId led) =>
+            item.Assignees.All(holder => tree.IsWithin(holder.Organisation, led, Today))
+            && tree.PostsOf(receiver, Today).Any(post => tree.IsWithin(post.Organisation, led, Today));
+    }
+
+    private Assignee Colleague(WorkItem item, PersonId to)
+    {
+        if (State.Circle is not null && Run.Involvement.Excluded.Contains(to))
+            RefuseUnless(false, Refusal.At("to", "involved", Refusal.Involved(Run.Names.NameOf(to)).Sentence));
+        RefuseUnless(to != Concerned, Refusal.PersonConcerned);
+        RefuseUnless(
+            to != item.Pending?.EnteredBy,
+            Refusal.At("to", Confirmations.OwnCount.Code, Confirmations.OwnCount.Sentence)
+        );
+        RefuseUnless(
+            Facts.HasAccount(to),
+            Refusal.At(
+                "to",
+                "no-account",
+                new(
+                    "Người này chưa có tài khoản. Đề nghị chọn người khác.",
+                    "This person has no account. Choose somebody else."
+                )
+            )
+        );
+        var first = item.Assignees.FirstOrDefault();
+        return new Assignee(
+            to,
+            Facts.Organisations.NameOf(to) ?? Facts.Member(to, Today)?.Name ?? "",
+            first?.Role ?? Roles.OrganisationOfficer,
+            first?.Organisation ?? State.Organisation,
+            Holder.Colleague
+        );
+    }
+
+    internal Decision Comment(AddComment comment)
+    {
+        RefuseUnless(
+            !string.IsNullOrWhiteSpace(comment.Text),
+            Refusal.At("text", "invalid", new("Đề nghị viết ý kiến.", "Write the comment."))
+        );
+        Emit(new CommentAdded(comment.Text.Trim()));
+        return Accept(Nothing);
+    }
+}

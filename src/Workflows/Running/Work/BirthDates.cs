@@ -1,0 +1,51 @@
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>
+/// A date of birth is judged where it is typed, when the case is opened and in every form that takes it over, and not at the step that needs the age: by then
+/// letters have gone out and people have met.
+/// </summary>
+internal sealed class BirthDates(Run run) : RunPart(run)
+{
+    private const string Youngest = "age.open-min",
+        Oldest = "age.open-max";
+
+    /// <summary>Why nobody who was born on that day is an applicant today; null when somebody may be.</summary>
+    internal Text? WrongBirth(DateOnly born)
+    {
+        if (born > Today)
+            return new(
+                $"Ngày sinh {born:dd/MM/yyyy} ở sau hôm nay ({Today:dd/MM/yyyy}).",
+                $"The date of birth {born:dd/MM/yyyy} is after today ({Today:dd/MM/yyyy})."
+            );
+        var months = DeadlineArithmetic.CompletedMonths(born, Today);
+        if (Facts.Rules.TryAt(Youngest, Today, out var least, Facts.Province) && months < least.Count)
+            return new(
+                $"Ngày sinh {born:dd/MM/yyyy}: đến hôm nay mới {months / 12} tuổi, lập hồ sơ từ đủ {least.Short!.Vi}.",
+                $"Born on {born:dd/MM/yyyy}: {months / 12} years old today; a case is opened from {least.Short.En}."
+            );
+        if (Facts.Rules.TryAt(Oldest, Today, out var most, Facts.Province) && months > most.Count)
+            return new(
+                $"Ngày sinh {born:dd/MM/yyyy}: đến hôm nay đã {months / 12} tuổi. Đề nghị kiểm tra lại năm sinh.",
+                $"Born on {born:dd/MM/yyyy}: {months / 12} years old today. Check the year."
+            );
+        return null;
+    }
+
+    /// <summary>The fields of a form that take over the applicant's date of birth are held to the same.</summary>
+    internal void CheckBirths(HumanStep step, System.Text.Json.JsonElement data, Errors errors)
+    {
+        if (State.Subject.Kind != Subject.Applicant)
+            return;
+        foreach (
+            var field in step.Fields.Where(field =>
+                field is { Type: FieldType.Date, ReadOnly: false, Prefill: PathTerm { Path: "subject.birthDate" } }
+            )
+        )
+            if (!errors.Has(field.Id) && Value.At(data, field.Id).Day is { } born && WrongBirth(born) is { } wrong)
+                errors.Add(field.Id, wrong);
+    }
+}

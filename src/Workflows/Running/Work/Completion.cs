@@ -1,0 +1,283 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Completing a work item: what was typed is checked as a whole, then written, then the token moves.</summary>
+internal sealed class Completion(Run run) : RunPart(run)
+{
+    internal Decision Complete(CompleteWorkItem done)
+    {
+        RefuseUnless(State.WorkItems.TryGetValue(done.WorkItem, out var item), Refusal.AlreadyDone);
+        RefuseUnless(done.Version is null || done.Version == item!.Version, Refusal.StaleVersion);
+        var step = Definition.Step(item!.Step);
+        if (done.Sitting is { } call)
+            return Run.SittingVotes.VoteAtSitting(item, step, done, call);
+        var how = Run.Rights.RightTo(item, step);
+
+        return item.Pending is { } pending
+            ? Run.Confirmations.Confirm(item, step, pending, done, how)
+            : Enter(item, step, done, how);
+    }
+
+    internal Accepted Enter(WorkItem item, HumanStep step, CompleteWorkItem done, string how)
+    {
+        if (
+            step.IsComputed
+            && done.Outcome is { } wanted
+            && step.NotByChoice(new Look(Run, step, item) { Typed = done.Data }, wanted) is { } no
+        )
+            throw new RefusedException(no);
+        var look = new Look(Run, step, item) { Typed = done.Data, Chosen = FormChecks.ChosenIn(step, done.Outcome) };
+        look = look with { Typed = step.Fill(look) };
+        var asked = look.Step with { Fields = step.Sheet(look) };
+        done = done with { Data = Run.Scores.Graded(asked, look.Typed) };
+        look = look with { Typed = done.Data };
+        var data = Run.FormChecks.ReadForm(asked, look.Chosen, done, step.DayOfEvent(look), out var errors);
+        var refused = look.Chosen is { } chosen ? Run.FormChecks.Withheld(asked, chosen, data) : null;
+        RefuseUnless(refused is null, refused!);
+        look = look with { Typed = data };
+        if (
+            (asked.EventDate is not { } day || !errors.Has(day))
+            && Run.Routing.Reroute(item, step, look.On) is { } rerouted
+        )
+            return rerouted;
+        var formIsRight = errors.IsEmpty;
+        var settled = formIsRight ? step.Settle(look, data, errors) : null;
+        if (!formIsRight)
+            step.Miss(look, data, errors);
+        if (settled is not null)
+            (data, settled) = Run.Scores.Measured(asked, data, settled);
+        RefuseUnless(settled is not null || !errors.IsEmpty, Refusal.UnknownOutcome);
+        if (
+            (settled is null ? look.Chosen : OutcomeOf(look, settled)) is { } outcome
+            && settled is not { TookPlace: false }
+        )
+        {
+            Run.FormChecks.CheckPapers(asked, outcome, done, data, errors);
+            if (formIsRight)
+                Run.FormChecks.Check(asked, outcome, done, data, errors, ends: settled?.Next is null);
+        }
+        Run.Involvement.CheckInvolved(asked, data, errors);
+        var second = step.IsConfirmed ? Run.Confirmations.CheckSecondPerson(step, data, errors) : null;
+        RefuseOn(errors);
+        if (second is { } person && Facts.HasAccount(person))
+            return Run.Confirmations.AskToConfirm(item, done with { Data = data }, person, settled!);
+        Write(item, look, settled!, done, data, how);
+        return Accept(
+            new Answer(OutcomeOf(look, settled!).Id, settled!.Words)
+            {
+                AtSitting = done.Sitting is null ? null : ItemResult.Of(settled),
+            }
+        );
+    }
+
+    /// <summary>What the step came to: one of its outcomes, or the part that was finished, which stands in the place of one.</summary>
+    internal static Outcome OutcomeOf(Look look, Settled settled)
+    {
+        var id = settled.Next is null ? settled.Outcome! : look.Part!.Id;
+        return look.Step.Outcome(id) ?? new Outcome(id, new Text(id));
+    }
+
+    /// <summary>Everything a completion does, in one order: dossier, deadlines, the visit, papers, register, spans, roads.</summary>
+    internal void Write(WorkItem item, Look look, Settled settled, CompleteWorkItem done, JsonElement data, string how)
+    {
+        var (step, outcome, token, seat) = (
+            look.Step,
+            OutcomeOf(look, settled),
+            State.Tokens[item.Token],
+            look.Step.Seat(look)
+        );
+        var on = Run.EventDateOf(step, data);
+        var reason = FormChecks.BreachReason(data, done);
+        foreach (
+            var line in step.Dossier.Where(line =>
+                step.Decides && !done.Dossier.ContainsKey(line.Code) && Definition.Makes(step, outcome.Id, line.Code)
+            )
+        )
+            Run.Dossier.TickLine(line.Code, new(DossierState.Checked, on, null, null, null));
+        foreach (var (code, tick) in done.Dossier)
+            Run.Dossier.TickLine(code, tick);
+        var target =
+            settled.Next is not null || outcome.SuspendsUntil is not null
+                ? step.Id
+                : Run.FormChecks.ReturnTarget(step, outcome, done.ReturnTo);
+        var again =
+            (target ?? (Definition.Map.From(step.Id, outcome.Id) is [{ To: var next }] ? next : null)) == step.Id;
+        Run.Reminders.EndReminders(item);
+        if (outcome.Supplement)
+            Run.Deadlines.RestForSupplement(item, on);
+        // put off to another day it is counted from there
+        else if (again && look.Part?.Due is null && outcome is not { ReturnsToItself: true, Unfinished: true })
+            Run.WorkItems.PassOn(item);
+        else
+            Run.Deadlines.EndFor(item, on, reason);
+        Emit(
+            new WorkItemCompleted(
+                item.Id,
+                step.Id,
+                outcome.Id,
+                data,
+                on,
+                Now,
+                By.Person ?? default,
+                how,
+                token.From,
+                TrimOrNull(done.Comment),
+                target,
+                settled.Vote
+            )
+            {
+                Next = settled.Next,
+                Record = settled.Record,
+                Words = settled.Vote is null ? settled.Words : null,
+                Seat = settled.Vote is null ? seat : null,
+                Handler = Run.Routing.HandledAt(item, step, seat),
+                OnSheet = done.OnSheet && item.Together is not null,
+                Sitting = Run.SittingVotes.SittingOfVote(item, done, on),
+            }
+        );
+        Run.Names.NameCase(step);
+        foreach (var brought in settled.Brings)
+            Emit(brought);
+        if (settled.Next is not null)
+        {
+            if (
+                Run.Effects.ChangeRegister(
+                    token,
+                    step.Id,
+                    step.Effects.Where(effect => effect.On == outcome.Id),
+                    Values(step, data, outcome.Id)
+                )
+            )
+                Run.WorkItems.Open(State.Tokens[token.Id], Definition.Step(step.Id), null);
+            Run.Settle();
+            return;
+        }
+        Run.Campaigns.StopAsking(token);
+        Run.Circle.Disclose(step.Id, outcome.Id);
+        Run.Spans.EndAt(step.Id, on, reason, outcome.Id);
+        var values = Values(step, data, outcome.Id);
+        Lapse(outcome, target, token);
+        Run.Spans.StartAt(step.Id, values);
+        if (
+            !Run.Effects.ChangeRegister(
+                token,
+                step.Id,
+                step.Effects.Where(effect => effect.On is null || effect.On == outcome.Id),
+                values
+            )
+        )
+        {
+            Run.CloseSideRoads(item.Id, "Bước chính đã xong.");
+            Run.Settle();
+            return;
+        }
+        Run.Sequels.Open(step.Id, outcome.Opens, values);
+        if (outcome.Joins is { } joined)
+            Run.Joining.HandOver(step, joined, data);
+        if (token.Host is { } host)
+            ActOnHost(host, outcome, values);
+        if (outcome.MovesTo is { } field && values.At(field).Number is { } moved)
+            Run.Moves.Relocate(new OrganisationId((int)moved), outcome.Label.Vi, on, Run.Routing.HoldersToday);
+        if (!again)
+            Run.CloseSideRoads(item.Id, "Bước chính đã xong.");
+        var returned =
+            target is not null || outcome.Supplement ? new Returned(step.Id, By.Name, done.Comment ?? "", Now) : null;
+        if (outcome.SuspendsUntil is { } until)
+        {
+            Run.WorkItems.Open(State.Tokens[token.Id] with { From = step.Id }, Definition.Step(step.Id), null);
+            Run.Suspensions.Halt(done.Comment ?? outcome.Label.Vi, on, until.Of(values).Day, drawn: true);
+            Run.Settle();
+            return;
+        }
+        if (target is not null)
+            Run.GoBack(State.Tokens[token.Id], target, step.Id, returned);
+        else if (State.Tokens.TryGetValue(token.Id, out var here))
+            Run.Leave(here, outcome.Id, step.Id, returned);
+        Run.Settle();
+    }
+
+    private void Lapse(Outcome outcome, string? target, Token token)
+    {
+        var to = target
+            ?? (
+                outcome.Lapse.IsEmpty ? null
+                : Definition.Map.From(token.Node, outcome.Id) is [{ To: var next }] ? next
+                : null
+            );
+        ImmutableArray<string> steps = to is null
+            ? []
+            : [.. Run.VisitedFrom(to).Where(step => step != token.Node || target is not null)];
+        Run.Lapse(outcome.Lapse, steps, outcome.Label.Vi);
+    }
+
+    /// <summary>A decided side road closes its host, or gives its deadline a new day.</summary>
+    private void ActOnHost(int host, Outcome outcome, IValues values)
+    {
+        if (!State.WorkItems.TryGetValue(host, out var item))
+            return;
+        if (
+            outcome.ExtendsHost?.Of(values).Day is { } due
+            && item.Deadline is { } id
+            && State.Deadlines.TryGetValue(id, out var deadline)
+        )
+            Emit(
+                new DeadlineChanged(
+                    Run.Counting.Afresh(
+                        deadline with
+                        {
+                            Due = due,
+                            Passed = false,
+                            Extensions = deadline.Extensions + 1,
+                            Length = null,
+                            Explanation = new(
+                                $"Được đồng ý đến ngày {due:dd/MM/yyyy}",
+                                $"Allowed until {due:dd/MM/yyyy}"
+                            ),
+                        }
+                    ),
+                    "extended",
+                    outcome.Label.Vi
+                )
+            );
+        if (!outcome.ClosesHost)
+            return;
+        var token = State.Tokens[item.Token];
+        Run.Reminders.EndReminders(item);
+        // The side road itself goes on; only the host and its other side roads end.
+        Run.Deadlines.EndFor(item, null, null);
+        Emit(new WorkItemClosed(item.Id, item.Step, outcome.Label.Vi));
+        Emit(new TokenConsumed(token.Id));
+        foreach (var side in State.Tokens.Values.Where(one => one.Host == host))
+            Emit(new TokenPlaced(side with { Host = null }));
+    }
+
+    internal Decision VoidPart(VoidPart @void)
+    {
+        RefuseUnless(State.WorkItems.TryGetValue(@void.WorkItem, out var item), Refusal.AlreadyDone);
+        var step = Definition.Step(item!.Step);
+        Run.Rights.RightTo(item, step);
+        RequireReason(@void.Reason);
+        var part = State.PartsOf(step.Id).FirstOrDefault(part => part.Number == @void.Entry && part.Voided is null);
+        RefuseUnless(
+            part is not null && step.Part(part.Part)?.Stands != true,
+            new Refusal(
+                "no-such-part",
+                "Phần này không còn để hủy. Đề nghị mở lại việc để xem phần hiện tại.",
+                "There is no such part to void any more. Open the work again to see where it stands."
+            )
+        );
+        var token = State.Tokens[item.Token];
+        Run.Reminders.EndReminders(item);
+        if (step.Part(part!.Part)?.Due is null)
+            Run.WorkItems.PassOn(item);
+        else
+            Run.Deadlines.EndFor(item, null, null);
+        Emit(new PartVoided(item.Id, step.Id, part.Part, part.Number, @void.Reason.Trim()));
+        Run.WorkItems.Open(token, step, null, part.Data);
+        return Accept(Nothing);
+    }
+}

@@ -1,0 +1,147 @@
+using System.Text.Json;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>What was entered waits for a second person, who confirms it or sends it back.</summary>
+internal sealed class Confirmations(Run run) : RunPart(run)
+{
+    internal const string SecondPerson = VoteSheetFields.SecondPerson;
+
+    internal static readonly Refusal OwnCount = new(
+        "second-person",
+        "Người kiểm phiếu thứ hai phải là người khác với người đã nhập số phiếu.",
+        "The second person must be somebody else than the one who entered the counts."
+    );
+
+    internal PersonId? CheckSecondPerson(HumanStep step, JsonElement data, Errors errors)
+    {
+        if (Value.At(data, SecondPerson).Whole is not { } id)
+            return null;
+        var person = new PersonId(id);
+        // it has a code of its own, so it is said alone, once nothing else is wrong
+        RefuseUnless(
+            person != By.Person || !errors.IsEmpty,
+            Refusal.At(
+                SecondPerson,
+                "second-person",
+                new(
+                    "Người kiểm phiếu thứ hai phải là người khác với người nhập số phiếu.",
+                    "The second person must be somebody else than the one who enters the counts."
+                )
+            )
+        );
+        if (person == Concerned && !step.ListsEverybody)
+            errors.Add(
+                SecondPerson,
+                new(
+                    "Người có liên quan không kiểm phiếu trong hồ sơ của mình.",
+                    "The person concerned does not count votes in his own case."
+                )
+            );
+        return person;
+    }
+
+    internal Accepted AskToConfirm(WorkItem item, CompleteWorkItem done, PersonId second, Settled settled)
+    {
+        var name = Facts.Member(second, Today)?.Name ?? "";
+        Emit(
+            new SheetEntered(
+                item.Id,
+                new PendingSheet(
+                    By.Person ?? default,
+                    By.Name,
+                    second,
+                    done.Data.GetRawText(),
+                    TrimOrNull(done.Comment),
+                    item.Assignees
+                )
+                {
+                    Outcome = done.Outcome,
+                    Sitting = done.Sitting?.Link,
+                },
+                [new Assignee(second, name, Roles.Teller, State.Organisation, Routing.AsPerson)]
+            )
+        );
+        foreach (var (code, tick) in done.Dossier)
+            Run.Dossier.TickLine(code, tick);
+        return Accept(
+            new Answer(null, settled.Words, item.Id)
+            {
+                AtSitting = done.Sitting is null ? null : ItemResult.Of(settled),
+            }
+        );
+    }
+
+    /// <summary>Whoever can no longer sign in gives the confirmation up. Without anybody left, the sheet goes back with its figures.</summary>
+    internal void FollowSecondPerson(WorkItem item)
+    {
+        const string Reason = "Người xác nhận không còn tài khoản. Đề nghị chọn người khác.";
+        var left = item.Assignees.RemoveAll(holder => !Facts.HasAccount(holder.Person));
+        if (left.Length == item.Assignees.Length)
+            return;
+        if (!left.IsEmpty)
+        {
+            Emit(Assignment.Assigned(item.Id, "rerouted", left, null, null, Reason));
+            return;
+        }
+        var returned = new Returned(item.Step, Actor.Clock.Name, Reason, Now);
+        Emit(
+            new SheetDisputed(item.Id, default, Reason, item.Pending!.First, returned)
+            {
+                Unconfirmed = JsonElement.Parse(item.Pending.Data),
+            }
+        );
+        Run.Rerouting.FollowHolders(State.WorkItems[item.Id], Reason);
+    }
+
+    internal Decision Confirm(WorkItem item, HumanStep step, PendingSheet pending, CompleteWorkItem done, string how)
+    {
+        RefuseUnless(By.Person != pending.EnteredBy, Refusal.At(SecondPerson, OwnCount.Code, OwnCount.Sentence));
+        switch (done.Outcome)
+        {
+            case "dispute":
+                RequireReason(done.Comment);
+                Emit(
+                    new SheetDisputed(
+                        item.Id,
+                        By.Person ?? default,
+                        done.Comment!,
+                        pending.First,
+                        new Returned(step.Id, By.Name, done.Comment!, Now)
+                    )
+                );
+                Run.Rerouting.FollowHolders(State.WorkItems[item.Id], "Người giữ chức danh đã thay đổi.");
+                return Accept(new Answer("dispute", null));
+            case "confirm":
+                var data = JsonElement.Parse(pending.Data);
+                var look = new Look(Run, step, item)
+                {
+                    Typed = data,
+                    Chosen = step.Outcomes.FirstOrDefault(outcome => outcome.Id == pending.Outcome),
+                };
+                var errors = new Errors([]);
+                var settled = step.Settle(look, data, errors);
+                RefuseOn(errors);
+                (data, settled) = Run.Scores.Measured(look.Step, data, settled!);
+                Run.Completion.Write(
+                    item,
+                    look,
+                    settled,
+                    done with
+                    {
+                        Outcome = pending.Outcome,
+                        Comment = pending.Comment ?? done.Comment,
+                        Data = data,
+                    },
+                    data,
+                    how
+                );
+                return Accept(new Answer(Completion.OutcomeOf(look, settled).Id, settled.Words));
+            default:
+                return Decision.Refuse(Refusal.UnknownOutcome);
+        }
+    }
+}

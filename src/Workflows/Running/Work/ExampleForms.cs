@@ -1,0 +1,64 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Examples of a form, for demonstrations and robots.</summary>
+internal sealed class ExampleForms(Run run) : RunPart(run)
+{
+    /// <summary>Completes a form that somebody has begun. His answers and his outcome decide what else is asked.</summary>
+    internal JsonElement FillByExample(WorkItem item, JsonElement typed, string? outcome)
+    {
+        var step = Definition.Step(item.Step);
+        var look = new Look(Run, step, item);
+        look = look with { Typed = Run.Offers.WithReadOnly(look.Step, typed) };
+        var asked = Run.Offers.Offer(item, typed, isLike: true).Step!;
+        var directory = new RunDirectory(Run, step.DayOfEvent(look));
+        var ofKind = step.Example(look);
+        var data = JsonNode.Parse(look.Typed.GetRawText())!.AsObject();
+        outcome ??= step.Outcomes.FirstOrDefault()?.Id;
+        // the counts of an example fit only its own way of voting
+        foreach (
+            var choice in asked.Fields.Where(field => field.Type == FieldType.Choice && ofKind.ContainsKey(field.Id))
+        )
+            data.Remove(choice.Id);
+        foreach (var field in asked.Fields.Where(field => !field.ReadOnly && data[field.Id] is not JsonValue))
+        {
+            var values = Values(asked, JsonSerializer.SerializeToElement(data), outcome);
+            if (!ofKind.TryGetPropertyValue(field.Id, out var example) && NeedsExample(field, values))
+                example = FormExamples.Of(field, values, Today, directory);
+            if (example is not null)
+                data[field.Id] = example.DeepClone();
+        }
+        Look.Try(() => Run.Scores.ScoreExample(asked, data), out _);
+        return JsonSerializer.SerializeToElement(data);
+    }
+
+    /// <summary>Of the optional fields only texts are invented: people, days and choices could be refused.</summary>
+    private static bool NeedsExample(Field field, IValues values) =>
+        field.ShownWhen?.Holds(values) != false
+        && (
+            field is { Required: true } or { Example: not null } or { Type: FieldType.Text or FieldType.LongText }
+            || field.Prefill?.Of(values).IsEmpty == false
+            || field.RequiredWhen?.Holds(values) == true
+        );
+
+    /// <summary>An example of each field, with what the kind knows of the whole.</summary>
+    internal JsonElement Example(Look look, HumanStep asked, string? outcome, RunDirectory directory)
+    {
+        var usual = FormReader.Example(asked, outcome, Values(asked, CaseJson.Empty), Today, directory);
+        var own = Definition.Step(asked.Id).Example(look);
+        if (own.Count == 0 && asked.Fields.All(field => field.Scores is null))
+            return usual;
+        var data = JsonNode.Parse(usual.GetRawText())!.AsObject();
+        Look.Try(() => Run.Scores.ScoreExample(asked, data), out _);
+        foreach (var (field, value) in own)
+            if (value is null)
+                data.Remove(field);
+            else
+                data[field] = value.DeepClone();
+        return JsonSerializer.SerializeToElement(data);
+    }
+}

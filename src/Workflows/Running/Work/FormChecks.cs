@@ -1,0 +1,192 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Reads the form of a step, and checks it with the chosen outcome.</summary>
+internal sealed class FormChecks(Run run) : RunPart(run)
+{
+    /// <summary>A statutory deadline kept late by its event date asks for the reason; typed late is not late.</summary>
+    private void CheckLateness(HumanStep step, JsonElement data, CompleteWorkItem done, Errors errors)
+    {
+        var on = Run.EventDateOf(step, data);
+        var own = State
+            .WorkItems.Values.Where(item => item.Id == done.WorkItem)
+            .Select(item => item.Deadline)
+            .OfType<int>()
+            .Select(id => State.Deadlines.GetValueOrDefault(id));
+        var spans = Definition
+            .Spans.Where(span =>
+                (span.Until.Contains(step.Id) || span.Until.Contains($"{step.Id}.{done.Outcome}")) && !span.Watch
+            )
+            .Select(span => State.Deadlines.Values.FirstOrDefault(one => one.IsSpan && one.Of == span.Id));
+        if (
+            own.Concat(spans)
+                .OfType<Deadline>()
+                .FirstOrDefault(one => one.Statutory && one.RestingWith is null && StepDeadlines.IsLate(one, on))
+                is not { } late
+            || BreachReason(data, done) is not null
+        )
+            return;
+        errors.Add(
+            "breachReason",
+            new(
+                $"Quá thời hạn pháp định {late.Due:dd/MM/yyyy}. Đề nghị ghi lý do chậm.",
+                $"The statutory deadline of {late.Due:dd/MM/yyyy} has passed. Give the reason for being late."
+            )
+        );
+    }
+
+    internal static string? BreachReason(JsonElement data, CompleteWorkItem done) =>
+        Value.TextAt(data, "breachReason") ?? Value.TextAt(done.Data, "breachReason");
+
+    /// <summary>The outcome that somebody chose; null when the step finds it, or a part of it is finished.</summary>
+    internal static Outcome? ChosenIn(HumanStep step, string? id)
+    {
+        if (id is null)
+        {
+            if (step.Outcomes is [{ Computed: false } only] && step.Parts.IsEmpty)
+                return only;
+            RefuseUnless(step.Outcomes.Any(outcome => outcome.Computed) || !step.Parts.IsEmpty, Refusal.UnknownOutcome);
+            return null;
+        }
+        var chosen = step.Outcomes.FirstOrDefault(outcome => outcome.Id == id);
+        RefuseUnless(
+            !step.IsComputed && chosen is not { Computed: true },
+            new Refusal(
+                "computed-outcome",
+                "Kết quả này do hệ thống tính từ số liệu đã nhập, không chọn tay.",
+                "This result is computed from what was entered; it is not chosen."
+            )
+        );
+        RefuseUnless(chosen is not null, Refusal.UnknownOutcome);
+        return chosen;
+    }
+
+    internal JsonElement ReadForm(
+        HumanStep step,
+        Outcome? outcome,
+        CompleteWorkItem done,
+        DateOnly on,
+        out Errors errors
+    )
+    {
+        var read = FormReader.Read(
+            step,
+            outcome,
+            done.Data,
+            Values(step, done.Data, outcome?.Id),
+            Today,
+            new RunDirectory(Run, on)
+        );
+        errors = new Errors(
+            read.Errors.GroupBy(error => error.Path)
+                .Select(group =>
+                    KeyValuePair.Create(group.Key, group.Select(error => error.Sentence).ToImmutableArray())
+                )
+        );
+        Run.BirthDates.CheckBirths(step, read.Data, errors);
+        return Run.Scores.Score(step, read.Data, FormReader.Demands(outcome), errors);
+    }
+
+    /// <summary>What is asked for beside the fields, and is missing whatever stands in them: comment, return-to, dossier. It is said together with what is wrong in the fields.</summary>
+    internal void CheckPapers(HumanStep step, Outcome outcome, CompleteWorkItem done, JsonElement data, Errors errors)
+    {
+        var values = Values(step, data, outcome.Id);
+        if (outcome.CommentRequired && string.IsNullOrWhiteSpace(done.Comment))
+            errors.Add("comment", new("Đề nghị ghi lý do.", "Give the reason."));
+        if (
+            outcome.SuspendsUntil is null
+            && ReturnTarget(step, outcome, done.ReturnTo) is null
+            && (
+                done.ReturnTo is not null
+                || !outcome.ReturnsTo.IsEmpty && Definition.Map.From(step.Id, outcome.Id).IsEmpty
+            )
+        )
+            errors.Add("returnTo", new("Đề nghị chọn bước trả lại.", "Choose the step it goes back to."));
+        if (outcome.Joins is { } joined && !errors.Has(joined) && Run.Joining.JoinedAt(step, joined, data) is null)
+            errors.Add(joined, Refusal.NoSuchCase.Sentence);
+        Run.Dossier.CheckLines(done.Dossier, errors);
+        foreach (var line in step.Dossier.Where(line => line.Outcomes.Contains(outcome.Id)))
+        {
+            if (Definition.DossierLine(line.Code)?.When is { } asked && !asked.Holds(values))
+                continue;
+            if (Definition.Makes(step, outcome.Id, line.Code))
+                continue;
+            var state = done.Dossier.TryGetValue(line.Code, out var tick)
+                ? tick.State
+                : State.Dossier.GetValueOrDefault(line.Code)?.State;
+            if (state == DossierState.Checked)
+                continue;
+            var name = Definition.DossierLine(line.Code)?.Name ?? new Text(line.Code);
+            errors.Add(
+                $"dossier.{line.Code}",
+                new($"{line.Code} ({name.Vi}) chưa được kiểm tra.", $"{line.Code} ({name.En}) has not been checked.")
+            );
+        }
+    }
+
+    /// <summary>What the whole of the form must satisfy once its fields are right: drawn checks, and the reason for being late.</summary>
+    /// <param name="ends">the step is done with it; no other part follows</param>
+    internal void Check(
+        HumanStep step,
+        Outcome outcome,
+        CompleteWorkItem done,
+        JsonElement data,
+        Errors errors,
+        bool ends
+    )
+    {
+        var values = Values(step, data, outcome.Id);
+        foreach (
+            var check in step.Checks.Where(check =>
+                !check.Warns && (check.Outcomes.IsEmpty || check.Outcomes.Contains(outcome.Id))
+            )
+        )
+        {
+            if (check.That.Holds(values))
+                continue;
+            var row = check.That.FailingRow(values);
+            errors.Add(
+                row is { } index ? check.Path.Replace("[]", $"[{index}]", StringComparison.Ordinal) : check.Path,
+                Merge.Fill(check.Sentence, check.That.WhereItFails(values))
+            );
+        }
+        if (
+            errors.IsEmpty
+            && step.Foresees is { } later
+            && outcome is { Unfinished: false, Computed: false, ReturnsTo.IsEmpty: true, CommentRequired: false }
+            && Run.Effects.Foresee(later, values).Trouble is { } trouble
+        )
+            throw new RefusedException(new Refusal("register-refuses", trouble.Vi, trouble.En));
+        if (ends && Run.Periods.WrongPeriod(step, data) is { } outside)
+            errors.Add(step.EventDate!, outside);
+        if (ends)
+            CheckLateness(step, data, done, errors);
+    }
+
+    /// <summary>An outcome that the case does not offer now.</summary>
+    internal Refusal? Withheld(HumanStep step, Outcome outcome, JsonElement data) =>
+        outcome.When is null || outcome.When.Holds(Values(step, data, outcome.Id))
+            ? null
+            : Refusal.At(
+                "outcome",
+                "outcome-not-offered",
+                outcome.Otherwise is { } sentence
+                    ? Merge.Fill(sentence, Values(step, data, outcome.Id))
+                    : new Text(
+                        $"Hiện chưa chọn được “{outcome.Label.Vi}”.",
+                        $"“{outcome.Label.En}” cannot be chosen now."
+                    )
+            );
+
+    internal string? ReturnTarget(HumanStep step, Outcome outcome, string? asked)
+    {
+        var passed = outcome.ReturnsTo.Where(target => State.Visits.ContainsKey(target) || target == step.Id).ToArray();
+        if (asked is not null)
+            return passed.Contains(asked) ? asked : null;
+        return passed.Length == 1 && Definition.Map.From(step.Id, outcome.Id).IsEmpty ? passed[0] : null;
+    }
+}

@@ -1,0 +1,115 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>What a form says before anything is typed: what stands in its way, and which fields it will demand.</summary>
+internal sealed class FormObstacles(Run run) : RunPart(run)
+{
+    internal static readonly Field LateReason = new(
+        "breachReason",
+        FieldType.LongText,
+        new("Lý do quá hạn", "Reason for being late")
+    );
+
+    internal ImmutableArray<Obstacle> Of(HumanStep step, JsonElement form)
+    {
+        if (step.Outcomes is not [var straight, ..])
+            return [];
+        var doneToday = JsonNode.Parse(form.GetRawText())!.AsObject();
+        if (step.EventDate is { } eventDate)
+            doneToday[eventDate] = Value.Of(Today).ToJson();
+        var values = Values(step, JsonSerializer.SerializeToElement(doneToday), straight.Id);
+        var conditions = ChecksOfStraightWay(step).Select(check => (check.That, check.Sentence));
+        if (straight is { When: { } when, Otherwise: { } otherwise })
+            conditions = conditions.Append((when, otherwise));
+        var unmet = conditions
+            .Where(condition => FieldsReadBy(condition.That.References, step).All(field => field == step.EventDate))
+            .Where(condition => !condition.That.Holds(values))
+            .Select(condition => new Obstacle(
+                Merge.Fill(condition.Sentence, condition.That.WhereItFails(values)),
+                CasesAwaitedBy(condition.That)
+            ));
+        return [.. unmet, .. TooEarly(step, values).Take(1)];
+    }
+
+    /// <summary>A date that may lie neither in the future nor before a day to come.</summary>
+    private IEnumerable<Obstacle> TooEarly(HumanStep step, IValues values) =>
+        from field in step.Fields
+        where
+            field is { Type: FieldType.Date, Required: true, Future: false } && field.ShownWhen?.Holds(values) != false
+        from bound in field.NotBefore
+        where !FieldsReadBy(bound.References, step).Any()
+        let first = bound.Of(values).Day
+        where first > Today
+        orderby first descending
+        let name = DayNames.Of(bound, values, step.Fields)
+        select new Obstacle(
+            new(
+                $"Việc này ghi được từ {first:dd/MM/yyyy} ({name.Vi}).",
+                $"This can be recorded from {first:dd/MM/yyyy} ({name.En})."
+            ),
+            []
+        );
+
+    private static IEnumerable<Check> ChecksOfStraightWay(HumanStep step) =>
+        step.Checks.Where(check =>
+            !check.Warns
+            && (check.Outcomes.IsEmpty || step.Outcomes is [var first, ..] && check.Outcomes.Contains(first.Id))
+        );
+
+    /// <summary>The fields of the step that people type and these references read.</summary>
+    private IEnumerable<string> FieldsReadBy(IEnumerable<Reference> references, HumanStep step) =>
+        PathsReadBy(references)
+            .Select(path => path is [var head, var field, ..] && head == step.Id ? field : path[0])
+            .Where(id => Definition.Step(step.Id).Field(id) is { ReadOnly: false });
+
+    /// <summary>The paths, each in its parts. A named term stands for all that it reads.</summary>
+    internal IEnumerable<string[]> PathsReadBy(IEnumerable<Reference> references)
+    {
+        var seen = new HashSet<string>();
+        var waiting = new Queue<Reference>(references);
+        while (waiting.TryDequeue(out var reference))
+        {
+            if (reference.IsRule || !seen.Add(reference.Name))
+                continue;
+            var path = reference.Name.Split('.');
+            yield return path;
+            if (path is ["terms", var name] && Definition.Terms.TryGetValue(name, out var term))
+            {
+                foreach (var inner in term.References)
+                    waiting.Enqueue(inner);
+            }
+        }
+    }
+
+    private ImmutableArray<CaseId> CasesAwaitedBy(Condition condition)
+    {
+        var awaited =
+            from path in PathsReadBy(condition.References)
+            from related in Definition.Related
+            where path is ["related", var id, ..] && id == related.Id
+            from other in Facts.Related(Run.Related.FactOf(related) with { WithStates = true })
+            where other is { IsOpen: true, Case: not null } && Run.Related.IsMeant(related, other)
+            where
+                path is not [_, _, Campaigns.Related.Without, var milestone]
+                || Run.Related.DayOf(other, milestone).Reached is null
+            select other.Case!.Id;
+        return [.. awaited.Distinct()];
+    }
+
+    /// <summary>A late step asks for the reason, also where its drawing has no field for it.</summary>
+    internal static HumanStep WithLateReason(HumanStep step) =>
+        step.Field(LateReason.Id) is null ? step with { Fields = step.Fields.Add(LateReason) } : step;
+
+    /// <summary>The fields and columns that a check of the straight way reads, and so may demand.</summary>
+    internal IEnumerable<string> CheckedFields(HumanStep step) =>
+        from check in ChecksOfStraightWay(step)
+        from path in PathsReadBy(check.That.References)
+        let repeat = check.Path.Split('[')[0]
+        from field in new[] { path[^1], $"{repeat}.{path[^1]}" }
+        select field;
+}

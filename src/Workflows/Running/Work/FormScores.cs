@@ -1,0 +1,279 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Guarding;
+using Procedures.Rules;
+using Procedures.Steps;
+using Procedures.Votes.Grades;
+
+namespace Procedures.Running;
+
+/// <summary>Points on a form: what was typed is held to the criteria, and the grades that it leaves open are written beside it.</summary>
+internal sealed class FormScores(Run run) : RunPart(run)
+{
+    /// <param name="demands">the outcome asks for a whole form; else only what was given must be right</param>
+    internal JsonElement Score(HumanStep step, JsonElement data, bool demands, Errors errors)
+    {
+        foreach (
+            var field in step.Fields.Where(field => field.Scores is not null && data.TryGetProperty(field.Id, out _))
+        )
+        {
+            var (drawn, form) = (field.Scores!, JsonNode.Parse(data.GetRawText())!.AsObject());
+            var (sheet, given) = (Sheet(step, drawn, data), data.GetProperty(field.Id).GetProperty(Scores.Given));
+            foreach (var line in sheet.Lines)
+                Check(field, line, given, demands, errors);
+            var found = SheetToStore(step, drawn, data).Found(given);
+            if (drawn.Chosen is { } choice && Value.TextAt(data, choice) is { } grade)
+            {
+                found[Scores.Grade] = grade;
+                if (demands && sheet.Barred(sheet.SumOf(given)).GetValueOrDefault(grade) is { } why)
+                    errors.Add(choice, GradedWords.NotOpen(State.Subject.Name, NameOf(sheet, grade), why));
+            }
+            if (GradeBefore(drawn, data, step) is var (before, column))
+            {
+                var differs =
+                    (found[Scores.Grade] ?? found[Scores.Ceiling])?.GetValue<string>() is { } now && now != before;
+                found[Scores.Differs] = differs;
+                if (demands && differs && drawn.Reason is { } reason && Value.At(data, reason).IsEmpty)
+                    errors.Add(
+                        reason,
+                        new(
+                            $"{State.Subject.Name}: mức đề nghị khác với {column.Vi}; đồng chí ghi lý do.",
+                            $"{State.Subject.Name}: differs from {column.En}; give the reason."
+                        )
+                    );
+            }
+            form[field.Id] = found;
+            data = JsonSerializer.SerializeToElement(form);
+        }
+        return data;
+    }
+
+    /// <summary>Points that nobody types follow from what the step has found as well: how many came to a meeting. They are said with its result.</summary>
+    internal (JsonElement Data, Settled Settled) Measured(HumanStep step, JsonElement data, Settled settled)
+    {
+        if (settled is not { TookPlace: true, Next: null, Record: { ValueKind: JsonValueKind.Object } record })
+            return (data, settled);
+        foreach (var field in step.Fields.Where(field => field.Scores is { By: Scores.ByCriteria }))
+        {
+            if (field.ShownWhen?.Holds(Values(step, data)) == false)
+                continue;
+            var (form, known) = (
+                JsonNode.Parse(data.GetRawText())!.AsObject(),
+                JsonNode.Parse(data.GetRawText())!.AsObject()
+            );
+            foreach (var found in record.EnumerateObject().Where(found => !form.ContainsKey(found.Name)))
+                known[found.Name] = JsonNode.Parse(found.Value.GetRawText());
+            var sheet = SheetToStore(step, field.Scores!, JsonSerializer.SerializeToElement(known));
+            if (sheet.Lines.Any(line => line.Kind != "computed"))
+                continue;
+            form[field.Id] = sheet.Found(CaseJson.Empty);
+            data = JsonSerializer.SerializeToElement(form);
+            if (sheet.SumOf(CaseJson.Empty) is not { } sum)
+                continue;
+            var (points, band) = (Print(sum), sheet.Bands.FirstOrDefault(band => sum >= band.From)?.Name ?? new(""));
+            settled = settled with
+            {
+                Words = new(
+                    $"{settled.Words?.Vi} {field.Label.Vi}: {points.Vi} {band.Vi}".Trim() + ".",
+                    $"{settled.Words?.En} {field.Label.En}: {points.En} {band.En}".Trim() + "."
+                ),
+            };
+        }
+        return (data, settled);
+    }
+
+    private ScoreSheet Sheet(HumanStep step, Scores drawn, JsonElement data) =>
+        new(drawn, id => Rule(id, Run.EventDateOf(step, data)), Values(step, data), ReasonForActor);
+
+    /// <summary>Everybody who sees the case reads what it stores, so that names no sanction.</summary>
+    private ScoreSheet SheetToStore(HumanStep step, Scores drawn, JsonElement data) =>
+        new(drawn, id => Rule(id, Run.EventDateOf(step, data)), Values(step, data), ReasonForAnybody);
+
+    private Text ReasonForAnybody(Gate gate) =>
+        SanctionWords.DependsOnSanction(gate.Unless, Definition) ? SanctionWords.NeutralReason : gate.Words;
+
+    private Text ReasonForActor(Gate gate)
+    {
+        var mayKnow = By.Person is { } actor && SanctionWords.AreToldTo(actor, State, Facts.Organisations, Today);
+        return mayKnow || Facts.AreInvented ? gate.Words : ReasonForAnybody(gate);
+    }
+
+    private static Text NameOf(ScoreSheet sheet, string grade) =>
+        sheet.Bands.FirstOrDefault(band => band.Id == grade)?.Name ?? new(grade);
+
+    private static void Check(Field field, ScoreLine line, JsonElement given, bool demands, Errors errors)
+    {
+        var path = line.Id == Scores.Total ? field.Id : $"{field.Id}.{line.Id}";
+        if (ScoreSheet.PointsOf(line, given) is not { } points)
+        {
+            if (demands && field.Required && line.Kind != "computed" && !errors.Has(path))
+                errors.Add(path, new($"Đề nghị nhập: {line.Label.Vi}.", $"Please fill in: {line.Label.En}."));
+            return;
+        }
+        if (line.Kind == "computed")
+            return;
+        if (points < 0)
+            errors.Add(
+                path,
+                new($"{line.Label.Vi}: không được nhỏ hơn 0.", $"{line.Label.En}: must not be less than 0.")
+            );
+        else if (points > line.Max)
+            errors.Add(
+                path,
+                new(
+                    $"Mục {line.Label.Vi} tối đa {Print(line.Max).Vi} điểm, đồng chí đã nhập {Print(points).Vi}.",
+                    $"At most {Print(line.Max).En}."
+                )
+            );
+        else if (line.Kind == "points" && !Scoring.Fits(points, line.Step))
+            errors.Add(
+                path,
+                new(
+                    $"Điểm ghi đến {Print(line.Step).Vi}, đồng chí sửa {Print(points).Vi}.",
+                    $"Steps of {Print(line.Step).En}."
+                )
+            );
+    }
+
+    private static Text Print(decimal number) =>
+        new(Value.Of(number).Print(), number.ToString("0.##", CultureInfo.InvariantCulture));
+
+    /// <summary>The grade of the last column before this one in which there is any, and who gave it.</summary>
+    private (string Grade, Text Column)? GradeBefore(Scores drawn, JsonElement data, HumanStep step)
+    {
+        var values = Values(step, data);
+        foreach (var path in drawn.Before.Reverse())
+        {
+            var held = values.At(path);
+            var grade = held is ObjectValue column
+                ? Value.TextAt(column.Json, Scores.Grade) ?? Value.TextAt(column.Json, Scores.Ceiling)
+                : held.Print();
+            if (!string.IsNullOrEmpty(grade))
+                return (
+                    grade,
+                    ScoresAt(path)?.ColumnName ?? new(Quoted(path, label => label.Vi), Quoted(path, label => label.En))
+                );
+        }
+        return null;
+
+        string Quoted(string path, Func<Text, string> language) =>
+            Definition.Nodes.GetValueOrDefault(path.Split('.')[0]) is { } node ? $"“{language(node.Label)}”" : path;
+    }
+
+    /// <summary>The points that stand at a path of the case; null: there is no such field.</summary>
+    private Scores? ScoresAt(string path) =>
+        path.Split('.') is [var step, var field] && Definition.Nodes.GetValueOrDefault(step) is HumanStep other
+            ? other.Field(field)?.Scores
+            : null;
+
+    /// <summary>Grades that are not open on a day, each with the reason: by a rule of gates, or by the points of an earlier step as they count now.</summary>
+    internal ImmutableSortedDictionary<string, Text> Barred(string gates, IValues values, DateOnly on)
+    {
+        if (ScoresAt(gates) is not { } drawn)
+            return ScoreSheet.ByGates(Rule(gates, on).Gates, values, ReasonForActor);
+        var sheet = new ScoreSheet(drawn, id => Rule(id, on), values, ReasonForActor);
+        return sheet.Barred(values.At($"{gates}.{Scores.Given}") is ObjectValue given ? sheet.SumOf(given.Json) : null);
+    }
+
+    /// <summary>Every field of points as it stands in a form, for who fills it in.</summary>
+    internal ImmutableSortedDictionary<string, OfferedScores> OfferScores(HumanStep step, JsonElement typed)
+    {
+        var offered = ImmutableSortedDictionary.CreateBuilder<string, OfferedScores>(StringComparer.Ordinal);
+        foreach (var field in step.Fields.Where(field => field.Scores is not null))
+        {
+            var drawn = field.Scores!;
+            var given = Read(field, typed);
+            var sheet = Sheet(step, drawn, typed);
+            var (sum, values) = (sheet.SumOf(given), Values(step, typed));
+            var barred = sheet.Barred(null);
+            offered[field.Id] = new(
+                drawn.By,
+                drawn.ColumnName,
+                sheet.Lines,
+                [.. drawn.Before.Select(path => Column(path, values.At(path))).OfType<OfferedColumn>()],
+                [
+                    .. sheet.Bands.Select(band => new OfferedBand(
+                        band.Id,
+                        band.Name,
+                        band.From,
+                        barred.GetValueOrDefault(band.Id)
+                    )),
+                ],
+                sum,
+                sum is null ? null : sheet.Ceiling(sheet.Barred(sum))?.Id
+            )
+            {
+                Chosen = drawn.Chosen,
+                Reason = drawn.Reason,
+            };
+        }
+        return offered.ToImmutable();
+
+        OfferedColumn? Column(string path, Value held) =>
+            held is ObjectValue column && ScoresAt(path) is { } before
+                ? new(
+                    before.ColumnName,
+                    Value.At(column.Json, Scores.Sum).Number,
+                    Value.TextAt(column.Json, Scores.Grade) ?? Value.TextAt(column.Json, Scores.Ceiling),
+                    column.Json.TryGetProperty(Scores.Given, out var points) ? points : CaseJson.Empty
+                )
+                : null;
+    }
+
+    /// <summary>What stands in a form for a field of points; what is no number is left out.</summary>
+    private static JsonElement Read(Field field, JsonElement typed) =>
+        typed.ValueKind == JsonValueKind.Object
+        && typed.TryGetProperty(field.Id, out var sent)
+        && TypedScores.Read(field, sent, field.Id, ImmutableArray.CreateBuilder<FieldError>()) is { } read
+            ? JsonSerializer.SerializeToElement(read[Scores.Given])
+            : CaseJson.Empty;
+
+    /// <summary>The form with the best grade that is open wherever points are given and the grade beside them was left empty.</summary>
+    internal JsonElement Graded(HumanStep step, JsonElement typed)
+    {
+        foreach (var field in step.Fields.Where(field => field.Scores?.Chosen is not null))
+        {
+            var given = Read(field, typed);
+            if (!Value.At(typed, field.Scores!.Chosen!).IsEmpty || !given.EnumerateObject().Any())
+                continue;
+            var sheet = Sheet(step, field.Scores, typed);
+            if (sheet.SumOf(given) is not { } sum || sheet.Ceiling(sheet.Barred(sum)) is not { } best)
+                continue;
+            var form = JsonNode.Parse(typed.GetRawText())!.AsObject();
+            form[field.Scores.Chosen!] = best.Id;
+            typed = JsonSerializer.SerializeToElement(form);
+        }
+        return typed;
+    }
+
+    /// <summary>All points, and the best grade that is open with them; over the usual example of a form.</summary>
+    internal JsonObject ScoreExample(HumanStep step, JsonObject example)
+    {
+        foreach (
+            var field in step.Fields.Where(field =>
+                field.Scores is not null && (field.Required || example.ContainsKey(field.Id))
+            )
+        )
+        {
+            var form = JsonSerializer.SerializeToElement(example);
+            if (!example.ContainsKey(field.Id))
+                example[field.Id] = new JsonObject
+                {
+                    [Scores.Given] = new JsonObject(
+                        Sheet(step, field.Scores!, form)
+                            .Lines.Where(line => line.Kind != "computed")
+                            .Select(line => KeyValuePair.Create(line.Id, (JsonNode?)JsonValue.Create(line.Max)))
+                    ),
+                };
+            if (field.Scores!.Chosen is not { } choice)
+                continue;
+            example.Remove(choice);
+            if (Value.TextAt(Graded(step, JsonSerializer.SerializeToElement(example)), choice) is { } best)
+                example[choice] = best;
+        }
+        return example;
+    }
+}

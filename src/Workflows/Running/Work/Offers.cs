@@ -1,0 +1,278 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Says what the form of a work item shows and asks for.</summary>
+internal sealed class Offers(Run run) : RunPart(run)
+{
+    internal Offer Offer(WorkItem item, JsonElement? typed, bool isLike = false)
+    {
+        var step = Definition.Step(item.Step);
+        var confirms = item.Pending is not null;
+        var look = new Look(Run, step, item);
+        look = look with { Typed = JsonSerializer.SerializeToElement(Drawn(look.Step)) };
+        var meeting = confirms ? null : MeetingOf(look);
+        var prefill = CarriedRows.Restore(look.Step.Fields, Prefill(look, meeting), Values());
+
+        look = look with { Typed = confirms ? prefill : WithReadOnly(look.Step, typed ?? prefill) };
+        // a read-only field is shown as it will be stored: computed from the form as it is filled
+        if (!confirms)
+            prefill = WithReadOnlyOf(look.Step, prefill, look.Typed);
+        var directory = new RunDirectory(Run, step.DayOfEvent(look));
+        var asked = look.Step with { Fields = step.Sheet(look) };
+        var late = Run.Deadlines.LateDeadline(item, step);
+        if (late is not null)
+            asked = FormObstacles.WithLateReason(asked);
+        var values = Values(asked, look.Typed);
+        var sheet = step.Offer(look);
+        var scores = Look.Try(() => Run.Scores.OfferScores(asked, look.Typed), out var unscored);
+        var (foreseen, trouble) =
+            asked.Foresees is { } later && !isLike ? Run.Effects.Foresee(later, values) : ([], null);
+        var outcomes = confirms
+            ?
+            [
+                Confirmation("confirm", "Xác nhận", "Confirm"),
+                Confirmation("dispute", "Không xác nhận, trả lại", "Dispute"),
+            ]
+            : Outcomes(asked, look.Typed);
+        return new Offer(
+            outcomes,
+            prefill,
+            isLike || Facts.SkipsExamples
+                ? CaseJson.Empty
+                : Run.Examples.Example(look, asked, outcomes.FirstOrDefault()?.Outcome.Id, directory),
+            Options(asked, values, directory, isLike ? step.Together?.Header ?? [] : []),
+            late
+        )
+        {
+            Obstacles = confirms || isLike ? [] : Run.Obstacles.Of(asked, look.Typed),
+            MayBeDemanded =
+            [
+                .. Run.Obstacles.CheckedFields(asked),
+                .. late is null ? [] : new[] { FormObstacles.LateReason.Id },
+            ],
+            BasisOn = step.Basis is { } basis ? Run.DayOf(basis) : null,
+            Scores = scores ?? ImmutableSortedDictionary<string, OfferedScores>.Empty,
+            Step = asked with { Fields = [.. asked.Fields.Select(field => WithoutHiddenColumns(field, step, values))] },
+            Part = look.Part,
+            Sheet = sheet,
+            Trouble = sheet?.Trouble ?? unscored,
+            Meeting = meeting,
+            FindsOutcome = !confirms && (step.Outcomes.Any(outcome => outcome.Computed) || !step.Parts.IsEmpty),
+            Foreseen = foreseen,
+            Warnings = confirms
+                ? []
+                : [.. Warnings(asked, look.Typed, values), .. trouble is null ? [] : new[] { trouble }],
+            Same = [.. (step.Together?.Same ?? []).Select(same => same.Of(values))],
+            Marks = Marks(step, values),
+            NotAsked =
+            [
+                .. asked
+                    .Fields.Where(field =>
+                        field.ShownWhen is { } shown && !shown.Holds(values) && !HumanStep.IsOfOutcome(shown)
+                    )
+                    .Select(field => field.Id),
+            ],
+            Demanded =
+            [
+                .. asked.Fields.Where(field => field.RequiredWhen?.Holds(values) == true).Select(field => field.Id),
+            ],
+        };
+    }
+
+    /// <summary>A column that the answers of other steps rule out is asked for in no row.</summary>
+    private Field WithoutHiddenColumns(Field repeat, HumanStep step, IValues values)
+    {
+        return repeat.Fields.Any(IsHidden) ? repeat with { Fields = repeat.Fields.RemoveAll(IsHidden) } : repeat;
+
+        bool IsHidden(Field column) =>
+            column.ShownWhen is { } shown
+            && Run.Obstacles.PathsReadBy(shown.References).All(IsOfOtherStep)
+            && !shown.Holds(values);
+
+        bool IsOfOtherStep(string[] path) =>
+            path is [var head, _, ..] && head != step.Id && Definition.Nodes.ContainsKey(head);
+    }
+
+    private static ImmutableArray<Text> Warnings(HumanStep step, JsonElement form, IValues values) =>
+        [
+            .. step
+                .Checks.Where(check =>
+                    check.Warns && !Value.At(form, check.Path.Split('[')[0]).IsEmpty && !check.That.Holds(values)
+                )
+                .Select(check => Merge.Fill(check.Sentence, check.That.WhereItFails(values))),
+        ];
+
+    private ImmutableArray<OfferedOutcome> Outcomes(HumanStep step, JsonElement form) =>
+        [
+            .. step
+                .Outcomes.Where(outcome =>
+                    !outcome.Computed && outcome.When?.Holds(Values(step, form, outcome.Id)) != false
+                )
+                .Select(outcome => new OfferedOutcome(
+                    outcome,
+                    [.. outcome.ReturnsTo.Where(target => State.Visits.ContainsKey(target) || target == step.Id)],
+                    [.. Definition.Map.From(step.Id, outcome.Id).Select(line => line.To)]
+                ))
+                .Where(offered =>
+                    offered.Outcome.ReturnsTo.IsEmpty || !offered.ReturnsTo.IsEmpty || !offered.Next.IsEmpty
+                ),
+        ];
+
+    /// <summary>A browser does not post what nobody can type, but conditions read it.</summary>
+    internal JsonElement WithReadOnly(HumanStep step, JsonElement typed)
+    {
+        var form = typed.ValueKind == JsonValueKind.Object ? JsonNode.Parse(typed.GetRawText())!.AsObject() : [];
+        foreach (var field in step.Fields.Where(field => field is { ReadOnly: true, Prefill: not null }))
+        {
+            if (field.Prefill!.Of(Values(step, JsonSerializer.SerializeToElement(form))) is { IsEmpty: false } computed)
+                form[field.Id] = computed.ToJson();
+            else
+                form.Remove(field.Id);
+        }
+        return JsonSerializer.SerializeToElement(form);
+    }
+
+    private static JsonElement WithReadOnlyOf(HumanStep step, JsonElement form, JsonElement computed)
+    {
+        var fields = form.EnumerateObject()
+            .Where(field => !IsComputed(field))
+            .Concat(computed.EnumerateObject().Where(IsComputed));
+        return JsonSerializer.SerializeToElement(fields.ToDictionary(field => field.Name, field => field.Value));
+
+        bool IsComputed(JsonProperty field) => step.Field(field.Name) is { ReadOnly: true, Prefill: not null };
+    }
+
+    private static OfferedOutcome Confirmation(string id, string vi, string en) =>
+        new(new Outcome(id, new Text(vi, en)) { CommentRequired = id == "dispute", Final = id == "confirm" }, [], []);
+
+    /// <param name="row">it is one of a long list</param>
+    private JsonElement Prefill(Look look, SharedMeeting? meeting, bool row = false)
+    {
+        var (step, item) = (look.Step, look.Item!);
+        if (item.Pending is { } pending)
+            return JsonElement.Parse(pending.Data);
+        var data = JsonNode.Parse(look.Typed.GetRawText())!.AsObject();
+        var own = Definition.Step(step.Id);
+        foreach (var (field, value) in row ? own.PrefillOfRow(look) : own.Prefill(look))
+            data[field] = value?.DeepClone();
+        if (meeting is not null)
+            step.TakeOver(data, meeting.Sheet);
+        Run.SittingVotes.TakeOverSitting(data, look);
+        // A new meeting has its own counts, a new paper its own number; any other form starts with what was last written in it.
+        if (!step.StandsAlone && State.Visits.TryGetValue(step.Id, out var visit))
+            Lay(data, visit.Data, step, item.Returned is null ? step.EventDate : null);
+        if (item.Prefill is { } given)
+            Lay(data, given, step);
+        return JsonSerializer.SerializeToElement(data);
+    }
+
+    internal JsonObject Drawn(HumanStep step)
+    {
+        // the next number is that of the step's own paper
+        var values = new CaseValues(Run, step.Id, null, State.EventDate, []);
+        var data = new JsonObject();
+        foreach (var field in step.Fields)
+            if (field.Prefill?.Of(values) is { IsEmpty: false } value)
+                data[field.Id] = value.ToJson();
+        return data;
+    }
+
+    /// <summary>What a meeting that already decided another case on the same day has typed once. Who would stand in two places of this sheet is left out.</summary>
+    private SharedMeeting? MeetingOf(Look look)
+    {
+        if (
+            !look.Step.SharesMeeting
+            || look.Step.Seat(look) is not (var organisation, var body)
+            || Facts.Meeting(organisation, body, look.On) is not { Sheet.ValueKind: JsonValueKind.Object } meeting
+        )
+            return null;
+        var fields = meeting
+            .Sheet.EnumerateObject()
+            .Where(field =>
+                (VoteSheetFields.OfMeeting.Contains(field.Name) || field.Name == MeetingFields.Roll)
+                && !IsPerson(field, Concerned)
+                && !(field.Name == VoteSheetFields.SecondPerson && IsPerson(field, By.Person))
+            );
+        return meeting with
+        {
+            Sheet = JsonSerializer.SerializeToElement(fields.ToDictionary(field => field.Name, field => field.Value)),
+        };
+
+        static bool IsPerson(JsonProperty field, PersonId? person) =>
+            person is { } one
+            && field.Name is (VoteSheetFields.Chair or VoteSheetFields.MinutesTaker or VoteSheetFields.SecondPerson)
+            && Value.From(field.Value).Number is { } id
+            && id == one.Value;
+    }
+
+    /// <param name="except">The event date of an earlier visit: a new visit has its own.</param>
+    internal static void Lay(JsonObject data, JsonElement given, HumanStep step, string? except = null)
+    {
+        if (given.ValueKind != JsonValueKind.Object)
+            return;
+        foreach (var property in given.EnumerateObject())
+            if (property.Name != except && step.Field(property.Name) is { ReadOnly: false })
+                data[property.Name] = JsonNode.Parse(property.Value.GetRawText());
+    }
+
+    internal static ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> Options(
+        HumanStep step,
+        IValues values,
+        RunDirectory directory,
+        ImmutableArray<string> without
+    )
+    {
+        var options = ImmutableSortedDictionary.CreateBuilder<string, ImmutableArray<FieldOption>>();
+        foreach (var field in step.Fields.Where(field => !without.Contains(field.Id)))
+        {
+            if (field.OptionsFrom is not null)
+                options[field.Id] = Listed(field);
+            foreach (var inner in field.Fields.Where(inner => inner.OptionsFrom is not null))
+                options[$"{field.Id}.{inner.Id}"] = Listed(inner);
+        }
+        return options.ToImmutable();
+
+        ImmutableArray<FieldOption> Listed(Field field)
+        {
+            var found = FormReader.Options(field, values, directory);
+            return field.Type == FieldType.Member
+                ? [.. found.OrderBy(one => NameOrder.Of(one.Label.Vi), StringComparer.Ordinal)]
+                : found;
+        }
+    }
+
+    internal OfferedLine OfferRow(WorkItem item, JsonElement? typed)
+    {
+        var step = Definition.Step(item.Step);
+        var look = new Look(Run, step, item);
+        var form = typed
+            ?? Prefill(look with { Typed = JsonSerializer.SerializeToElement(Drawn(look.Step)) }, null, row: true);
+        var values = Values(look.Step, form);
+        return new OfferedLine(form, Marks(step, values))
+        {
+            Quota = Look.Try(() => step.QuotaOf(look with { Typed = form }), out _),
+            Warnings = item.Pending is null ? Warnings(look.Step, form, values) : [],
+        };
+    }
+
+    internal OfferedLine OfferDecided(HumanStep step)
+    {
+        var grade = Values().At($"{step.Id}.{GradedFields.Grade}");
+        var held = JsonSerializer.SerializeToElement(
+            new Dictionary<string, string> { [GradedFields.Listed] = grade.Print() }
+        );
+        return new OfferedLine(held, [])
+        {
+            Quota = grade.IsEmpty ? null : Look.Try(() => step.QuotaOf(new Look(Run, step) { Typed = held }), out _),
+        };
+    }
+
+    private static ImmutableArray<string> Marks(HumanStep step, IValues values) =>
+        [.. (step.Together?.Marks ?? []).Where(mark => mark.When.Holds(values)).Select(mark => mark.Id)];
+}

@@ -1,0 +1,296 @@
+using System.Collections.Immutable;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Who gets the work of a step: posts at places, persons of the case, never the person concerned, never nobody.</summary>
+internal sealed class Routing(Run run) : RunPart(run)
+{
+    internal ImmutableArray<Assignee> Assignees(HumanStep step, Token token)
+    {
+        if (step.IsUnattended)
+            return [];
+        var (acting, before) = (ActingBody(token), HandlerBefore(token));
+        var restricted = step.Class.IsNeedToKnow();
+        ImmutableArray<Assignee> found =
+        [
+            .. step
+                .Who.Where(who => who.Part is null || who.Part == PartDueAt(step, token))
+                .SelectMany(who => Assignees(who, acting, before, restricted))
+                .DistinctBy(one => one.Person),
+        ];
+        return found.IsEmpty ? LastResort(step) : found;
+    }
+
+    /// <summary>Who gets the work of a step that finds nobody.</summary>
+    private ImmutableArray<Assignee> LastResort(HumanStep step) =>
+        Holders(
+            State.Circle is null || Run.Circle.IsPersonnel ? Roles.OrganisationOfficer : Roles.InspectionHead,
+            Facts.Organisations.Place("grassroots", State.Organisation, Today)!.Value,
+            own: false,
+            step.Class.IsNeedToKnow()
+        );
+
+    /// <summary>The part of the token's open work, or the part that opens next.</summary>
+    private string? PartDueAt(HumanStep step, Token token) =>
+        State.WorkItems.Values.FirstOrDefault(item => item.Token == token.Id && item.Step == step.Id)?.Part
+        ?? NextPartOf(step)?.Id;
+
+    internal Part? NextPartOf(HumanStep step) =>
+        State.Parts?.GetValueOrDefault(step.Id) is { } begun ? step.Part(begun.Next) : step.First(new Look(Run, step));
+
+    /// <param name="acting">from which "above" is counted</param>
+    /// <param name="before">who handled the step before</param>
+    /// <param name="restricted">the step is need-to-know, whatever the class of its case</param>
+    internal ImmutableArray<Assignee> Assignees(
+        Who who,
+        OrganisationId? acting,
+        OrganisationId? before = null,
+        bool restricted = false
+    )
+    {
+        if (who.When is { } when && !when.Holds(Values()))
+            return [];
+        if (who.Person is { } path)
+            return CasePerson(path, who.Own, restricted) is { } person ? person
+                : who.OrElse is { } other ? Assignees(other, acting, before, restricted)
+                : [];
+        return who.Role is not null && PlaceOf(who.Of ?? "cell", acting, before) is { } place
+            ? Holders(who.Role!, place, who.Own, restricted)
+            : [];
+    }
+
+    /// <param name="own">the person concerned may be among them</param>
+    internal ImmutableArray<Assignee> Holders(
+        string role,
+        OrganisationId place,
+        bool own = false,
+        bool restricted = false
+    ) =>
+        [
+            .. (
+                State.Circle is null
+                    ? Routed(role, place, own ? [] : Run.Involvement.Excluded, restricted || State.Class.IsNeedToKnow())
+                    : Facts.Organisations.HoldersWithin(role, place, Today, Run.Involvement.Excluded)
+            ).Select(holder => new Assignee(holder.Person, holder.Name, holder.Role, holder.Organisation, holder.How)),
+        ];
+
+    /// <summary>Who gets the work of a post. A substitute who cannot sign in any more counts as none.</summary>
+    private ImmutableArray<Holder> Routed(
+        string role,
+        OrganisationId place,
+        IReadOnlySet<PersonId> excluded,
+        bool restricted
+    )
+    {
+        var holders = Facts.Organisations.Route(role, place, Today, excluded, restricted);
+        var gone = holders
+            .Where(holder => holder.How == Holder.AsSubstitute && !Facts.HasAccount(holder.Person))
+            .Select(holder => holder.Person)
+            .Except(excluded)
+            .ToArray();
+        return gone.Length == 0 ? holders : Routed(role, place, excluded.Concat(gone).ToHashSet(), restricted);
+    }
+
+    /// <summary>How a person whom the case names gets its work.</summary>
+    internal const string AsPerson = "person";
+
+    /// <summary>A person named in a field of the case, when he can sign in himself and is not the person concerned; his substitute while he is away.</summary>
+    internal ImmutableArray<Assignee>? CasePerson(string path, bool own = false, bool restricted = false)
+    {
+        if (Values().At(path).Number is not { } id)
+            return null;
+        var person = new PersonId((int)id);
+        if (
+            (State.Circle is null ? person == Concerned && !own : Run.Involvement.Excluded.Contains(person))
+            || !Facts.HasAccount(person)
+        )
+            return null;
+        var role = path.Split('.')[^1];
+        if (!Facts.Organisations.IsAbsent(person, Today))
+            return [new Assignee(person, Facts.Member(person, Today)?.Name ?? "", role, State.Organisation, AsPerson)];
+        // need-to-know work never follows a substitute
+        if (restricted || State.Class.IsNeedToKnow())
+            return null;
+        return
+            Facts.Organisations.SubstituteOf(person, Today, Run.Involvement.Excluded) is { } substitute
+            && Facts.HasAccount(substitute)
+            ?
+            [
+                new Assignee(
+                    substitute,
+                    Facts.Organisations.NameOf(substitute) ?? Facts.Member(substitute, Today)?.Name ?? "",
+                    role,
+                    State.Organisation,
+                    Holder.AsSubstitute
+                ),
+            ]
+            : null;
+    }
+
+    /// <summary>The organisation a place word means for this case today; null where there is none (no sectional committee).</summary>
+    /// <param name="before">who handled the step before</param>
+    internal OrganisationId? PlaceOf(string of, OrganisationId? acting = null, OrganisationId? before = null) =>
+        of switch
+        {
+            Places.Handler => before ?? State.Organisation,
+            _ when Places.IsPath(of) => Values().At(of).Whole is { } named
+            && Facts.Organisations.Find(new OrganisationId(named)) is { } organisation
+                ? organisation.Id
+                : null,
+            "decider" => DeciderToday(),
+            "proposer" => Run.Competence.On(State.EventDate).Proposer,
+            Places.Former => Run.RegisterValues.FormerCell(State.EventDate),
+            _ => Facts.Organisations.Place(of, State.Organisation, Today, acting),
+        };
+
+    /// <summary>The next committee above an organisation; null at the province.</summary>
+    internal OrganisationId? AboveOf(OrganisationId organisation) =>
+        organisation == Facts.Organisations.Root ? null : Facts.Organisations.Place(Places.Above, organisation, Today);
+
+    /// <summary>The body competent on the case's latest event date: papers decide, not the day of typing.</summary>
+    private OrganisationId DeciderToday() => Run.Competence.On(State.EventDate).Decider;
+
+    /// <summary>The organisation whose step the token came from (or whose step has run over): "above" is counted from it.</summary>
+    internal OrganisationId? ActingBody(Token token)
+    {
+        var step = token.Host is { } host && State.WorkItems.TryGetValue(host, out var item) ? item.Step : token.From;
+        if (step is null || !Definition.Nodes.TryGetValue(step, out var node) || node is not HumanStep human)
+            return null;
+        // the body that has acted, whoever is competent after it
+        if (
+            token.Host is null
+            && human.CompetentAs is not null
+            && State.Visits.GetValueOrDefault(step)?.Body is { } acted
+        )
+            return acted.Organisation;
+        if (SeatOf(human) is { } seat)
+            return seat.Organisation;
+        return
+            human.Who.FirstOrDefault(who => who.Of is not null && who.When?.Holds(Values()) != false) is { Of: { } of }
+            && of != "above"
+            ? PlaceOf(of)
+            : null;
+    }
+
+    /// <summary>The body that acts at a step, as of the case's latest event date; null: persons do.</summary>
+    internal Seat? SeatOf(HumanStep step) => step.Seat(new Look(Run, step) { On = State.EventDate });
+
+    /// <summary>The bodies as the competence table names them now, for a step at which one of them acts.</summary>
+    internal CompetentBodies? BodiesFor(HumanStep step) => step.CompetentAs is null ? null : BodiesOn(State.EventDate);
+
+    private CompetentBodies BodiesOn(DateOnly on)
+    {
+        var table = Run.Competence.On(on);
+        return new(
+            table.Case,
+            table.Proposer,
+            table.ProposerBody,
+            table.Decider,
+            table.DeciderBody,
+            table.DeciderRule,
+            table.ProposerRule
+        );
+    }
+
+    /// <summary>
+    /// The competence table on the event date. When it names another body than when the item opened, nothing of what was typed counts: the case
+    /// is routed anew and the person is told why. Null when nothing changed.
+    /// </summary>
+    internal Accepted? Reroute(WorkItem item, HumanStep step, DateOnly on)
+    {
+        if (step.CompetentAs is not { } part || on > Today)
+            return null;
+        var table = Run.Competence.On(on);
+        var then = item.Bodies ?? BodiesOn(State.EventDate);
+        var (was, @is) =
+            part == Places.Proposer
+                ? ((then.Proposer, then.ProposerBody), (table.Proposer, table.ProposerBody))
+                : ((then.Decider, then.DeciderBody), ((OrganisationId?)table.Decider, table.DeciderBody));
+        if (was == @is)
+            return null;
+        var competent = table.InWords(on, Facts.Organisations);
+        var reason = new Text(
+            $"{competent.Vi} Kết quả vừa nhập không được ghi nhận; hồ sơ đã chuyển đến đúng cấp.",
+            $"{competent.En} What was entered does not count; the case has gone to the right body."
+        );
+        var to = step.Reroute ?? step.Id;
+        Emit(new Rerouted(item.Id, step.Id, to, on, reason));
+        Run.WorkItems.Close(item, reason.Vi);
+        Run.GoBack(
+            State.Tokens[item.Token],
+            to,
+            State.Tokens[item.Token].From,
+            new Returned(step.Id, By.Name, reason.Vi, Now)
+        );
+        Run.Settle();
+        return Accept(new Answer(Answer.Rerouted, reason));
+    }
+
+    /// <summary>The organisation that handles a work item through whoever does it now: that of the body or the post, whoever stands in for its holder. Null: the case's own.</summary>
+    internal OrganisationId? HandledAt(WorkItem item, HumanStep step, Seat? seat)
+    {
+        var place = seat?.Organisation
+            ?? (
+                item.Assignees.FirstOrDefault(one => one.Person == By.Person) is { How: not Holder.OnBehalf } own
+                    ? own.Organisation
+                    : HandledAt(step.Who, State.Tokens[item.Token])
+            );
+        return place == State.Organisation ? null : place;
+    }
+
+    /// <summary>The same of those who may do something; on behalf of a post it is still done where the post is.</summary>
+    internal OrganisationId? HandledAt(IEnumerable<Who> who, Token? token)
+    {
+        var (acting, before) = token is null ? (null, null) : (ActingBody(token), HandlerBefore(token));
+        Who[] posts = [.. who.Where(one => one.Role is not null && one.When?.Holds(Values()) != false)];
+        var post = posts.FirstOrDefault(one =>
+            Assignees(one, acting, before).Any(assignee => assignee.Person == By.Person)
+        ) ?? posts.FirstOrDefault();
+        return
+            post is not null
+            && PlaceOf(post.Of ?? Places.Cell, acting, before) is { } place
+            && place != State.Organisation
+            ? place
+            : null;
+    }
+
+    /// <summary>The organisation that handled the step, or raised the event, from which the token came.</summary>
+    internal OrganisationId? HandlerBefore(Token token) =>
+        (token.From ?? token.Via) is { } step && State.Visits.TryGetValue(step, out var visit)
+            ? visit.Handler ?? State.Organisation
+            : null;
+
+    /// <summary>A colleague who got the work by name keeps it while he can sign in. Those who have it beside him follow their posts.</summary>
+    internal ImmutableArray<Assignee> HoldersAndColleagues(WorkItem item)
+    {
+        var named = item.Assignees.RemoveAll(holder => holder.How != Holder.Colleague);
+        var colleagues = named.RemoveAll(colleague => !Facts.HasAccount(colleague.Person));
+        var isTheirsAlone = !colleagues.IsEmpty && named.Length == item.Assignees.Length;
+        if (isTheirsAlone)
+            return colleagues;
+        var holders = HoldersToday(item).ExceptBy(colleagues.Select(one => one.Person), holder => holder.Person);
+        return [.. holders, .. colleagues];
+    }
+
+    /// <exception cref="RuleFaultException">the rules name nobody</exception>
+    internal ImmutableArray<Assignee> HoldersByRules(WorkItem item) =>
+        Assignees(Definition.Step(item.Step), State.Tokens[item.Token]);
+
+    /// <summary>Where the rules name nobody, open work stays with those who have it.</summary>
+    internal ImmutableArray<Assignee> HoldersToday(WorkItem item)
+    {
+        try
+        {
+            return HoldersByRules(item);
+        }
+        catch (RuleFaultException)
+        {
+            var staying = item.Assignees.RemoveAll(holder => !Facts.HasAccount(holder.Person));
+            return staying.IsEmpty ? LastResort(Definition.Step(item.Step)) : staying;
+        }
+    }
+}

@@ -1,0 +1,99 @@
+using Procedures.Rules;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Work that is done on a shared sheet.</summary>
+internal sealed class SharedSheets(Run run) : RunPart(run)
+{
+    /// <summary>Where the work of a step stands on its sheet; null: it has a form of its own.</summary>
+    /// <param name="before">where it stood; what was put off stays so</param>
+    internal SheetRow? RowOf(HumanStep step, Token token, SheetRow? before = null)
+    {
+        if (step.Together is not { } sheet)
+            return null;
+        var values = Values();
+        if (sheet.When?.Holds(values) == false)
+            return null;
+        var acting = Run.Routing.ActingBody(token);
+        // who enters it for a cell without an account does so on the cell's sheet
+        var place = step
+            .Who.Where(who => who.Of is not null && who.When?.Holds(values) != false)
+            .Select(who => Run.Routing.PlaceOf(who.Of!, acting, Run.Routing.HandlerBefore(token)))
+            .FirstOrDefault(at => at is not null);
+        return new SheetRow(sheet.Sheet, place ?? State.Organisation)
+        {
+            Group = sheet.Group?.Of(values) is { IsEmpty: false } group ? group.Print() : null,
+            Order = sheet.Order is { } order ? SheetRow.OrderOf(order.Of(values)) : null,
+            Campaign = State.Parent?.Case,
+            PutOff = before?.PutOff,
+        };
+    }
+
+    /// <summary>The case has moved, or people have: its work goes to the sheet of who handles it now.</summary>
+    internal void FollowSheet(WorkItem item)
+    {
+        if (RowToday(item) is { } row && row != item.Together)
+            Emit(new SheetRowMoved(item.Id, item.Step, row));
+    }
+
+    /// <summary>Where the rules name nobody, the row stays on its sheet.</summary>
+    private SheetRow? RowToday(WorkItem item)
+    {
+        try
+        {
+            return RowOf(Definition.Step(item.Step), State.Tokens[item.Token], item.Together);
+        }
+        catch (RuleFaultException)
+        {
+            return item.Together;
+        }
+    }
+
+    /// <summary>One row waits for another day. Its work stays open, and nobody's time is paused.</summary>
+    internal Decision PutOff(PutOff put)
+    {
+        RefuseUnless(State.WorkItems.TryGetValue(put.WorkItem, out var item), Refusal.AlreadyDone);
+        RefuseUnless(put.Version is null || put.Version == item!.Version, Refusal.StaleVersion);
+        Run.Rights.RightTo(item!, Definition.Step(item!.Step));
+        RefuseUnless(item.Together is not null, NotOnASheet);
+        CheckPutOff(item, put.Reason, put.NewDate);
+        Emit(new SheetRowMoved(item.Id, item.Step, item.Together! with { PutOff = put.NewDate }, put.Reason.Trim()));
+        return Accept(Nothing);
+    }
+
+    internal void CheckPutOff(WorkItem item, string reason, DateOnly day)
+    {
+        var errors = new Errors([]);
+        if (string.IsNullOrWhiteSpace(reason))
+            errors.Add("reason", new("Đồng chí ghi lý do hoãn.", "Give the reason."));
+        if (day == default)
+            errors.Add(
+                "newDate",
+                new("Đồng chí ghi ngày họp mới, ví dụ 05/02/2026.", "Give the new day, e.g. 05/02/2026.")
+            );
+        else if (day < Today)
+            errors.Add("newDate", new($"Ngày họp {day:dd/MM/yyyy} đã qua.", $"{day:dd/MM/yyyy} is past."));
+        else if (LastDayOf(item) is { } last && day > last)
+            errors.Add(
+                "newDate",
+                new(
+                    $"Ngày họp {day:dd/MM/yyyy} sau hạn của đợt là {last:dd/MM/yyyy}; đồng chí chọn ngày sớm hơn.",
+                    $"{day:dd/MM/yyyy} is after the campaign's limit of {last:dd/MM/yyyy}; choose an earlier day."
+                )
+            );
+        RefuseOn(errors);
+    }
+
+    /// <summary>The fixed day by which the step is due: of a case in a campaign its milestone. A time that is counted from the opening ties no meeting.</summary>
+    private DateOnly? LastDayOf(WorkItem item) =>
+        item.Deadline is { } id && State.Deadlines.GetValueOrDefault(id) is { Length: null } deadline
+            ? deadline.Due
+            : null;
+
+    private static readonly Refusal NotOnASheet = new(
+        "not-on-a-sheet",
+        "Việc này không nằm trên phiếu chung nên không hoãn riêng được.",
+        "This work is on no shared sheet and cannot be put off by itself."
+    );
+}

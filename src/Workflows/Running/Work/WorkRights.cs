@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Running;
+
+/// <summary>Says who may act in a case, and by which right.</summary>
+internal sealed class WorkRights(Run run) : RunPart(run)
+{
+    /// <summary>Somebody who has a part in the case: an administrator, who may start it, or who has work in it now.</summary>
+    internal bool IsHandler() =>
+        By.Administrator
+        || State.WorkItems.Values.Any(item => item.Assignees.Any(one => one.Person == By.Person))
+        || (
+            By.Person is { } person
+            && Definition.Start.Who.SelectMany(who => Run.Routing.Assignees(who, null)).Any(one => one.Person == person)
+        );
+
+    /// <summary>Whether a command is about a step that the person concerned may handle in his own case.</summary>
+    internal bool IsOwnStep(Command command) =>
+        command switch
+        {
+            WorkItemCommand work => State.WorkItems.GetValueOrDefault(work.WorkItem) is { } item
+                && Definition.Step(item.Step).IsForConcerned,
+            TakeBack _ => State.Last is { } last
+                && Definition.Nodes.GetValueOrDefault(last.Step) is HumanStep { IsForConcerned: true },
+            RaiseInterrupt raise => Definition
+                .Interrupts.FirstOrDefault(one => one.Id == raise.Interrupt)
+                ?.Who.Any(who => who.Own) == true,
+            _ => false,
+        };
+
+    /// <summary>Through which right the person acts on a work item; refuses when there is none.</summary>
+    internal string RightTo(WorkItem item, HumanStep step)
+    {
+        RefuseUnless(item.InWriting is null, WrittenRounds.BeingAsked);
+        RefuseUnless(By.Person is null || By.Person != Concerned || step.IsForConcerned, Refusal.PersonConcerned);
+        if (item.Assignees.FirstOrDefault(one => one.Person == By.Person) is { } assignee)
+        {
+            RefuseUnless(item.ClaimedBy is null || item.ClaimedBy == By.Person, Refusal.ClaimedByAnother(item));
+            return assignee.How;
+        }
+        // A second person who confirms a vote has an account: nobody does it for him.
+        RefuseUnless(item.Pending is null && IsOnBehalf(step), Refusal.NotYours);
+        RefuseUnless(item.ClaimedBy is null || item.ClaimedBy == By.Person, Refusal.ClaimedByAnother(item));
+        return Holder.OnBehalf;
+    }
+
+    /// <summary>The organisation officer of the grassroots organisation may enter any step of a cell on behalf of people without an account.</summary>
+    internal bool IsOnBehalf(HumanStep step) =>
+        State.Circle is null
+        && By.Person is { } person
+        && step.Who.Any(who => who.Of == "cell" || who.Person is not null)
+        && Run.Routing.PlaceOf("grassroots") is { } grassroots
+        && Facts
+            .Organisations.Route(
+                Roles.OrganisationOfficer,
+                grassroots,
+                Today,
+                Run.Involvement.Excluded,
+                step.Class.IsNeedToKnow()
+            )
+            .Any(holder => holder.Person == person);
+}
