@@ -68,4 +68,6 @@ internal sealed partial class Run
     internal VotingBodies Bodies => field ??= new(this);
     internal RegisterBars Bars => field ??= new(this);
     internal HeldSanctions HeldSanctions => field ??= new(this);
+
+    internal Disturbances Disturbances => field ??= new(this);
 }

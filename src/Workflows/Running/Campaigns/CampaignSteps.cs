@@ -7,8 +7,14 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>Cases that belong to a step of another case: what they say of themselves, and how that step ends.</summary>
-internal sealed class CampaignSteps(Run run) : RunPart(run)
+internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
 {
+    private static readonly Refusal RunsByItself = new(
+        "runs-by-itself",
+        "Bước này tự chạy và chỉ chờ các hồ sơ khác, nên không giao cho ai được.",
+        "This step runs by itself and only waits for other cases, so nobody can be given it."
+    );
+
     /// <summary>After every step a sub-case says how far it is.</summary>
     internal void NoteProgress()
     {
@@ -171,4 +177,24 @@ internal sealed class CampaignSteps(Run run) : RunPart(run)
         Emit(new MilestoneMoved(move.Step, milestone.Id, milestone.Label, from, move.To, move.Reason, moved));
         return Accept(Nothing);
     }
+
+    // Sub-cases go on. The step that waits for them cannot end while its case is suspended.
+    void IWaiting.OnSuspension(string reason) { }
+
+    // The store counts the sub-cases at least once a day.
+    void IWaiting.OnResumption(DateOnly suspendedOn, string reason) { }
+
+    // Each sub-case has its own organisation.
+    void IWaiting.OnMoveToCell(CellMove move) { }
+
+    // Sub-cases keep the campaign as it was drawn at the launch.
+    void IWaiting.OnMoveToVersion(WorkItem item, StepChange change) { }
+
+    Refusal? IWaiting.RefusalToHandOver(WorkItem item) => Definition.Step(item.Step).IsUnattended ? RunsByItself : null;
+
+    // Each sub-case counts its own deadlines again.
+    void IWaiting.OnCalendarChange(string reason) { }
+
+    // Each sub-case follows its own people.
+    void IWaiting.OnPeopleChange(WorkItem item, string reason) { }
 }

@@ -7,7 +7,7 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>What happens when the day of a timer comes. The state decides whether anything is left to do.</summary>
-internal sealed class CaseTimers(Run run) : RunPart(run)
+internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
 {
     internal Decision PassTime(TimePassed passed)
     {
@@ -56,7 +56,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    internal void PassWait(Deadline wait)
+    private void PassWait(Deadline wait)
     {
         if (Now < Instant.StartOf(wait.Due))
             return;
@@ -208,4 +208,42 @@ internal sealed class CaseTimers(Run run) : RunPart(run)
             )
         );
     }
+
+    // Internal and statutory deadlines rest alike. A wait for a day and a reminder run on.
+    void IWaiting.OnSuspension(string reason)
+    {
+        var running = State.Deadlines.Values.Where(timer =>
+            timer is { IsWait: false, RestingWith: null, Reminder: null }
+        );
+        foreach (var deadline in running)
+            Emit(new DeadlineChanged(Run.Counting.Rested(deadline, Today), "rested", reason));
+    }
+
+    void IWaiting.OnResumption(DateOnly suspendedOn, string reason)
+    {
+        foreach (var review in State.Deadlines.Values.Where(timer => timer.Reminder == Deadline.Review))
+            Run.Deadlines.End(review, null, null);
+        var resting = State.Deadlines.Values.Where(timer =>
+            timer is { RestingWith: not null, AwaitsSupplement: false }
+        );
+        foreach (var deadline in resting)
+            Emit(new DeadlineChanged(Run.Counting.AfterRest(deadline, suspendedOn), "resumed", reason));
+        // a wait whose day came meanwhile goes on at once
+        foreach (var wait in State.Deadlines.Values.Where(timer => timer.IsWait))
+            PassWait(wait);
+    }
+
+    // The new cell may have other days off.
+    void IWaiting.OnMoveToCell(CellMove move) => Run.Deadlines.RecountRunning(move.Reason);
+
+    void IWaiting.OnMoveToVersion(WorkItem item, StepChange change) =>
+        Run.DeadlineMigration.CarryTimersOver(item, change);
+
+    // A deadline belongs to the work, whoever has it.
+    Refusal? IWaiting.RefusalToHandOver(WorkItem item) => null;
+
+    void IWaiting.OnCalendarChange(string reason) => Run.Deadlines.RecountRunning(reason);
+
+    // A timer finds its recipients when it fires.
+    void IWaiting.OnPeopleChange(WorkItem item, string reason) { }
 }

@@ -8,6 +8,26 @@ namespace Procedures.Running;
 /// <summary>Counts the deadlines of a case again when it moves to another version.</summary>
 internal sealed class DeadlineMigration(Run run) : RunPart(run)
 {
+    /// <summary>Ends the reminders that the new step does not draw, and counts the deadline of the work item.</summary>
+    internal void CarryTimersOver(WorkItem item, StepChange change)
+    {
+        var step = change.Step;
+        var obsolete = State.Deadlines.Values.Where(timer =>
+            timer.WorkItem == item.Id
+            && timer.Reminder is { } named
+            && named != Deadline.Review
+            && named != WrittenRound.Closing
+            && !(change.IsUnchanged && named == Deadline.ByItself)
+            && step.Reminders.All(drawn => drawn.Id != named.Split(':')[0])
+        );
+        foreach (var reminder in obsolete)
+            Run.Deadlines.End(reminder, null, null);
+        if (item.Deadline is { } id && State.Deadlines.TryGetValue(id, out var own))
+            CarryDeadlineOver(own, step, change.Reason);
+        else
+            Run.Deadlines.StartFor(item.Id, step);
+    }
+
     /// <summary>A deadline that is drawn as it was stays, with all its rests and extensions; another one is counted from the same start.</summary>
     internal void CarryDeadlineOver(Deadline own, HumanStep step, string reason)
     {

@@ -197,7 +197,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
                 || State.WorkItems.Values.Any(item => Run.Rights.IsOnBehalf(Definition.Step(item.Step))),
             Refusal.NotAllowed
         );
-        Run.Deadlines.RecountRunning("Nhập sau");
+        Run.Disturbances.FollowCalendar("Nhập sau");
         Run.Deadlines.SkipMissedReminders();
         AwaitClosing();
         return Run.Rerouting.RerouteWork(new RerouteWork("Nhập sau") { By = By });

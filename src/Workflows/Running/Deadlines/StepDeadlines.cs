@@ -224,7 +224,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
     /// <summary>The calendar or a rule changed: every running deadline is counted again; those that move leave a line in the case.</summary>
     internal Decision Recount(RecountDeadlines recount)
     {
-        RecountRunning(recount.Reason);
+        Run.Disturbances.FollowCalendar(recount.Reason);
         Run.TakingBack.KeepTakeBack();
         return Accept(Nothing);
     }

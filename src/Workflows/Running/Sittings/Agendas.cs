@@ -3,7 +3,7 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>What stands on the agenda of a sitting.</summary>
-internal sealed class Agendas(Run run) : RunPart(run)
+internal sealed class Agendas(Run run) : RunPart(run), IWaiting
 {
     private static readonly Refusal AgendaFull = Refusal.At(
         SittingFields.Items,
@@ -82,4 +82,25 @@ internal sealed class Agendas(Run run) : RunPart(run)
         var other = Facts.OtherCase(id);
         return Facts.Drawings?.Invoke(other.DefinitionVersion) is { } drawing ? Sitting.Of(other, drawing) : null;
     }
+
+    // The vote keeps its place. The sitting cannot enter it while its case is suspended.
+    void IWaiting.OnSuspension(string reason) { }
+
+    // The vote has kept its place.
+    void IWaiting.OnResumption(DateOnly suspendedOn, string reason) { }
+
+    // The vote keeps its place. The sitting checks its own competence when it enters the vote.
+    void IWaiting.OnMoveToCell(CellMove move) { }
+
+    // The place is part of the work item, and goes on with it.
+    void IWaiting.OnMoveToVersion(WorkItem item, StepChange change) { }
+
+    // The place does not depend on who has the work.
+    Refusal? IWaiting.RefusalToHandOver(WorkItem item) => null;
+
+    // The day of a sitting is typed, not counted.
+    void IWaiting.OnCalendarChange(string reason) { }
+
+    // The sitting reads its members on its own day.
+    void IWaiting.OnPeopleChange(WorkItem item, string reason) { }
 }

@@ -6,7 +6,7 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>A vote in writing, between sittings. The answers fill in the vote's own form.</summary>
-internal sealed class WrittenRounds(Run run) : RunPart(run)
+internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
 {
     private const string AsMember = "member";
 
@@ -146,7 +146,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run)
     }
 
     /// <summary>The round follows the holders of the vote. A member who has lost his seat is asked no more, and his answer does not count.</summary>
-    internal void FollowAskedMembers(WorkItem item)
+    private void FollowAskedMembers(WorkItem item)
     {
         var round = item.InWriting!;
         var step = Definition.Step(item.Step);
@@ -170,7 +170,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run)
     }
 
     /// <summary>Nobody can answer in a suspended case, so the members get those working days back.</summary>
-    internal void ProlongRounds(DateOnly suspendedOn)
+    private void Prolong(DateOnly suspendedOn)
     {
         foreach (
             var item in State.WorkItems.Values.Where(open =>
@@ -197,7 +197,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run)
         }
     }
 
-    internal void EndClosingOf(WorkItem item)
+    private void EndClosingOf(WorkItem item)
     {
         var closings = State.Deadlines.Values.Where(timer =>
             timer.Reminder == WrittenRound.Closing && timer.WorkItem == item.Id
@@ -303,5 +303,41 @@ internal sealed class WrittenRounds(Run run) : RunPart(run)
             Version = item.Version + 1,
         };
         Emit(new WrittenRoundChanged(ordinary, words, reason));
+    }
+
+    // The round stays open, and the engine refuses answers until the case is resumed.
+    void IWaiting.OnSuspension(string reason) { }
+
+    void IWaiting.OnResumption(DateOnly suspendedOn, string reason) => Prolong(suspendedOn);
+
+    // The committee that has asked goes on asking.
+    void IWaiting.OnMoveToCell(CellMove move) { }
+
+    void IWaiting.OnMoveToVersion(WorkItem item, StepChange change)
+    {
+        var step = change.Step;
+        var staysAsked =
+            step.Id == item.Step
+            && step.Voters is not null
+            && WaitingVote.MayBeOpen(State, step, VoteSheetFields.WrittenOpinion);
+        if (item.InWriting is null || staysAsked)
+            return;
+        EndClosingOf(item);
+        var words = new Text(
+            "Thôi xin ý kiến bằng văn bản: phiên bản mới của quy trình không còn việc biểu quyết này.",
+            "Stopped asking in writing: the new version of the procedure does not have this vote."
+        );
+        Emit(new WrittenRoundChanged(item with { InWriting = null }, words));
+    }
+
+    Refusal? IWaiting.RefusalToHandOver(WorkItem item) => item.InWriting is null ? null : BeingAsked;
+
+    // The members were told a last day, and it stays.
+    void IWaiting.OnCalendarChange(string reason) { }
+
+    void IWaiting.OnPeopleChange(WorkItem item, string reason)
+    {
+        if (item.InWriting is not null)
+            FollowAskedMembers(item);
     }
 }

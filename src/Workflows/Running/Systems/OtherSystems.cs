@@ -8,7 +8,7 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>Messages to other systems, and their answers.</summary>
-internal sealed class OtherSystems(Run run) : RunPart(run)
+internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
 {
     private const string MayNotLeave = "Bước này không gửi được: có nội dung không được đưa sang hệ thống khác.";
 
@@ -89,4 +89,25 @@ internal sealed class OtherSystems(Run run) : RunPart(run)
         {
             By = By,
         };
+
+    // The question stays asked. The engine refuses the answer until the case is resumed.
+    void IWaiting.OnSuspension(string reason) { }
+
+    // The time for the answer is the deadline of the step, which has rested.
+    void IWaiting.OnResumption(DateOnly suspendedOn, string reason) { }
+
+    // The other system has the question already.
+    void IWaiting.OnMoveToCell(CellMove move) { }
+
+    // The question stays asked. Work that comes from another step begins anew, and so asks (CaseMigration).
+    void IWaiting.OnMoveToVersion(WorkItem item, StepChange change) { }
+
+    // The answer finds the work item by its id, whoever has it.
+    Refusal? IWaiting.RefusalToHandOver(WorkItem item) => null;
+
+    // The time for the answer is the deadline of the step.
+    void IWaiting.OnCalendarChange(string reason) { }
+
+    // No person is asked.
+    void IWaiting.OnPeopleChange(WorkItem item, string reason) { }
 }

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Steps;
 
 namespace Procedures.Running;
@@ -190,22 +188,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         {
             if (place != token.Node)
                 Emit(new TokenPlaced(token with { Node = place }));
-            Redraw(item, step, isSame && place == item.Step);
-            foreach (
-                var mail in State.Deadlines.Values.Where(one =>
-                    one.WorkItem == item.Id
-                    && one.Reminder is { } named
-                    && named != Deadline.Review
-                    && named != WrittenRound.Closing
-                    && !(isSame && named == Deadline.ByItself)
-                    && step.Reminders.All(drawn => drawn.Id != named.Split(':')[0])
-                )
-            )
-                Run.Deadlines.End(mail, null, null);
-            if (item.Deadline is { } id && State.Deadlines.TryGetValue(id, out var own))
-                Run.DeadlineMigration.CarryDeadlineOver(own, step, reason);
-            else
-                Run.Deadlines.StartFor(item.Id, step);
+            Run.Disturbances.MoveToVersion(item.Id, new(step, isSame, reason));
         }
         else if (place != token.Node || item is not null)
         {
@@ -235,64 +218,5 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                 )
             );
         }
-    }
-
-    /// <summary>It is the same piece of work, and what was saved stays. Whoever has the form of a changed step open is told that it changed.</summary>
-    private void Redraw(WorkItem item, HumanStep step, bool isSame)
-    {
-        var token = State.Tokens[item.Token];
-        var isOwnStep = step.Id == item.Step;
-        if (
-            item.InWriting is not null
-            && !(
-                isOwnStep
-                && step.Voters is not null
-                && WaitingVote.MayBeOpen(State, step, VoteSheetFields.WrittenOpinion)
-            )
-        )
-        {
-            Run.WrittenRounds.EndClosingOf(item);
-            item = item with { InWriting = null };
-            Emit(
-                new WrittenRoundChanged(
-                    item,
-                    new(
-                        "Thôi xin ý kiến bằng văn bản: phiên bản mới của quy trình không còn việc biểu quyết này.",
-                        "Stopped asking in writing: the new version of the procedure does not have this vote."
-                    )
-                )
-            );
-        }
-        if (item.Pending is { } sheet && !(isOwnStep && step.IsConfirmed))
-        {
-            const string Reason = "Phiên bản mới của quy trình đã thay đổi bước này.";
-            Emit(
-                new SheetDisputed(item.Id, default, Reason, sheet.First, new(item.Step, By.Name, Reason, Now))
-                {
-                    Unconfirmed = JsonElement.Parse(sheet.Data),
-                }
-            );
-            item = State.WorkItems[item.Id];
-        }
-
-        var isGivenByName = item.Assignees.Any(holder =>
-            holder.How == Holder.Colleague && Facts.HasAccount(holder.Person)
-        );
-        var staysWithHolders = item.Pending is not null || item.InWriting is not null || isOwnStep && isGivenByName;
-        var assignees = staysWithHolders ? item.Assignees : Run.Routing.Assignees(step, token);
-        // work that was lent stays with the borrower while its lender has it
-        var staysClaimed = assignees.Any(holder => holder.Person == (item.DelegatedBy ?? item.ClaimedBy));
-        var redrawn = item with
-        {
-            Step = step.Id,
-            Version = isSame ? item.Version : item.Version + 1,
-            Assignees = staysClaimed && item.DelegatedBy is not null ? item.Assignees : assignees,
-            ClaimedBy = staysClaimed ? item.ClaimedBy : null,
-            DelegatedBy = staysClaimed ? item.DelegatedBy : null,
-            Bodies = isSame ? item.Bodies : Run.Routing.BodiesFor(step),
-            Part = step.Part(item.Part)?.Id,
-            Together = item.InWriting is null ? Run.SharedSheets.RowOf(step, token, item.Together) : null,
-        };
-        Emit(new WorkItemRedrawn(redrawn, item.Step));
     }
 }

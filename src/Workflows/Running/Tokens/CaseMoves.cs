@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Definitions;
 using Procedures.Organisations;
 
@@ -49,7 +48,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
         else
             interrupt = null;
         Run.Names.LookUpSubject();
-        Relocate(cell, reason, Today, Run.Routing.HoldersToday);
+        Relocate(cell, Today, new(reason, IsByHand: false));
         if (interrupt?.GoTo is not { } target)
             return true;
         Run.Interrupts.StartAgainAt(interrupt, target);
@@ -100,28 +99,17 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
         {
             Run.Interrupts.Record(interrupt, move, Run.Interrupts.Read(interrupt, move));
         }
-        // whoever moves a case by hand learns at once when the rules name nobody there
-        Relocate(move.Organisation, move.Reason, move.On, Run.Routing.HoldersByRules);
+        Relocate(move.Organisation, move.On, new(move.Reason, IsByHand: true));
         if (interrupt?.GoTo is { } target)
             Run.Interrupts.StartAgainAt(interrupt, target);
         Run.Settle();
         return Accept(Nothing);
     }
 
-    internal void Relocate(
-        OrganisationId to,
-        string reason,
-        DateOnly on,
-        Func<WorkItem, ImmutableArray<Assignee>> holdersOf
-    )
+    internal void Relocate(OrganisationId to, DateOnly on, CellMove move)
     {
-        Emit(new CaseMoved(State.Organisation, to, reason, on));
-        Run.Deadlines.RecountRunning(reason);
-        foreach (var item in State.WorkItems.Values.Where(item => item is { Pending: null, InWriting: null }))
-        {
-            Emit(new WorkItemAssigned(item.Id, "rerouted", holdersOf(item), null, null, reason));
-            Run.SharedSheets.FollowSheet(item);
-        }
+        Emit(new CaseMoved(State.Organisation, to, move.Reason, on));
+        Run.Disturbances.MoveToCell(move);
     }
 
     /// <summary>A case of a merged organisation goes on where the members went, or ends. False: there was no merger.</summary>
@@ -134,7 +122,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
         else if (IsOwedToCampaign)
             Run.Campaigns.EndOutOfScope(reason);
         else
-            Relocate(successor, reason, Today, Run.Routing.HoldersToday);
+            Relocate(successor, Today, new(reason, IsByHand: false));
         return true;
     }
 

@@ -46,7 +46,7 @@ internal sealed class TakingBack(Run run) : RunPart(run)
     /// <summary>A restored state has the people and the days of its time. Posts, calendars and rules may have changed since.</summary>
     private void CatchUp(string reason)
     {
-        Run.Deadlines.RecountRunning(reason);
-        Run.Rerouting.FollowPeople(reason);
+        Run.Disturbances.FollowCalendar(reason);
+        Run.Disturbances.FollowPeople(reason);
     }
 }

@@ -101,7 +101,7 @@ internal sealed class Undoing(Run run) : RunPart(run)
         };
         Emit(new CaseRewound(step, entry, reason, restored));
         Run.Lapse(OwnPaperCodes(issuedSince), [], reason);
-        Run.Deadlines.RecountRunning(reason);
+        Run.Disturbances.FollowCalendar(reason);
         Run.Deadlines.GiveReopenedWorkTime(reason);
         Run.Deadlines.SkipMissedReminders();
         Run.Periods.AwaitClosing();

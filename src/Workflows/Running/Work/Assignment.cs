@@ -7,12 +7,6 @@ namespace Procedures.Running;
 /// <summary>Who has a work item: claim, release, lend, reassign.</summary>
 internal sealed class Assignment(Run run) : RunPart(run)
 {
-    private static readonly Refusal RunsByItself = new(
-        "runs-by-itself",
-        "Bước này tự chạy và chỉ chờ các hồ sơ khác, nên không giao cho ai được.",
-        "This step runs by itself and only waits for other cases, so nobody can be given it."
-    );
-
     internal Decision Claim(Claim claim)
     {
         var item = Run.WorkItems.Require(claim.WorkItem);
@@ -77,8 +71,8 @@ internal sealed class Assignment(Run run) : RunPart(run)
     internal Decision Reassign(Reassign reassign)
     {
         var item = Run.WorkItems.Require(reassign.WorkItem);
-        RefuseUnless(item.InWriting is null, WrittenRounds.BeingAsked);
-        RefuseUnless(!Definition.Step(item.Step).IsUnattended, RunsByItself);
+        if (Run.Disturbances.RefusalToHandOver(item) is { } refusal)
+            throw new RefusedException(refusal);
         var hasWork = item.Assignees.Any(one => one.Person == By.Person);
         var leads = reassign.AsLeader && LeadsHandOver(item, reassign.To);
         RefuseUnless(By.Administrator || hasWork || leads, Refusal.NotAllowed);

@@ -181,7 +181,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         if (token.Host is { } host)
             ActOnHost(host, outcome, values);
         if (outcome.MovesTo is { } field && values.At(field).Number is { } moved)
-            Run.Moves.Relocate(new OrganisationId((int)moved), outcome.Label.Vi, on, Run.Routing.HoldersToday);
+            Run.Moves.Relocate(new OrganisationId((int)moved), on, new(outcome.Label.Vi, IsByHand: false));
         if (!again)
             Run.CloseSideRoads(item.Id, "Bước chính đã xong.");
         var returned =

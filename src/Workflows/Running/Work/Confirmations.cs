@@ -6,7 +6,7 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>What was entered waits for a second person, who confirms it or sends it back.</summary>
-internal sealed class Confirmations(Run run) : RunPart(run)
+internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
 {
     internal const string SecondPerson = VoteSheetFields.SecondPerson;
 
@@ -76,7 +76,7 @@ internal sealed class Confirmations(Run run) : RunPart(run)
     }
 
     /// <summary>Whoever can no longer sign in gives the confirmation up. Without anybody left, the sheet goes back with its figures.</summary>
-    internal void FollowSecondPerson(WorkItem item)
+    private void FollowSecondPerson(WorkItem item)
     {
         const string Reason = "Người xác nhận không còn tài khoản. Đề nghị chọn người khác.";
         var left = item.Assignees.RemoveAll(holder => !Facts.HasAccount(holder.Person));
@@ -87,14 +87,21 @@ internal sealed class Confirmations(Run run) : RunPart(run)
             Emit(Assignment.Assigned(item.Id, "rerouted", left, null, null, Reason));
             return;
         }
-        var returned = new Returned(item.Step, Actor.Clock.Name, Reason, Now);
+        SendBack(item, Actor.Clock.Name, Reason);
+        Run.Rerouting.FollowHolders(State.WorkItems[item.Id], Reason);
+    }
+
+    /// <summary>Nobody has disputed the figures, so the form starts with them again.</summary>
+    private void SendBack(WorkItem item, string byName, string reason)
+    {
+        var sheet = item.Pending!;
+        var returned = new Returned(item.Step, byName, reason, Now);
         Emit(
-            new SheetDisputed(item.Id, default, Reason, item.Pending!.First, returned)
+            new SheetDisputed(item.Id, default, reason, sheet.First, returned)
             {
-                Unconfirmed = JsonElement.Parse(item.Pending.Data),
+                Unconfirmed = JsonElement.Parse(sheet.Data),
             }
         );
-        Run.Rerouting.FollowHolders(State.WorkItems[item.Id], Reason);
     }
 
     internal Decision Confirm(WorkItem item, HumanStep step, PendingSheet pending, CompleteWorkItem done, string how)
@@ -143,5 +150,34 @@ internal sealed class Confirmations(Run run) : RunPart(run)
             default:
                 return Decision.Refuse(Refusal.UnknownOutcome);
         }
+    }
+
+    // The entered sheet stays, and the engine refuses its confirmation until the case is resumed.
+    void IWaiting.OnSuspension(string reason) { }
+
+    // The second person finds the sheet as it was.
+    void IWaiting.OnResumption(DateOnly suspendedOn, string reason) { }
+
+    // The second person was at the meeting, so the sheet stays with him.
+    void IWaiting.OnMoveToCell(CellMove move) { }
+
+    void IWaiting.OnMoveToVersion(WorkItem item, StepChange change)
+    {
+        const string Reason = "Phiên bản mới của quy trình đã thay đổi bước này.";
+        var isStillConfirmed = change.Step.Id == item.Step && change.Step.IsConfirmed;
+        if (item.Pending is not null && !isStillConfirmed)
+            SendBack(item, By.Name, Reason);
+    }
+
+    // It may go to anybody but the person who entered it. Assignment checks the receiver.
+    Refusal? IWaiting.RefusalToHandOver(WorkItem item) => null;
+
+    // A confirmation has no day of its own.
+    void IWaiting.OnCalendarChange(string reason) { }
+
+    void IWaiting.OnPeopleChange(WorkItem item, string reason)
+    {
+        if (item.Pending is not null)
+            FollowSecondPerson(item);
     }
 }

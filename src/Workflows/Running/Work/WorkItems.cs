@@ -1,12 +1,13 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Steps;
 
 namespace Procedures.Running;
 
 /// <summary>Opens and closes work items.</summary>
-internal sealed class WorkItems(Run run) : RunPart(run)
+internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
 {
     /// <summary>The work item of a step that has come back to itself. The next work item takes over its side roads.</summary>
     private int? replaced;
@@ -73,4 +74,63 @@ internal sealed class WorkItems(Run run) : RunPart(run)
         RefuseUnless(State.WorkItems.TryGetValue(id, out var item), Refusal.AlreadyDone);
         return item!;
     }
+
+    // Work stays with its holders, and the engine refuses to complete it.
+    void IWaiting.OnSuspension(string reason) { }
+
+    // Work has followed its holders during the suspension.
+    void IWaiting.OnResumption(DateOnly suspendedOn, string reason) { }
+
+    void IWaiting.OnMoveToCell(CellMove move)
+    {
+        foreach (var item in State.WorkItems.Values.Where(IsPlain))
+        {
+            var holders = move.IsByHand ? Run.Routing.HoldersByRules(item) : Run.Routing.HoldersToday(item);
+            Emit(new WorkItemAssigned(item.Id, "rerouted", holders, null, null, move.Reason));
+            Run.SharedSheets.FollowSheet(item);
+        }
+    }
+
+    // It is the same work, and what was saved stays. Whoever has the form of a changed step open is told so.
+    void IWaiting.OnMoveToVersion(WorkItem item, StepChange change)
+    {
+        var step = change.Step;
+        var token = State.Tokens[item.Token];
+        var isOwnStep = step.Id == item.Step;
+        var isSame = isOwnStep && change.IsUnchanged;
+        var isGivenByName = item.Assignees.Any(holder =>
+            holder.How == Holder.Colleague && Facts.HasAccount(holder.Person)
+        );
+        var staysWithHolders = !IsPlain(item) || isOwnStep && isGivenByName;
+        var assignees = staysWithHolders ? item.Assignees : Run.Routing.Assignees(step, token);
+        // work that was lent stays with the borrower while its lender has it
+        var staysClaimed = assignees.Any(holder => holder.Person == (item.DelegatedBy ?? item.ClaimedBy));
+        var redrawn = item with
+        {
+            Step = step.Id,
+            Version = isSame ? item.Version : item.Version + 1,
+            Assignees = staysClaimed && item.DelegatedBy is not null ? item.Assignees : assignees,
+            ClaimedBy = staysClaimed ? item.ClaimedBy : null,
+            DelegatedBy = staysClaimed ? item.DelegatedBy : null,
+            Bodies = isSame ? item.Bodies : Run.Routing.BodiesFor(step),
+            Part = step.Part(item.Part)?.Id,
+            Together = item.InWriting is null ? Run.SharedSheets.RowOf(step, token, item.Together) : null,
+        };
+        Emit(new WorkItemRedrawn(redrawn, item.Step));
+    }
+
+    // Plain work may always change hands.
+    Refusal? IWaiting.RefusalToHandOver(WorkItem item) => null;
+
+    // The deadline of a work item is a timer.
+    void IWaiting.OnCalendarChange(string reason) { }
+
+    void IWaiting.OnPeopleChange(WorkItem item, string reason)
+    {
+        if (IsPlain(item))
+            Run.Rerouting.FollowHolders(item, reason);
+    }
+
+    /// <summary>It waits for its holders, and not for a second person or for written answers.</summary>
+    private static bool IsPlain(WorkItem item) => item is { Pending: null, InWriting: null };
 }

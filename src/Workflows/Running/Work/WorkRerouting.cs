@@ -18,22 +18,9 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
             return Accept(Nothing);
         if (reroute.Moved && Run.Moves.MovedAway() is { } cell && Run.Moves.FollowsTo(cell, reroute.Reason))
             return Accept(Nothing);
-        FollowPeople(reroute.Reason);
+        Run.Disturbances.FollowPeople(reroute.Reason);
         Run.TakingBack.KeepTakeBack();
         return Accept(Nothing);
-    }
-
-    internal void FollowPeople(string reason)
-    {
-        foreach (var item in State.WorkItems.Values.Where(open => State.Waits(open.Id)))
-        {
-            if (item.Pending is not null)
-                Run.Confirmations.FollowSecondPerson(item);
-            else if (item.InWriting is not null)
-                Run.WrittenRounds.FollowAskedMembers(item);
-            else
-                FollowHolders(item, reason);
-        }
     }
 
     internal void FollowHolders(WorkItem item, string reason)

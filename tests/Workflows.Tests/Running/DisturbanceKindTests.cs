@@ -1,0 +1,17 @@
+using Procedures.Running;
+
+namespace Procedures.Workflows.Tests.Running;
+
+public sealed class DisturbanceKindTests
+{
+    [Fact]
+    public void Every_kind_of_waiting_thing_is_asked_about_disturbances()
+    {
+        var run = new Run(null, null!, null!, Actor.Clock, default);
+        var kinds = typeof(Run)
+            .Assembly.GetTypes()
+            .Where(type => type.IsClass && type.IsAssignableTo(typeof(IWaiting)));
+
+        run.Disturbances.Kinds.Select(kind => kind.GetType()).ShouldBe(kinds, ignoreOrder: true);
+    }
+}
