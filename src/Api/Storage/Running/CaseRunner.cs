@@ -1,28 +1,48 @@
-using System.Diagnostics;
-using System.Text.Json;
-using Procedures.Api.Storage.Campaigns;
+using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
+/// <summary>Commands to several cases, and the other rows of the same act.</summary>
+public sealed record ManyCommands(IReadOnlyList<(CaseId Case, Command Command)> Commands, IReadOnlyList<Call> Calls);
+
+/// <summary>Gives a command to a case, inside a transaction that is already open.</summary>
+public delegate Task<RunResult> GiveCommand(CaseId id, Command command);
+
 /// <summary>
-/// One step, end to end: reads the case, lets the engine decide, writes everything that follows in one commit. A lost race is decided again from the
-/// new state; a lost connection is tried again; nobody is answered before the commit.
+/// Gives commands to cases, and writes all that follows in one commit. A lost race is decided again from the new state.
+/// A lost connection is tried again. Nobody is answered before the commit.
 /// </summary>
-public sealed partial class CaseRunner(
-    IDatabase database,
-    ReferenceDataCache register,
-    SettingStore settings,
-    CaseClock clock
-)
+public sealed class CaseRunner
 {
-    private const int MostTries = 12;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
-    private static readonly Answer NothingToDo = new(null, null);
+    /// <summary>How many share a commit: others wait no longer for it than for a large step.</summary>
+    private const int MostTogether = 250;
+    private const int FewTogether = 8;
+
+    private readonly IDatabase database;
+    private readonly OpeningPlanner openings;
+    private readonly StepPlanner steps;
+    private readonly CaseBlocks blocks;
+    private readonly SingleOpener singleOpener;
+
+    public CaseRunner(IDatabase database, ReferenceDataCache register, SettingStore settings, CaseClock clock)
+    {
+        var entryRows = new EntryRows(database, settings, clock);
+        this.database = database;
+        openings = new(entryRows, register, settings, clock);
+        steps = new(entryRows, openings, register, settings, clock);
+        blocks = new(database, entryRows, register, settings, clock);
+        singleOpener = new(database, openings, register, settings, clock);
+        BlockOpener = new(database, openings, register, settings, clock);
+    }
+
+    internal BlockOpener BlockOpener { get; }
+
+    /// <summary>A step may have given or ended posts, or changed the tree: open work follows, as after a change by hand.</summary>
+    internal Func<Task>? TreeChanged { get; init; }
 
     /// <summary>Gives a command to a case.</summary>
     public async Task<RunResult> HandleAsync(
@@ -32,25 +52,170 @@ public sealed partial class CaseRunner(
         CancellationToken cancel = default
     )
     {
-        var attempt = new Attempt(command);
-        var result = await PersistAsync(
-            () =>
-                database.RunAsync(
-                    session =>
-                        OnceAsync(session, attempt.Lost, idempotency, () =>
-                            StepAsync(session, @case, attempt, idempotency)
-                        ),
-                    attempt.Alone,
-                    cancel
-                ),
-            cancel,
-            lost: attempt.Forget
+        var results = await CommitAsync(
+            async act => await act.GiveAsync(@case, command, idempotency),
+            new(),
+            idempotency,
+            cancel
         );
-        if (attempt.Alone && TreeChanged is { } follow)
-            await follow();
-        await ToldAsync([result], cancel);
-        return result;
+        return results[0];
     }
+
+    /// <summary>
+    /// Gives a command to a case and then one to each companion, all in one transaction. Each finds what those before it have written.
+    /// Nothing is written when the first is refused. A companion that is refused leaves the others alone.
+    /// </summary>
+    /// <returns>what came of the first command, and of each companion; of these nothing where the first wrote nothing</returns>
+    public async Task<(RunResult Result, IReadOnlyList<RunResult> Companions)> HandleWithAsync(
+        CaseId @case,
+        Command command,
+        IReadOnlyList<(CaseId Case, Command Command)> companions,
+        Idempotency? idempotency = null,
+        CancellationToken cancel = default
+    )
+    {
+        var tries = new ActTries { IsAlone = companions.Count > 0 };
+        var results = await CommitAsync(GiveAllAsync, tries, idempotency, cancel);
+        return (results[0], results[1..]);
+
+        async Task<RunResult?> GiveAllAsync(CaseAct act)
+        {
+            var first = await act.GiveAsync(@case, command, idempotency);
+            foreach (var companion in first is RunResult.Done { Wrote: true } ? companions : [])
+                await act.GiveAsync(companion.Case, companion.Command);
+            return first;
+        }
+    }
+
+    /// <summary>Runs earlier commands and then the last one, in one transaction. Nothing is written when the last is refused.</summary>
+    /// <param name="before">gives the earlier commands, again after a lost race. It may refuse the whole act</param>
+    public async Task<RunResult> HandleAfterAsync(
+        Func<GiveCommand, Task<Refusal?>> before,
+        CaseId id,
+        Command last,
+        Idempotency? idempotency = null
+    )
+    {
+        var results = await CommitAsync(GiveAllAsync, new() { IsAlone = true }, idempotency, default);
+        return results[^1];
+
+        async Task<RunResult?> GiveAllAsync(CaseAct act)
+        {
+            if (await before((other, command) => act.GiveAsync(other, command)) is { } refusal)
+                return new RunResult.Refused(refusal);
+            return await act.GiveAsync(id, last, idempotency);
+        }
+    }
+
+    /// <summary>Gives commands to several cases and writes further rows: all of it, or nothing when a command is refused.</summary>
+    /// <param name="plan">runs inside the transaction while no other such act does, and again after a lost race</param>
+    public async Task<Refusal?> HandleAllAsync(Func<ITransaction, Task<ManyCommands>> plan)
+    {
+        var results = await CommitAsync(GiveAllAsync, new() { IsAlone = true }, null, default);
+        return results.OfType<RunResult.Refused>().FirstOrDefault()?.Refusal;
+
+        async Task<RunResult?> GiveAllAsync(CaseAct act)
+        {
+            var (commands, calls) = await plan(act.Transaction);
+            foreach (var (@case, command) in commands)
+            {
+                if (await act.GiveAsync(@case, command) is RunResult.Refused refused)
+                    return refused;
+            }
+            act.Add(calls);
+            return null;
+        }
+    }
+
+    /// <summary>Gives one command each to many unrelated cases in one commit. A case that refuses leaves the others alone.</summary>
+    public async Task<ImmutableArray<RunResult>> HandleManyAsync(
+        IReadOnlyList<(CaseId Case, Command Command)> commands,
+        CancellationToken cancel = default
+    ) => await FollowUpAsync(await blocks.UnrelatedAsync(commands, cancel), cancel);
+
+    /// <summary>The same for any number of them, one after the other: each finds what those before it have changed, as if it had a commit of its own.</summary>
+    public async Task<ImmutableArray<RunResult>> HandleInOrderAsync(
+        IReadOnlyList<(CaseId Case, Command Command)> commands,
+        CancellationToken cancel = default
+    )
+    {
+        var (results, papers, size) = (
+            ImmutableArray.CreateBuilder<RunResult>(commands.Count),
+            new HashSet<string>(),
+            MostTogether
+        );
+        while (results.Count < commands.Count)
+        {
+            var next = commands.Skip(results.Count).Take(size).ToArray();
+            var (done, written) = await blocks.InOrderAsync(next, papers, cancel);
+            // what cannot share a commit has one of its own
+            if (done.IsEmpty)
+                results.Add(await HandleAsync(next[0].Case, next[0].Command, cancel: cancel));
+            else
+                results.AddRange(await FollowUpAsync(done, cancel));
+            papers.UnionWith(written);
+            // what one block has left over is not read again and again
+            size = done.Length == next.Length ? MostTogether : Math.Clamp(done.Length * 2, FewTogether, MostTogether);
+        }
+        return results.MoveToImmutable();
+    }
+
+    /// <summary>Opens a case with the latest version of a procedure. An applicant without a number gets his own, or that of the same person in the register.</summary>
+    /// <param name="samePerson">of an applicant whose name and birthday somebody has already: whether it is he; null: not asked yet</param>
+    public Task<RunResult> OpenAsync(
+        string procedure,
+        OpenCase command,
+        Idempotency? idempotency = null,
+        bool? samePerson = null,
+        CancellationToken cancel = default
+    ) => singleOpener.OpenAsync(procedure, command, idempotency, samePerson, cancel);
+
+    /// <summary>Opens a block of the daily job.</summary>
+    public Task<ImmutableArray<RunResult>> OpenManyAsync(
+        string procedure,
+        IReadOnlyList<OpenCase> commands,
+        CancellationToken cancel = default
+    ) => OpenManyAsync(procedure, commands, null, cancel);
+
+    /// <param name="known">what whoever found them has read of the register for all of them</param>
+    public Task<ImmutableArray<RunResult>> OpenManyAsync(
+        string procedure,
+        IReadOnlyList<OpenCase> commands,
+        IReadOnlyDictionary<FactKey, object?>? known,
+        CancellationToken cancel
+    ) => BlockOpener.OpenManyAsync(procedure, commands, known, cancel);
+
+    /// <summary>
+    /// Why opening the case would be refused now; null when it would open. It writes nothing and takes no number.
+    /// A need-to-know case in the way is not reported, so that no list shows who has one.
+    /// </summary>
+    public async Task<RunResult.Refused?> PreviewOpeningAsync(string procedure, OpenCase command)
+    {
+        var (result, _) = await openings.PlanAsync(
+            read: queries => database.ReadAsync(CancellationToken.None, queries),
+            number: (_, _) => Task.FromResult(0),
+            procedure,
+            command with
+            {
+                IsPreview = true,
+            },
+            idempotency: null
+        );
+        return result is RunResult.Refused refused && refused.Refusal != Refusal.SpeakFirst ? refused : null;
+    }
+
+    /// <summary>For a preview: why a closed case cannot open again. It says nothing about restricted cases.</summary>
+    public async Task<Refusal?> RefusalOfReopeningAsync(CaseState before, CaseState after, Definition definition) =>
+        definition.Class.IsNeedToKnow()
+            ? null
+            : (
+                await steps.FindSuccessorAsync(
+                    queries => database.ReadAsync(default, queries),
+                    before,
+                    after,
+                    definition
+                )
+            )?.Refusal;
 
     /// <summary>The restricted cases because of which somebody was refused hear of it.</summary>
     public async Task TellOfAttemptAsync(PersonId person, CancellationToken cancel = default)
@@ -64,196 +229,52 @@ public sealed partial class CaseRunner(
             await HandleAsync(@case, new AttemptBarred { By = Actor.Clock }, cancel: cancel);
     }
 
-    /// <summary>A step gave or ended posts, or changed the tree: open work follows, as after a change by hand.</summary>
-    internal Func<Task>? TreeChanged { get; init; }
-
-    /// <summary>
-    /// Answers a request that came before with the same answer. Almost none does, so nobody asks beforehand: its key lets nothing be written twice, and the
-    /// answer is looked for after that, or when there was nothing to write.
-    /// </summary>
-    private static async Task<RunResult> OnceAsync(
-        ITransaction session,
-        bool lost,
+    /// <summary>The one way in which an act on existing cases is tried, committed and followed up.</summary>
+    private async Task<ImmutableArray<RunResult>> CommitAsync(
+        Func<CaseAct, Task<RunResult?>> script,
+        ActTries tries,
         Idempotency? idempotency,
-        Func<Task<RunResult>> step
+        CancellationToken cancel
     )
     {
-        if (idempotency is null)
-            return await step();
-        if (lost && await RepeatedAsync(session, idempotency) is { } before)
-            return before;
-        return await step() is var result && result is RunResult.Done { Wrote: true }
-            ? result
-            : await RepeatedAsync(session, idempotency) ?? result;
-    }
+        var results = await database.RetryAsync(TryAsync, cancel, lost: tries.LoseRace);
+        if (tries.IsAlone && TreeChanged is { } follow)
+            await follow();
+        return await FollowUpAsync(results, cancel);
 
-    private static async Task<RunResult?> RepeatedAsync(ITransaction session, Idempotency idempotency)
-    {
-        Answered? answered = null;
-        await session.ReadAsync(
-            new Query(StepStatements.ReadIdempotency.With(idempotency.Request), row => answered = Answered.Read(row))
-        );
-        if (answered is null)
-            return null;
-        if (!answered.Body.AsSpan().SequenceEqual(idempotency.Body))
-            return new RunResult.Refused(Idempotency.KeyReused);
-        return await StateAsync(session.ReadAsync, answered.Case) is { } @case
-            ? new RunResult.Done(@case, answered.Answer, answered.Entry, Repeated: true)
-            : new RunResult.NotFound();
-    }
-
-    private async Task<StepRows> RowsAsync(
-        CaseState? before,
-        Accepted accepted,
-        Command command,
-        Definition definition,
-        ReferenceData current,
-        FactLoader loader,
-        Instant now,
-        string unitPath,
-        byte[] head,
-        Idempotency? idempotency,
-        byte[]? subjectKey = null,
-        bool another = false,
-        byte[]? occasionKey = null
-    )
-    {
-        var after = accepted.State;
-        var on = accepted.Events.Only<WorkItemCompleted>().LastOrDefault()?.On ?? now.Day;
-        var entry = new CaseEntry(
-            after.Version,
-            now,
-            command.By.Person,
-            command.By.Name,
-            command.By.Role,
-            command.By.Organisation,
-            on,
-            accepted.Events
-        );
-        var moved = before is null || before.Organisation != after.Organisation;
-        var path = moved ? PathOf(current.Directory, after.Organisation, now.Day) : unitPath;
-        var rows = new StepRows(database.Cipher);
-        rows.AddEntry(after.Id, entry, head, isSecret: after.Class.IsNeedToKnow());
-        rows.AddCase(before, after, path, moved);
-        rows.AddProjected(after, entry, Projection.Of(before, after, entry, definition, path, moved), clock.Real);
-        rows.AddSubject(
-            before,
-            after,
-            before?.IsClosed == true && !after.IsClosed && definition.Start.Single && after.Occasion is null
-                ? StepRows.SubjectKey(after.Subject, settings.SubjectKey)
-                : subjectKey,
-            another
-        );
-        if (occasionKey is not null)
-            rows.Add(
-                StepStatements.InsertOpening.With(after.Procedure, occasionKey, after.Id, after.Occasion?.Period?.Id)
-            );
-        foreach (var undone in entry.Events.Only<RegisterUndone>())
-        foreach (var call in await UndoRows.OfAsync(undone, after.Id, entry.Number, current.Directory, loader, now))
-            rows.Add(call);
-        if (entry.Events.Any(@event => @event is RegisterChanged))
-            await EffectRows.AddAsync(rows, after, entry, current.Directory, loader, now);
-        foreach (
-            var call in SubCaseCalls
-                .OfSubCase(before, after, path, moved, current.Directory, now.Day)
-                .Concat(SubCaseCalls.OfCampaigns(before, after, entry, definition, current, now.Day))
-        )
-            rows.Add(call);
-        foreach (var file in loader.Files)
-            rows.Add(
-                StepStatements.LinkFile.With(
-                    file,
-                    after.Id,
-                    StepOf(command, before),
-                    Projection.ClassOf(StepOf(command, before) ?? "", after.Class, definition)
-                )
-            );
-        if (idempotency is not null)
-            rows.Add(
-                StepStatements.InsertIdempotency.With(
-                    idempotency.Request,
-                    database.Cipher.Encrypt(idempotency.Body),
-                    after.Id,
-                    after.Version,
-                    JsonSerializer.Serialize(accepted.Answer, CaseJson.Options),
-                    clock.Real
-                )
-            );
-        return rows;
-    }
-
-    private static string PathOf(OrganisationDirectory directory, OrganisationId organisation, DateOnly today) =>
-        directory.Find(organisation) is null ? "/" : directory.PathAt(organisation, today);
-
-    private static string? StepOf(Command command, CaseState? before) =>
-        command switch
-        {
-            CompleteWorkItem done => before?.WorkItems.GetValueOrDefault(done.WorkItem)?.Step,
-            AddScans scans => scans.Line.Step,
-            CorrectStep correct => correct.Step,
-            _ => null,
-        };
-
-    private static async Task<CaseState?> StateAsync(Func<Query[], Task> read, CaseId id) =>
-        (await StoredCases.ReadAsync(read, [id])).GetValueOrDefault(id);
-
-    /// <summary>
-    /// The case and the facts are read one after the other: whoever wrote between them made them two moments, which may not fit together (the number of
-    /// this very paper is taken, by the twin of this very request). What came of them is no answer; it is decided again.
-    /// </summary>
-    private static async Task<bool> HasMovedAsync(ITransaction session, CaseState before)
-    {
-        var moved = false;
-        await session.ReadAsync(
-            new Query(StepStatements.ReadHash.With(before.Id, before.Version + 1), _ => moved = true)
-        );
-        return moved;
-    }
-
-    internal static async Task<bool> WasWrittenAsync(ITransaction session, CaseId id, int number, byte[] head)
-    {
-        var written = false;
-        await session.ReadAsync(
-            new Query(StepStatements.ReadHash.With(id, number), row =>
-                written = row.Bytes(0).AsSpan().SequenceEqual(head)
-            )
-        );
-        return written;
-    }
-
-    /// <param name="lost">told of a lost race: then another's entry stands there, even one that looks the same (two clicks within a millisecond)</param>
-    private async Task<T> PersistAsync<T>(Func<Task<T>> step, CancellationToken cancel, Action? lost = null)
-    {
-        var started = Stopwatch.GetTimestamp();
-        for (var tries = 1; ; tries++)
+        async Task<ImmutableArray<RunResult>> TryAsync()
         {
             try
             {
-                var result = await step();
-                if (result is not (RunResult.Refused or RunResult.NotFound))
-                    Measures.Step(started);
-                return result;
+                return await database.RunAsync(
+                    transaction => new CaseAct(transaction, steps, tries).RunAsync(script, idempotency),
+                    tries.IsAlone,
+                    cancel
+                );
             }
-            catch (LostRaceException) when (tries < MostTries)
+            catch (CaseAct.RolledBack rolledBack)
             {
-                lost?.Invoke();
-                await Task.Delay(Random.Shared.Next(1, 3 + tries * 4), cancel);
-            }
-            catch (Exception passing) when (database.IsPassing(passing) && Stopwatch.GetElapsedTime(started) < Patience)
-            {
-                await Task.Delay(Random.Shared.Next(50, 150 * Math.Min(tries, 5)), cancel);
+                return rolledBack.Results;
             }
         }
     }
 
-    private sealed record Answered(byte[] Body, CaseId Case, int Entry, Answer Answer)
+    /// <summary>Notifies the restricted cases that caused a refusal, and answers the joined cases that could not share the commit.</summary>
+    private async Task<ImmutableArray<RunResult>> FollowUpAsync(
+        ImmutableArray<RunResult> results,
+        CancellationToken cancel
+    )
     {
-        public static Answered Read(Row row) =>
-            new(
-                row.DecryptedBytes(0),
-                row.Case(1),
-                row.Int(2),
-                JsonSerializer.Deserialize<Answer>(row.Text(3), CaseJson.Options)!
-            );
+        foreach (
+            var person in results
+                .OfType<RunResult.Refused>()
+                .Select(refused => refused.Barred)
+                .OfType<PersonId>()
+                .Distinct()
+        )
+            await TellOfAttemptAsync(person, cancel);
+        foreach (var (joined, alike) in results.OfType<RunResult.Done>().SelectMany(done => done.Joined))
+            await HandleAsync(joined, alike, cancel: cancel);
+        return results;
     }
 }

@@ -41,7 +41,7 @@ public sealed class OpeningLine<TPlan>(
         var (waited, written) = (database.Waited, new List<OpeningBlock>());
         var stood =
             decided
-            == await runner.OpenTogetherAsync(
+            == await runner.BlockOpener.OpenTogetherAsync(
                 procedure,
                 decided,
                 async read => await next(read, last, true),
@@ -92,6 +92,6 @@ public sealed class OpeningLine<TPlan>(
             procedure,
             last,
             async after => await next(queries => database.ReadAsync(cancel, queries), (TPlan?)after, false),
-            (plan, before) => runner.DecideAheadAsync(procedure, plan, before, asking, cancel)
+            (plan, before) => runner.BlockOpener.DecideAheadAsync(procedure, plan, before, asking, cancel)
         );
 }

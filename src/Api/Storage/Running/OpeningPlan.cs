@@ -33,3 +33,15 @@ public abstract class OpeningPlan(IReadOnlyList<OpenCase> openings)
     /// <summary>All of them are decided about.</summary>
     public void Forget() => Openings = [];
 }
+
+/// <summary>A plan that keeps what came of each opening.</summary>
+internal sealed class RememberedPlan(IReadOnlyList<OpenCase> openings) : OpeningPlan(openings)
+{
+    public List<RunResult> Results { get; } = [];
+
+    public override Task NoteAsync(Func<Query[], Task> read, int index, RunResult result)
+    {
+        Results.Add(result);
+        return Task.CompletedTask;
+    }
+}

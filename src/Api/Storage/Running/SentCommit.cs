@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>
-/// What an act on several cases has last sent to the database. The connection may go before the answer comes.
+/// What an act has last sent to the database. The connection may go before the answer comes.
 /// The next try then looks for one of its entries: the commit has stored all of them, or none.
 /// </summary>
 internal sealed class SentCommit
@@ -24,6 +24,11 @@ internal sealed class SentCommit
     /// <summary>A race was lost, so nothing of it was written.</summary>
     public void Forget() => witness = null;
 
-    public async Task<bool> HasArrivedAsync(ITransaction transaction) =>
-        witness is var (@case, entry, head) && await CaseRunner.WasWrittenAsync(transaction, @case, entry, head);
+    public async Task<bool> HasArrivedAsync(ITransaction transaction)
+    {
+        if (witness is not var (@case, entry, head))
+            return false;
+        var hashes = await transaction.ListAsync(StepStatements.ReadHash.With(@case, entry), row => row.Bytes(0));
+        return hashes.Any(stored => stored.AsSpan().SequenceEqual(head));
+    }
 }

@@ -154,4 +154,7 @@ internal static class StoredCases
                 })]);
         return outlines;
     }
+
+    public static async Task<CaseState?> FindAsync(Func<Query[], Task> read, CaseId id) =>
+        (await ReadAsync(read, [id])).GetValueOrDefault(id);
 }

@@ -7,10 +7,10 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>What a step writes in other cases beside its own: all of it stands, or nothing does.</summary>
-public sealed partial class CaseRunner
+internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
 {
     /// <summary>A case that goes on with the papers of another one. It has changed meanwhile where it takes nothing: then all is decided again.</summary>
-    private async Task<IReadOnlyList<Call>> TakenOverAsync(
+    public async Task<IReadOnlyList<Call>> TakenOverAsync(
         ITransaction session,
         PapersHandedOver handed,
         TakeOverPapers command,
@@ -23,7 +23,7 @@ public sealed partial class CaseRunner
 
     /// <summary>The cases that have joined one get its answer with it, and those that have joined them.</summary>
     /// <returns>those that need what this very commit changes (each a number of its own for its paper): they follow, one by one</returns>
-    private async Task<ImmutableArray<(CaseId Case, AnswerAlike Command)>> AnswerJoinedAsync(
+    public async Task<ImmutableArray<(CaseId Case, AnswerAlike Command)>> AnswerJoinedAsync(
         ITransaction session,
         Accepted answered,
         Definition definition,
@@ -115,7 +115,8 @@ public sealed partial class CaseRunner
             decision,
             definition,
             decision is Accepted accepted
-                ? () => RowsAsync(before, accepted, command, definition, current, loader, now, unitPath, head, null)
+                ? () =>
+                    entryRows.OfAsync(before, accepted, command, definition, current, loader, now, unitPath, head, null)
                 : null
         );
     }

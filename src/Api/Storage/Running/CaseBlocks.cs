@@ -1,79 +1,35 @@
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>One command each to many cases: what they ask is read together, and they share a commit.</summary>
-public sealed partial class CaseRunner
+internal sealed class CaseBlocks(
+    IDatabase database,
+    EntryRows entryRows,
+    ReferenceDataCache register,
+    SettingStore settings,
+    CaseClock clock
+)
 {
-    /// <summary>How many share a commit: others wait no longer for it than for a large step.</summary>
-    private const int MostTogether = 250;
-    private const int FewTogether = 8;
-
-    /// <summary>
-    /// Gives one command each to many cases in one commit. A case for which nothing is to do gets no entry; one that refuses leaves the others alone. A race
-    /// that is lost for one is decided again for all.
-    /// </summary>
-    public async Task<ImmutableArray<RunResult>> HandleManyAsync(
+    /// <summary>A race that is lost for one case is decided again for all.</summary>
+    public Task<ImmutableArray<RunResult>> UnrelatedAsync(
         IReadOnlyList<(CaseId Case, Command Command)> commands,
-        CancellationToken cancel = default
+        CancellationToken cancel
     )
     {
         var sent = new SentCommit();
-        var results = await PersistAsync(
+        return database.RetryAsync(
             () => database.RunAsync(session => BlockAsync(session, commands, null, sent), alone: false, cancel),
             cancel,
             lost: sent.Forget
         );
-        return await ToldAsync(results, cancel);
-    }
-
-    /// <summary>The restricted cases because of which some were refused have heard of it, and what has joined a case and could not be answered in its commit is answered now.</summary>
-    private async Task<ImmutableArray<RunResult>> ToldAsync(ImmutableArray<RunResult> results, CancellationToken cancel)
-    {
-        foreach (
-            var person in results
-                .OfType<RunResult.Refused>()
-                .Select(refused => refused.Barred)
-                .OfType<PersonId>()
-                .Distinct()
-        )
-            await TellOfAttemptAsync(person, cancel);
-        foreach (var (joined, alike) in results.OfType<RunResult.Done>().SelectMany(done => done.Joined))
-            await HandleAsync(joined, alike, cancel: cancel);
-        return results;
-    }
-
-    /// <summary>The same for any number of them, one after the other: each finds what those before it have changed, as if it had a commit of its own.</summary>
-    public async Task<ImmutableArray<RunResult>> HandleInOrderAsync(
-        IReadOnlyList<(CaseId Case, Command Command)> commands,
-        CancellationToken cancel = default
-    )
-    {
-        var (results, papers, size) = (
-            ImmutableArray.CreateBuilder<RunResult>(commands.Count),
-            new HashSet<string>(),
-            MostTogether
-        );
-        while (results.Count < commands.Count)
-        {
-            var next = commands.Skip(results.Count).Take(size).ToArray();
-            var (done, written) = await InOrderAsync(next, papers, cancel);
-            // what cannot share a commit has one of its own
-            if (done.IsEmpty)
-                results.Add(await HandleAsync(next[0].Case, next[0].Command, cancel: cancel));
-            else
-                results.AddRange(await ToldAsync(done, cancel));
-            papers.UnionWith(written);
-            // what one block has left over is not read again and again
-            size = done.Length == next.Length ? MostTogether : Math.Clamp(done.Length * 2, FewTogether, MostTogether);
-        }
-        return results.MoveToImmutable();
     }
 
     /// <returns>what came of the first of them, and the numbers of the papers that came with it; nothing where the first one cannot share a commit</returns>
-    private async Task<(ImmutableArray<RunResult> Done, IEnumerable<string> Papers)> InOrderAsync(
+    public async Task<(ImmutableArray<RunResult> Done, IEnumerable<string> Papers)> InOrderAsync(
         IReadOnlyList<(CaseId Case, Command Command)> commands,
         IReadOnlySet<string> papers,
         CancellationToken cancel
@@ -84,7 +40,7 @@ public sealed partial class CaseRunner
         try
         {
             return (
-                await PersistAsync(
+                await database.RetryAsync(
                     () =>
                         database.RunAsync(
                             session => BlockAsync(session, commands, unwritten = new Unwritten(papers), sent),
@@ -204,7 +160,7 @@ public sealed partial class CaseRunner
             {
                 var seen = current;
                 Task<StepRows> MakeAsync() =>
-                    RowsAsync(before, accepted, command, definition, seen, loader, now, unitPath, head, null);
+                    entryRows.OfAsync(before, accepted, command, definition, seen, loader, now, unitPath, head, null);
                 // rows of the register ask for its history, here and now; all others are made beside the next decision
                 if (accepted.Events.Any(@event => @event is RegisterChanged))
                 {

@@ -1,19 +1,72 @@
 using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>
-/// An opening locks the numbers of its procedure until it commits. So people who open cases of one procedure at the same
-/// moment would stand in a queue. They share one transaction instead.
+/// Opens the case that one person asks for. An opening locks the numbers of its procedure until it commits. So people who
+/// open cases of one procedure at the same moment would stand in a queue. They share one transaction instead.
 /// </summary>
-public sealed partial class CaseRunner
+internal sealed class SingleOpener(
+    IDatabase database,
+    OpeningPlanner planner,
+    ReferenceDataCache register,
+    SettingStore settings,
+    CaseClock clock
+)
 {
     private readonly ConcurrentDictionary<
         string,
         Batcher<WaitingOpening, Dictionary<WaitingOpening, RunResult>>
     > openings = [];
+
+    public Task<RunResult> OpenAsync(
+        string procedure,
+        OpenCase command,
+        Idempotency? idempotency,
+        bool? samePerson,
+        CancellationToken cancel
+    )
+    {
+        var lost = false;
+        return database.RetryAsync(TryAsync, cancel, lost: () => lost = true);
+
+        async Task<RunResult> TryAsync()
+        {
+            var (opening, known) = await Subjects.PrepareAsync(database, command, samePerson, cancel);
+            var isPlain = !lost && known is null && samePerson is null;
+            return await (
+                isPlain ? OpenBesideOthersAsync(procedure, new(opening, idempotency), AloneAsync) : AloneAsync()
+            );
+
+            Task<RunResult> AloneAsync() =>
+                database.RunAsync(
+                    session => RepeatedRequests.OnceAsync(session, lost, idempotency, () => CommitAsync(session)),
+                    alone: true,
+                    cancel
+                );
+
+            async Task<RunResult> CommitAsync(ITransaction session)
+            {
+                var numbers = OpeningPlanner.NumbersOf(session);
+                var (result, rows) = await planner.PlanAsync(
+                    session.ReadAsync,
+                    numbers,
+                    procedure,
+                    opening,
+                    idempotency,
+                    known: known,
+                    another: samePerson == false
+                );
+                if (rows is not null)
+                    await session.CommitAsync(rows.Calls);
+                return result;
+            }
+        }
+    }
 
     /// <param name="alone">opens this case in a transaction of its own. It has the last word on every refusal</param>
     private async Task<RunResult> OpenBesideOthersAsync(
@@ -72,7 +125,7 @@ public sealed partial class CaseRunner
         var calls = new List<Call>();
         foreach (var opening in batch)
         {
-            var (result, rows) = await OpenAsync(
+            var (result, rows) = await planner.PlanAsync(
                 transaction.ReadAsync,
                 block.TakeNumberAsync,
                 procedure,

@@ -1,78 +1,25 @@
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>New cases: nobody gets two of the same procedure at once.</summary>
-public sealed partial class CaseRunner
+/// <summary>Decides about a new case and collects its rows. Nobody gets two cases of one procedure at once.</summary>
+internal sealed class OpeningPlanner(
+    EntryRows entryRows,
+    ReferenceDataCache register,
+    SettingStore settings,
+    CaseClock clock
+)
 {
-    /// <summary>Opens a case with the latest version of a procedure. An applicant without a number gets his own, or that of the same person in the register.</summary>
-    /// <param name="samePerson">of an applicant whose name and birthday somebody has already: whether it is he; null: not asked yet</param>
-    public Task<RunResult> OpenAsync(
-        string procedure,
-        OpenCase command,
-        Idempotency? idempotency = null,
-        bool? samePerson = null,
-        CancellationToken cancel = default
-    )
-    {
-        var lost = false;
-        return PersistAsync(
-            async () =>
-            {
-                var (opening, known) = await Subjects.PrepareAsync(database, command, samePerson, cancel);
-                var isPlain = !lost && known is null && samePerson is null;
-                return await (
-                    isPlain ? OpenBesideOthersAsync(procedure, new(opening, idempotency), AloneAsync) : AloneAsync()
-                );
-
-                Task<RunResult> AloneAsync() =>
-                    database.RunAsync(session => OnceAsync(session, lost, idempotency, async () =>
-                            {
-                                var (result, rows) = await OpenAsync(
-                                    session.ReadAsync,
-                                    NumbersOf(session),
-                                    procedure,
-                                    opening,
-                                    idempotency,
-                                    known: known,
-                                    another: samePerson == false
-                                );
-                                if (rows is not null)
-                                    await session.CommitAsync(rows.Calls);
-                                return result;
-                            }), alone: true, cancel);
-            },
-            cancel,
-            lost: () => lost = true
-        );
-    }
-
-    /// <summary>
-    /// Why opening the case would be refused now; null when it would open. It writes nothing and takes no number.
-    /// A need-to-know case in the way is not reported, so that no list shows who has one.
-    /// </summary>
-    public async Task<RunResult.Refused?> PreviewOpeningAsync(string procedure, OpenCase command)
-    {
-        var (result, _) = await OpenAsync(
-            read: queries => database.ReadAsync(CancellationToken.None, queries),
-            number: (_, _) => Task.FromResult(0),
-            procedure,
-            command with
-            {
-                IsPreview = true,
-            },
-            idempotency: null
-        );
-        return result is RunResult.Refused refused && refused.Refusal != Refusal.SpeakFirst ? refused : null;
-    }
+    private static readonly Answer NothingToDo = new(null, null);
 
     /// <summary>What came of it, and the rows to write; null when there is nothing to write.</summary>
     /// <param name="number">takes the next one of a year</param>
     /// <param name="known">who may be the applicant, and has to be asked about</param>
     /// <param name="another">somebody has said that the applicant is another than those of his name and birthday</param>
-    private async Task<(RunResult Result, StepRows? Rows)> OpenAsync(
+    public async Task<(RunResult Result, StepRows? Rows)> PlanAsync(
         Func<Query[], Task> read,
         Func<string, int, Task<int>> number,
         string procedure,
@@ -102,7 +49,7 @@ public sealed partial class CaseRunner
         // The case of this very command: its answer was lost on the way.
         if (
             other == command.Id
-            || !definition.Start.Single && block is null && await StateAsync(read, command.Id) is not null
+            || !definition.Start.Single && block is null && await StoredCases.FindAsync(read, command.Id) is not null
         )
             return (await AnsweredAsync(read, command.Id), null);
         another &= command.Subject.Kind == Subject.Applicant;
@@ -193,7 +140,7 @@ public sealed partial class CaseRunner
         block?.Unwritten.Add(accepted);
         return (
             done,
-            await RowsAsync(
+            await entryRows.OfAsync(
                 null,
                 accepted,
                 command,
@@ -211,11 +158,11 @@ public sealed partial class CaseRunner
         );
     }
 
-    private static Func<string, int, Task<int>> NumbersOf(ITransaction session) =>
+    public static Func<string, int, Task<int>> NumbersOf(ITransaction session) =>
         (prefix, year) => session.TakeNumbersAsync(prefix, year, 1);
 
     private static async Task<RunResult> AnsweredAsync(Func<Query[], Task> read, CaseId opened) =>
-        new RunResult.Done((await StateAsync(read, opened))!, NothingToDo, 1) { Wrote = false };
+        new RunResult.Done((await StoredCases.FindAsync(read, opened))!, NothingToDo, 1) { Wrote = false };
 
     /// <summary>The case that was opened for the same subject, period and values before, open or closed.</summary>
     private static async Task<(CaseId Case, string Number)?> OpenedForAsync(
@@ -250,7 +197,7 @@ public sealed partial class CaseRunner
         "This person already has an open case of this procedure. Go on with that one."
     );
 
-    private static readonly Refusal AlreadyOpenThere = new(
+    public static readonly Refusal AlreadyOpenThere = new(
         AlreadyOpen.Code,
         "Tổ chức này đang có một hồ sơ theo cùng quy trình chưa kết thúc. Đề nghị xử lý tiếp hồ sơ đó.",
         "This organisation already has an open case of this procedure. Go on with that one."

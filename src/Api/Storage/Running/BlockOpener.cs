@@ -1,24 +1,24 @@
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>New cases of one procedure, many in one commit, by a job that would open them again if they were lost. What is refused leaves the others alone.</summary>
-public sealed partial class CaseRunner
+/// <summary>Opens many cases of one procedure in one commit, for a job that would open them again if they were lost. A refusal leaves the others alone.</summary>
+internal sealed class BlockOpener(
+    IDatabase database,
+    OpeningPlanner planner,
+    ReferenceDataCache register,
+    SettingStore settings,
+    CaseClock clock
+)
 {
     private static readonly Statement ReadNumber = new(
         "select last from case_numbers where prefix = $1 and year = $2",
         Column.Str,
         Column.Int
     );
-
-    /// <summary>Opens a block of the daily job.</summary>
-    public Task<ImmutableArray<RunResult>> OpenManyAsync(
-        string procedure,
-        IReadOnlyList<OpenCase> commands,
-        CancellationToken cancel = default
-    ) => OpenManyAsync(procedure, commands, null, cancel);
 
     /// <param name="known">what whoever found them has read of the register for all of them</param>
     public Task<ImmutableArray<RunResult>> OpenManyAsync(
@@ -27,7 +27,7 @@ public sealed partial class CaseRunner
         IReadOnlyDictionary<FactKey, object?>? known,
         CancellationToken cancel
     ) =>
-        PersistAsync(
+        database.RetryAsync(
             async () =>
             {
                 var openings = new List<OpenCase>(commands.Count);
@@ -48,7 +48,7 @@ public sealed partial class CaseRunner
 
     /// <summary>Decides about cases, on a thread of its own, while those before them are being written. Writes nothing.</summary>
     /// <param name="asks">who has such a case already; without asking, the key of that case makes the commit fail, and the block is decided again</param>
-    internal Task<OpeningBlock> DecideAheadAsync(
+    public Task<OpeningBlock> DecideAheadAsync(
         string procedure,
         OpeningPlan plan,
         Preceding before,
@@ -77,7 +77,7 @@ public sealed partial class CaseRunner
     /// <param name="ahead">what was decided about them beforehand: written as it is when nothing has changed that it looked at</param>
     /// <param name="plan">for whom</param>
     /// <param name="commit">writes the block, and what else is to share its commit</param>
-    internal Task<OpeningBlock> OpenTogetherAsync(
+    public Task<OpeningBlock> OpenTogetherAsync(
         string procedure,
         OpeningBlock? ahead,
         Func<Func<Query[], Task>, Task<OpeningPlan>> plan,
@@ -85,7 +85,10 @@ public sealed partial class CaseRunner
         CancellationToken cancel
     ) =>
         // after a lost race it is decided where nobody comes between
-        PersistAsync(() => WriteAsync(procedure, Interlocked.Exchange(ref ahead, null), plan, commit, cancel), cancel);
+        database.RetryAsync(
+            () => WriteAsync(procedure, Interlocked.Exchange(ref ahead, null), plan, commit, cancel),
+            cancel
+        );
 
     private Task<OpeningBlock> WriteAsync(
         string procedure,
@@ -137,7 +140,7 @@ public sealed partial class CaseRunner
         Func<string, int, Task<int>> number = block.TakeNumberAsync;
         foreach (var (index, opening) in plan.Openings.Index())
         {
-            var (result, rows) = await OpenAsync(read, number, procedure, opening, null, block);
+            var (result, rows) = await planner.PlanAsync(read, number, procedure, opening, null, block);
             await plan.NoteAsync(read, index, result);
             if (rows is null)
                 continue;
@@ -146,17 +149,5 @@ public sealed partial class CaseRunner
             block.Opened(opening);
         }
         return block.Decided([.. JoinedCalls.Of(plan.Before), .. calls.Finish(), .. plan.After]);
-    }
-
-    /// <summary>For whoever wants to know what came of each.</summary>
-    private sealed class RememberedPlan(IReadOnlyList<OpenCase> openings) : OpeningPlan(openings)
-    {
-        public List<RunResult> Results { get; } = [];
-
-        public override Task NoteAsync(Func<Query[], Task> read, int index, RunResult result)
-        {
-            Results.Add(result);
-            return Task.CompletedTask;
-        }
     }
 }

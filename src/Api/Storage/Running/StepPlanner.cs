@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
@@ -7,37 +6,58 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>One try of one command: read, decide, collect the rows, commit.</summary>
-public sealed partial class CaseRunner
+/// <summary>The answer to a command, and the rows that make it true.</summary>
+/// <param name="Rows">null: the command is refused, or changes nothing</param>
+/// <param name="ReferenceData">as those rows leave it</param>
+internal sealed record PlannedStep(RunResult Result, StepRows? Rows = null, ReferenceData? ReferenceData = null);
+
+/// <summary>Reads a case, lets the engine decide one command, and collects the rows. It writes nothing.</summary>
+internal sealed class StepPlanner(
+    EntryRows entryRows,
+    OpeningPlanner openings,
+    ReferenceDataCache register,
+    SettingStore settings,
+    CaseClock clock
+)
 {
-    private async Task<RunResult> StepAsync(
+    private readonly JoinedCaseRows joined = new(entryRows, settings);
+
+    /// <param name="given">the reference data as earlier steps of the transaction have left it; null: as it is stored</param>
+    public async Task<PlannedStep> PlanAsync(
         ITransaction transaction,
         CaseId id,
-        Attempt attempt,
+        Command command,
+        int position,
+        ActTries tries,
+        ReferenceData? given,
         Idempotency? idempotency
     )
     {
-        // posts and the tree are changed one after the other over all hosts, by cases as by hand
-        if (attempt.Alone)
-            await AuditLog.NextAsync(transaction, 0);
         if (await ReadCaseAsync(transaction, id) is not { } stored)
-            return new RunResult.NotFound();
-        if (await attempt.WrittenAnswerAsync(transaction, id) is { } answered)
-            return answered;
+            return new(new RunResult.NotFound());
 
         var now = clock.Now;
-        var current = attempt.ReferenceData ?? await register.AtAsync(stored.ReferenceVersion, transaction.ReadAsync);
-        var definition = Deciding.DefinitionFor(attempt.Command, stored.State, current.Definitions);
-        attempt.HoldToSeenVersion(stored.State);
+        var current = given ?? await register.AtAsync(stored.ReferenceVersion, transaction.ReadAsync);
+        var definition = Deciding.DefinitionFor(command, stored.State, current.Definitions);
         var loader = new FactLoader(transaction.ReadAsync, now) { Case = id };
         var step = new Step(transaction, stored, definition, current, loader, now);
-
-        var (result, rows) = await PlanOnOneMomentAsync(step, attempt, idempotency);
-        if (rows is null)
-            return result;
-        attempt.Remember(rows, (RunResult.Done)result, current);
-        await transaction.CommitAsync(rows.Calls);
-        return result;
+        try
+        {
+            var (result, rows) = await DecideAsync(
+                step,
+                tries.HeldToSeenVersion(command, stored.State, position),
+                tries,
+                idempotency
+            );
+            return new(result, rows, rows?.Tree is { } tree ? current with { Directory = tree } : current);
+        }
+        catch (InvalidOperationException torn)
+        {
+            // the engine throws when the case and its facts do not fit, as after a write between the two reads
+            if (await HasMovedAsync(transaction, stored.State))
+                throw new LostRaceException(torn);
+            throw;
+        }
     }
 
     private static async Task<StoredCase?> ReadCaseAsync(ITransaction transaction, CaseId id)
@@ -59,34 +79,14 @@ public sealed partial class CaseRunner
         return replayed is null ? null : new(replayed, ended.UnitPath, ended.Head, ended.ReferenceVersion);
     }
 
-    /// <summary>The engine throws when the case and its facts do not fit. That is a lost race where somebody wrote between the two reads.</summary>
-    private async Task<(RunResult Result, StepRows? Rows)> PlanOnOneMomentAsync(
+    private async Task<(RunResult Result, StepRows? Rows)> DecideAsync(
         Step step,
-        Attempt attempt,
-        Idempotency? idempotency
-    )
-    {
-        try
-        {
-            return await PlanAsync(step, attempt, idempotency);
-        }
-        catch (InvalidOperationException torn)
-        {
-            if (await HasMovedAsync(step.Transaction, step.Before))
-                throw new LostRaceException(torn);
-            throw;
-        }
-    }
-
-    /// <summary>The answer to the command, and the rows that make it true. There are none when it is refused or changes nothing.</summary>
-    private async Task<(RunResult Result, StepRows? Rows)> PlanAsync(
-        Step step,
-        Attempt attempt,
+        Command command,
+        ActTries tries,
         Idempotency? idempotency
     )
     {
         var (transaction, stored, definition, current, loader, now) = step;
-        var command = attempt.Command;
         var decision = await Deciding.DecideAsync(
             step.Before,
             definition,
@@ -107,9 +107,9 @@ public sealed partial class CaseRunner
         var accepted = (Accepted)decision;
         if (accepted.Events.IsEmpty)
             return (new RunResult.Done(step.Before, accepted.Answer, step.Before.Version) { Wrote = false }, null);
-        if (!attempt.Alone && MustRunAlone(accepted))
+        if (!tries.IsAlone && MustRunAlone(accepted))
         {
-            attempt.Alone = true;
+            tries.IsAlone = true;
             throw new LostRaceException();
         }
 
@@ -123,7 +123,7 @@ public sealed partial class CaseRunner
         )
             return (successor, null);
 
-        var rows = await RowsAsync(
+        var rows = await entryRows.OfAsync(
             step.Before,
             accepted,
             command,
@@ -138,7 +138,15 @@ public sealed partial class CaseRunner
         if (await OpenOthersAsync(transaction, accepted, rows) is { } refusal)
             return (new RunResult.Refused(refusal), null);
         await HandOverPapersAsync(step, accepted, command.By, rows);
-        var answeredLater = await AnswerJoinedAsync(transaction, accepted, definition, command.By, current, now, rows);
+        var answeredLater = await joined.AnswerJoinedAsync(
+            transaction,
+            accepted,
+            definition,
+            command.By,
+            current,
+            now,
+            rows
+        );
         if (!accepted.State.IsClosed)
             foreach (var identity in identities)
                 rows.Add(StepStatements.KeepSubject.With(step.Before.Procedure, identity.Key, step.Before.Id));
@@ -168,21 +176,13 @@ public sealed partial class CaseRunner
                 continue;
             return step.Definition.Class.IsNeedToKnow()
                 ? new(Refusal.At(field, Refusal.SpeakFirst.Code, Refusal.SpeakFirst.Sentence))
-                : new(Refusal.At(field, AlreadyOpen.Code, AlreadyOpen.Sentence), other);
+                : new(Refusal.At(field, OpeningPlanner.AlreadyOpen.Code, OpeningPlanner.AlreadyOpen.Sentence), other);
         }
         return null;
     }
 
-    /// <summary>For a preview: why a closed case cannot open again. It says nothing about restricted cases.</summary>
-    public async Task<Refusal?> RefusalOfReopeningAsync(CaseState before, CaseState after, Definition definition) =>
-        definition.Class.IsNeedToKnow()
-            ? null
-            : (
-                await FindSuccessorAsync(queries => database.ReadAsync(default, queries), before, after, definition)
-            )?.Refusal;
-
     /// <summary>The refusal when a closed case would open again beside a later one about the same subject.</summary>
-    private async Task<RunResult.Refused?> FindSuccessorAsync(
+    public async Task<RunResult.Refused?> FindSuccessorAsync(
         Func<Query[], Task> read,
         CaseState before,
         CaseState after,
@@ -200,7 +200,12 @@ public sealed partial class CaseRunner
             return null;
         if (definition.Class.IsNeedToKnow())
             return new(Refusal.SpeakFirst);
-        return new(after.Subject.Kind == Subject.OrganisationKind ? AlreadyOpenThere : AlreadyOpen, other);
+        return new(
+            after.Subject.Kind == Subject.OrganisationKind
+                ? OpeningPlanner.AlreadyOpenThere
+                : OpeningPlanner.AlreadyOpen,
+            other
+        );
     }
 
     /// <summary>Adds the rows of the cases that the step opens, or says why one of them cannot be opened.</summary>
@@ -212,15 +217,15 @@ public sealed partial class CaseRunner
             {
                 By = Actor.Clock,
             };
-            var (opened, itsRows) = await OpenAsync(
+            var (opened, itsRows) = await openings.PlanAsync(
                 transaction.ReadAsync,
-                NumbersOf(transaction),
+                OpeningPlanner.NumbersOf(transaction),
                 other.Procedure,
                 opening,
                 null
             );
             // one that is open already goes on; a procedure that is not in use opens nothing
-            if (opened is RunResult.Refused { Refusal: var refusal } && refusal.Code != AlreadyOpen.Code)
+            if (opened is RunResult.Refused { Refusal: var refusal } && refusal.Code != OpeningPlanner.AlreadyOpen.Code)
                 return refusal;
             foreach (var call in itsRows?.Calls ?? [])
                 rows.Add(call);
@@ -233,9 +238,27 @@ public sealed partial class CaseRunner
         foreach (var handed in accepted.Events.Only<PapersHandedOver>())
         {
             var takeOver = TakeOverPapers.Of(accepted.State, handed, by);
-            foreach (var call in await TakenOverAsync(step.Transaction, handed, takeOver, step.ReferenceData, step.Now))
+            foreach (
+                var call in await joined.TakenOverAsync(
+                    step.Transaction,
+                    handed,
+                    takeOver,
+                    step.ReferenceData,
+                    step.Now
+                )
+            )
                 rows.Add(call);
         }
+    }
+
+    /// <summary>Whether somebody has written in the case since it was read. Its facts may then be newer than it is.</summary>
+    private static async Task<bool> HasMovedAsync(ITransaction session, CaseState before)
+    {
+        var moved = false;
+        await session.ReadAsync(
+            new Query(StepStatements.ReadHash.With(before.Id, before.Version + 1), _ => moved = true)
+        );
+        return moved;
     }
 
     /// <param name="Head">the hash of its last entry</param>
@@ -253,56 +276,5 @@ public sealed partial class CaseRunner
     )
     {
         public CaseState Before => Stored.State;
-    }
-
-    /// <summary>What one command has tried so far.</summary>
-    private sealed class Attempt(Command command)
-    {
-        private (byte[] Head, RunResult.Done Answer)? sent;
-
-        public Command Command { get; private set; } = command;
-
-        /// <summary>It changes what all hosts hold in memory: the next try has the register to itself.</summary>
-        public bool Alone { get; set; }
-
-        /// <summary>Somebody else wrote first, or it was this very request.</summary>
-        public bool Lost { get; private set; }
-
-        /// <summary>The reference data as earlier steps of the same transaction have left it; null: as it is stored.</summary>
-        public ReferenceData? ReferenceData { get; set; }
-
-        /// <summary>The reference data after the rows that were sent last; null: none were sent.</summary>
-        public ReferenceData? LeftBehind { get; private set; }
-
-        /// <summary>The hash of the entry that was sent last; null: none was.</summary>
-        public byte[]? Head => sent?.Head;
-
-        /// <summary>The rows that were sent last change posts or the tree.</summary>
-        public bool ChangedTree { get; private set; }
-
-        /// <summary>A lost race is decided again only while the work item is the one that the person saw.</summary>
-        public void HoldToSeenVersion(CaseState @case)
-        {
-            if (
-                Command is CompleteWorkItem { Version: null } completion
-                && @case.WorkItems.GetValueOrDefault(completion.WorkItem) is { } item
-            )
-                Command = completion with { Version = item.Version };
-        }
-
-        /// <summary>The rows are about to be sent. The connection may go before the database says that it has them.</summary>
-        public void Remember(StepRows rows, RunResult.Done answer, ReferenceData current)
-        {
-            sent = (rows.Head, answer);
-            ChangedTree = rows.Tree is not null;
-            LeftBehind = rows.Tree is { } tree ? current with { Directory = tree } : current;
-        }
-
-        /// <summary>The answer of the last try, where its rows did arrive.</summary>
-        public async Task<RunResult.Done?> WrittenAnswerAsync(ITransaction transaction, CaseId id) =>
-            sent is var (head, answer) && await WasWrittenAsync(transaction, id, answer.Entry, head) ? answer : null;
-
-        /// <summary>Nothing of the last try was written.</summary>
-        public void Forget() => (sent, Lost) = (null, true);
     }
 }

@@ -1,0 +1,36 @@
+using System.Collections.Immutable;
+using Procedures.Running;
+
+namespace Procedures.Api.Storage.Running;
+
+/// <summary>What the tries of one act know of each other.</summary>
+internal sealed class ActTries
+{
+    private readonly Dictionary<(int Position, CaseId Case, int WorkItem), int> seenVersions = [];
+
+    public SentCommit Sent { get; } = new();
+
+    /// <summary>The act has the register to itself: it changes posts or the tree, takes a number, or has several steps.</summary>
+    public bool IsAlone { get; set; }
+
+    /// <summary>Somebody else wrote first, or it was this very request.</summary>
+    public bool HasLostRace { get; private set; }
+
+    public void LoseRace()
+    {
+        HasLostRace = true;
+        Sent.Forget();
+    }
+
+    /// <summary>A lost race is decided again only while the work item is the one that the first try saw.</summary>
+    /// <param name="position">of the command in its act; one act may complete a work item twice, to enter and to confirm</param>
+    public Command HeldToSeenVersion(Command command, CaseState @case, int position)
+    {
+        if (command is not CompleteWorkItem { Version: null } completion)
+            return command;
+        var key = (position, @case.Id, completion.WorkItem);
+        if (@case.WorkItems.GetValueOrDefault(completion.WorkItem) is { } item)
+            seenVersions.TryAdd(key, item.Version);
+        return seenVersions.TryGetValue(key, out var seen) ? completion with { Version = seen } : command;
+    }
+}

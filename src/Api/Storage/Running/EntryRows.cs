@@ -1,0 +1,106 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Storage.Running;
+
+/// <summary>Turns a decision into all the rows of its entry.</summary>
+internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseClock clock)
+{
+    public async Task<StepRows> OfAsync(
+        CaseState? before,
+        Accepted accepted,
+        Command command,
+        Definition definition,
+        ReferenceData current,
+        FactLoader loader,
+        Instant now,
+        string unitPath,
+        byte[] head,
+        Idempotency? idempotency,
+        byte[]? subjectKey = null,
+        bool another = false,
+        byte[]? occasionKey = null
+    )
+    {
+        var after = accepted.State;
+        var on = accepted.Events.Only<WorkItemCompleted>().LastOrDefault()?.On ?? now.Day;
+        var entry = new CaseEntry(
+            after.Version,
+            now,
+            command.By.Person,
+            command.By.Name,
+            command.By.Role,
+            command.By.Organisation,
+            on,
+            accepted.Events
+        );
+        var moved = before is null || before.Organisation != after.Organisation;
+        var path = moved ? PathOf(current.Directory, after.Organisation, now.Day) : unitPath;
+        var rows = new StepRows(database.Cipher);
+        rows.AddEntry(after.Id, entry, head, isSecret: after.Class.IsNeedToKnow());
+        rows.AddCase(before, after, path, moved);
+        rows.AddProjected(after, entry, Projection.Of(before, after, entry, definition, path, moved), clock.Real);
+        rows.AddSubject(
+            before,
+            after,
+            before?.IsClosed == true && !after.IsClosed && definition.Start.Single && after.Occasion is null
+                ? StepRows.SubjectKey(after.Subject, settings.SubjectKey)
+                : subjectKey,
+            another
+        );
+        if (occasionKey is not null)
+            rows.Add(
+                StepStatements.InsertOpening.With(after.Procedure, occasionKey, after.Id, after.Occasion?.Period?.Id)
+            );
+        foreach (var undone in entry.Events.Only<RegisterUndone>())
+        foreach (var call in await UndoRows.OfAsync(undone, after.Id, entry.Number, current.Directory, loader, now))
+            rows.Add(call);
+        if (entry.Events.Any(@event => @event is RegisterChanged))
+            await EffectRows.AddAsync(rows, after, entry, current.Directory, loader, now);
+        foreach (
+            var call in SubCaseCalls
+                .OfSubCase(before, after, path, moved, current.Directory, now.Day)
+                .Concat(SubCaseCalls.OfCampaigns(before, after, entry, definition, current, now.Day))
+        )
+            rows.Add(call);
+        foreach (var file in loader.Files)
+            rows.Add(
+                StepStatements.LinkFile.With(
+                    file,
+                    after.Id,
+                    StepOf(command, before),
+                    Projection.ClassOf(StepOf(command, before) ?? "", after.Class, definition)
+                )
+            );
+        if (idempotency is not null)
+            rows.Add(
+                StepStatements.InsertIdempotency.With(
+                    idempotency.Request,
+                    database.Cipher.Encrypt(idempotency.Body),
+                    after.Id,
+                    after.Version,
+                    JsonSerializer.Serialize(accepted.Answer, CaseJson.Options),
+                    clock.Real
+                )
+            );
+        return rows;
+    }
+
+    private static string PathOf(OrganisationDirectory directory, OrganisationId organisation, DateOnly today) =>
+        directory.Find(organisation) is null ? "/" : directory.PathAt(organisation, today);
+
+    private static string? StepOf(Command command, CaseState? before) =>
+        command switch
+        {
+            CompleteWorkItem done => before?.WorkItems.GetValueOrDefault(done.WorkItem)?.Step,
+            AddScans scans => scans.Line.Step,
+            CorrectStep correct => correct.Step,
+            _ => null,
+        };
+}

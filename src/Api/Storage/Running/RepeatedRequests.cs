@@ -1,0 +1,55 @@
+using System.Text.Json;
+using Procedures.Api.Storage.Database;
+using Procedures.Running;
+
+namespace Procedures.Api.Storage.Running;
+
+/// <summary>
+/// Gives a request that came before the same answer. Almost none does, so nobody asks beforehand. Its key makes a second
+/// commit fail, and the answer is looked for after that, or when there was nothing to write.
+/// </summary>
+internal static class RepeatedRequests
+{
+    /// <param name="asksFirst">an earlier try has lost a race, perhaps against the same request</param>
+    public static async Task<RunResult> OnceAsync(
+        ITransaction session,
+        bool asksFirst,
+        Idempotency? idempotency,
+        Func<Task<RunResult>> step
+    )
+    {
+        if (asksFirst && await FindAsync(session, idempotency) is { } before)
+            return before;
+        var result = await step();
+        return result is RunResult.Done { Wrote: true } ? result : await FindAsync(session, idempotency) ?? result;
+    }
+
+    /// <summary>The answer that the same request got before; null: it is new, or has no key.</summary>
+    public static async Task<RunResult?> FindAsync(ITransaction session, Idempotency? idempotency)
+    {
+        if (idempotency is null)
+            return null;
+        Answered? answered = null;
+        await session.ReadAsync(
+            new Query(StepStatements.ReadIdempotency.With(idempotency.Request), row => answered = Answered.Read(row))
+        );
+        if (answered is null)
+            return null;
+        if (!answered.Body.AsSpan().SequenceEqual(idempotency.Body))
+            return new RunResult.Refused(Idempotency.KeyReused);
+        return await StoredCases.FindAsync(session.ReadAsync, answered.Case) is { } @case
+            ? new RunResult.Done(@case, answered.Answer, answered.Entry, Repeated: true)
+            : new RunResult.NotFound();
+    }
+
+    private sealed record Answered(byte[] Body, CaseId Case, int Entry, Answer Answer)
+    {
+        public static Answered Read(Row row) =>
+            new(
+                row.DecryptedBytes(0),
+                row.Case(1),
+                row.Int(2),
+                JsonSerializer.Deserialize<Answer>(row.Text(3), CaseJson.Options)!
+            );
+    }
+}

@@ -1,0 +1,49 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Storage.Running;
+
+/// <summary>Tries a commit again after a lost race, and while the database is briefly away.</summary>
+internal static class Retries
+{
+    private const int MostTries = 12;
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
+
+    /// <param name="lost">is called after a lost race. The stored entry is then another's, even if it looks the same</param>
+    public static async Task<T> RetryAsync<T>(
+        this IDatabase database,
+        Func<Task<T>> step,
+        CancellationToken cancel,
+        Action? lost = null
+    )
+    {
+        var started = Stopwatch.GetTimestamp();
+        for (var tries = 1; ; tries++)
+        {
+            try
+            {
+                var result = await step();
+                if (!IsRefusal(result))
+                    Measures.Step(started);
+                return result;
+            }
+            catch (LostRaceException) when (tries < MostTries)
+            {
+                lost?.Invoke();
+                await Task.Delay(Random.Shared.Next(1, 3 + tries * 4), cancel);
+            }
+            catch (Exception passing) when (database.IsPassing(passing) && Stopwatch.GetElapsedTime(started) < Patience)
+            {
+                await Task.Delay(Random.Shared.Next(50, 150 * Math.Min(tries, 5)), cancel);
+            }
+        }
+    }
+
+    private static bool IsRefusal(object? result) =>
+        result switch
+        {
+            ImmutableArray<RunResult> and [var only] => IsRefusal(only),
+            _ => result is RunResult.Refused or RunResult.NotFound,
+        };
+}
