@@ -15,7 +15,7 @@ namespace Procedures.Api.Application.Access;
 /// </summary>
 public sealed class AccountsInBulk(
     UserTransactions users,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     Rerouting rerouting,
     IMailTransport transport,
@@ -84,7 +84,7 @@ public sealed class AccountsInBulk(
         );
         if (result is not { Refusal: null, Repeated: false })
             return result;
-        await register.RefreshAsync();
+        await referenceData.RefreshAsync();
         await rerouting.SoonAsync();
         return way == Ways.Mail
             ? result with
@@ -104,7 +104,7 @@ public sealed class AccountsInBulk(
         Idempotency? idempotency
     )
     {
-        var end = OneTimePasswords.EndOf(register, clock);
+        var end = OneTimePasswords.EndOf(referenceData, clock);
         var last = end.Day.AddDays(-1);
         if (await changes.RepeatsAsync(idempotency) is { } same)
             return same

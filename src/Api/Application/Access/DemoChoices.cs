@@ -13,7 +13,12 @@ namespace Procedures.Api.Application.Access;
 public sealed record DemoChoice(DemoAccountView Account, Text Does, int Open, int Late);
 
 /// <summary>One person of each kind for the demo's sign-in page: of those who hold the post in the main scene one with work, late work first, the highest before the others.</summary>
-public sealed class DemoChoices(AccountStore accounts, InboxStore inbox, ReferenceDataCache register, CaseClock clock)
+public sealed class DemoChoices(
+    AccountStore accounts,
+    InboxStore inbox,
+    ReferenceDataCache referenceData,
+    CaseClock clock
+)
 {
     private static readonly (string Role, Text Does)[] Kinds =
     [
@@ -94,7 +99,7 @@ public sealed class DemoChoices(AccountStore accounts, InboxStore inbox, Referen
     /// <summary>The main scene's cell secretary first. One line an account: its first post of the day.</summary>
     public async Task<IReadOnlyList<DemoAccountView>> AccountsAsync(Language language)
     {
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         var english = language == Language.English;
         var list = new List<DemoAccountView>();
         foreach (var account in await accounts.DemoAsync())

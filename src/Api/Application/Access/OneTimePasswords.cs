@@ -23,13 +23,15 @@ public static class OneTimePasswords
     private const string Letters = "abcdefghjkmnpqrstuvwxyz23456789";
 
     /// <summary>Until when one that is given out now is good: to the end of its last day, in real time.</summary>
-    public static Instant EndOf(ReferenceDataCache register, CaseClock clock) =>
+    public static Instant EndOf(ReferenceDataCache referenceData, CaseClock clock) =>
         Instant.StartOf(
             clock.Real.Day.AddDays(
                 1
                     + (
                         (DurationRule)
-                            register.Current.Rules.At(ValidFor, clock.Today, register.Current.Province).Content
+                            referenceData
+                                .Current.Rules.At(ValidFor, clock.Today, referenceData.Current.Province)
+                                .Content
                     )
                         .Duration
                         .Amount

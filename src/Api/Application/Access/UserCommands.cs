@@ -22,7 +22,7 @@ public sealed record ActingUser(PersonId? Person, string Name, bool Administrato
 public sealed class UserCommands(
     UserTransactions users,
     AccountStore accounts,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     Rerouting rerouting,
     CaseRunner runner,
@@ -39,7 +39,7 @@ public sealed class UserCommands(
         var result = await rule.GuardAsync(by, guard => RunAsync(guard, act, idempotency, write: true));
         if (result.Refusal is null && !result.Repeated)
         {
-            await register.RefreshAsync();
+            await referenceData.RefreshAsync();
             await rerouting.SoonAsync();
         }
         return result;
@@ -86,7 +86,7 @@ public sealed class UserCommands(
             var person = await changes.AddPersonAsync(name, directory.Root);
             var made = new Account(wanted, null, person, true, name).WithOneTime(
                 password.Hash,
-                OneTimePasswords.EndOf(register, clock)
+                OneTimePasswords.EndOf(referenceData, clock)
             );
             changes.Put(made);
             changes.Set(SetupQueries.Setting, SetupQueries.Open);
@@ -99,14 +99,14 @@ public sealed class UserCommands(
             return new UserActResult(null, [], password.Shown, made);
         });
         if (result.Refusal is null)
-            await register.RefreshAsync();
+            await referenceData.RefreshAsync();
         return result;
     }
 
     /// <summary>From the command line of the server: a new one-time password for an administrator whose own was lost. Without a name, for the only one there is.</summary>
     public async Task<UserActResult> ResetAdministratorAsync(string? userName)
     {
-        var people = (await register.RefreshAsync())
+        var people = (await referenceData.RefreshAsync())
             .Directory.AllPosts.Where(post => post.Role == Roles.Administrator && post.Covers(clock.Today))
             .Select(post => post.Person)
             .ToHashSet();
@@ -158,14 +158,17 @@ public sealed class UserCommands(
                     account,
                     clock.Today,
                     password?.Hash,
-                    OneTimePasswords.EndOf(register, clock),
+                    OneTimePasswords.EndOf(referenceData, clock),
                     changes
                 );
                 if (await act.DecideAsync(desk) is { } refusal)
                     return UserActResult.No(refusal);
                 if (UserAccess.IsOwnGrant(act, guard))
                     return UserActResult.No(Refusal.OwnGrant);
-                if (act is GivePost given && await changes.IsBarredAsync(given.Person, given.From, register.Current))
+                if (
+                    act is GivePost given
+                    && await changes.IsBarredAsync(given.Person, given.From, referenceData.Current)
+                )
                     return UserActResult.No(Refusal.SpeakFirst);
                 var change = UserAccess.ChangeOf(act, person.Name, person.Cell, guard);
                 if (!write)

@@ -17,7 +17,7 @@ public sealed record SeenCampaign(StoredCampaign Stored, Campaign Drawn, bool Kn
 /// Who may read a board: every unit in it, cut to its own rows. What opens need-to-know cases, or was launched from such a step, is known to the circle of the launching
 /// case alone; for all others it does not exist.
 /// </summary>
-public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, ReferenceDataCache register)
+public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, ReferenceDataCache referenceData)
 {
     /// <param name="step">null: the only step that was launched, or the first</param>
     public async Task<SeenCampaign?> FindAsync(
@@ -34,7 +34,7 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
     public async Task<SeenCampaign?> SeenAsync(Viewer viewer, StoredCampaign stored, CancellationToken cancel = default)
     {
         if (
-            register.Current.Definitions.Find(stored.Version)?.Nodes.GetValueOrDefault(stored.Step)?.Campaign
+            referenceData.Current.Definitions.Find(stored.Version)?.Nodes.GetValueOrDefault(stored.Step)?.Campaign
                 is not { } drawn
             || viewer.IsOpenOnly && stored.Class.IsNeedToKnow()
         )
@@ -68,7 +68,10 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
             var knows = stored.Class.IsNeedToKnow() && launching.Contains(stored.Id) && known.Contains(stored.Id);
             if (stored.Class.IsNeedToKnow() ? knows : launching.Contains(stored.Id) || own.Contains(stored.Id))
                 if (
-                    register.Current.Definitions.Find(stored.Version)?.Nodes.GetValueOrDefault(stored.Step)?.Campaign is
+                    referenceData
+                        .Current.Definitions.Find(stored.Version)
+                        ?.Nodes.GetValueOrDefault(stored.Step)
+                        ?.Campaign is
                     { } drawn
                 )
                     found.Add(new(stored, drawn, knows, launching.Contains(stored.Id), Keeps: false));

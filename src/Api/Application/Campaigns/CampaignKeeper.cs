@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Campaigns;
 public sealed class CampaignKeeper(
     CampaignStore campaigns,
     CaseRunner runner,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     CaseClock clock
 )
 {
@@ -33,7 +33,7 @@ public sealed class CampaignKeeper(
         foreach (var campaign in running)
         {
             var today = clock.Today;
-            var drawn = registers
+            var drawn = referenceData
                 .Current.Definitions.Find(campaign.Version)
                 ?.Nodes.GetValueOrDefault(campaign.Step)
                 ?.Campaign;
@@ -45,14 +45,14 @@ public sealed class CampaignKeeper(
             var counts = Sum.Of(
                 await campaigns.TalliesAsync(campaign, today, cancel: cancel),
                 drawn,
-                registers.Current.Directory,
-                ScopeFinder.TopOf(drawn, campaign.Organisation, registers.Current.Directory, today),
+                referenceData.Current.Directory,
+                ScopeFinder.TopOf(drawn, campaign.Organisation, referenceData.Current.Directory, today),
                 today
             );
             if (!drawn.Told.IsEmpty)
                 counts = GivenAnswer.Add(
                     counts,
-                    await campaigns.AnswersAsync(campaign, registers.Current.Directory, cancel)
+                    await campaigns.AnswersAsync(campaign, referenceData.Current.Directory, cancel)
                 );
             if (
                 await runner.HandleAsync(

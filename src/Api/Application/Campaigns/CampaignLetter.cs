@@ -26,7 +26,7 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
         OrganisationTypes.IsCell(directory.TypeAt(unit, today)) ? Roles.CellSecretary : Roles.OrganisationOfficer;
 
     /// <summary>One letter for each receiver, one line in it for each milestone and day, whatever is added and in which order.</summary>
-    public sealed class Pile(ReferenceData register, DateOnly today)
+    public sealed class Pile(ReferenceData referenceData, DateOnly today)
     {
         private readonly Dictionary<(PersonId, OrganisationId), CampaignLetter> letters = [];
 
@@ -54,7 +54,7 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
 
         private ImmutableArray<Holder> ReceiversOf(string to, Milestone milestone, OrganisationId organisation)
         {
-            var directory = register.Directory;
+            var directory = referenceData.Directory;
             var handlers = milestone.Who.IsEmpty
                 ? directory.Holders(RoleAt(organisation, directory, today), organisation, today)
                 :

@@ -8,7 +8,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>Puts letters of campaigns into the outbox: one a unit, receiver and day, whoever calls for it.</summary>
-public sealed class CampaignPost(Outbox outbox, ReferenceDataCache registers, CaseClock clock)
+public sealed class CampaignPost(Outbox outbox, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <summary>Whether he was written to today or on the last working day.</summary>
     public Task<bool> IsWrittenAsync(
@@ -18,7 +18,7 @@ public sealed class CampaignPost(Outbox outbox, ReferenceDataCache registers, Ca
         CancellationToken cancel
     )
     {
-        var before = registers.Current.CalendarOf(letter.Unit, today).LastWorkingDayOnOrBefore(today.AddDays(-1));
+        var before = referenceData.Current.CalendarOf(letter.Unit, today).LastWorkingDayOnOrBefore(today.AddDays(-1));
         return outbox.HasEitherAsync(KeyOf(campaign, letter, today), KeyOf(campaign, letter, before), cancel);
     }
 
@@ -44,7 +44,7 @@ public sealed class CampaignPost(Outbox outbox, ReferenceDataCache registers, Ca
                     campaign.Id,
                     campaign.Name,
                     letter.Unit,
-                    registers.Current.Directory.NameOf(letter.Unit),
+                    referenceData.Current.Directory.NameOf(letter.Unit),
                     [.. letter.Lines.Select(line => new CampaignMailLine(line.Words(ahead), line.Count, line.Due))],
                     string.IsNullOrWhiteSpace(note) ? null : note.Trim(),
                     ahead

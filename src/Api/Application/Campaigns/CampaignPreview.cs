@@ -40,7 +40,7 @@ public sealed class CampaignPreview(
     CaseStore cases,
     CaseDryRun looks,
     ScopeFinder scopes,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     Views views
 )
 {
@@ -59,7 +59,7 @@ public sealed class CampaignPreview(
         )
             return null;
         await foreach (
-            var subject in scopes.FindAsync(campaign, launched, open.State.Organisation, registers.Current, default)
+            var subject in scopes.FindAsync(campaign, launched, open.State.Organisation, referenceData.Current, default)
         )
             if (subject.Excluded is null)
                 return null;
@@ -121,8 +121,8 @@ public sealed class CampaignPreview(
         CancellationToken cancel
     )
     {
-        var register = registers.Current;
-        var top = ScopeFinder.TopOf(campaign, organisation, register.Directory, context.Today);
+        var current = referenceData.Current;
+        var top = ScopeFinder.TopOf(campaign, organisation, current.Directory, context.Today);
         var (units, reasons, places) = (
             new Dictionary<OrganisationId, int>(),
             new Dictionary<string, int>(),
@@ -130,7 +130,7 @@ public sealed class CampaignPreview(
         );
         var (already, open, unattended) = (new List<string>(), await OpenAsync(campaign, cancel), new List<string>());
         var toOpen = 0;
-        await foreach (var one in scopes.FindAsync(campaign, launched, organisation, register, cancel))
+        await foreach (var one in scopes.FindAsync(campaign, launched, organisation, current, cancel))
         {
             if (one.Excluded is { } reason)
                 reasons[reason] = reasons.GetValueOrDefault(reason) + 1;
@@ -142,7 +142,7 @@ public sealed class CampaignPreview(
                 units[one.Organisation] = units.GetValueOrDefault(one.Organisation) + 1;
                 if (
                     places.Add(one.Organisation)
-                    && IsUnattended(campaign.Opens[one.Key.Opens], one.Organisation, register, context.Today)
+                    && IsUnattended(campaign.Opens[one.Key.Opens], one.Organisation, current, context.Today)
                 )
                     unattended.Add(context.OrganisationWords(one.Organisation));
             }
@@ -178,18 +178,13 @@ public sealed class CampaignPreview(
         return open;
     }
 
-    private static bool IsUnattended(
-        Opens opens,
-        OrganisationId organisation,
-        ReferenceData register,
-        DateOnly today
-    ) =>
-        register.Definitions.Latest(opens.Procedure) is { } definition
+    private static bool IsUnattended(Opens opens, OrganisationId organisation, ReferenceData current, DateOnly today) =>
+        current.Definitions.Latest(opens.Procedure) is { } definition
         && First(definition) is { Who: { IsEmpty: false } who }
         && !who.Any(one =>
             one.Role is { } role
-            && (one.Of is null ? organisation : register.Directory.Place(one.Of, organisation, today)) is { } place
-            && register.Directory.Holders(role, place, today).Any(holder => holder.How != Holder.OnBehalf)
+            && (one.Of is null ? organisation : current.Directory.Place(one.Of, organisation, today)) is { } place
+            && current.Directory.Holders(role, place, today).Any(holder => holder.How != Holder.OnBehalf)
         );
 
     /// <summary>The step to which a new case goes first.</summary>

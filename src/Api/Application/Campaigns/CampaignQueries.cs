@@ -21,7 +21,7 @@ public sealed class CampaignQueries(
     UnitTableQueries tables,
     PlanQueries plans,
     ProvinceSums sums,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     Views views
 )
 {
@@ -65,8 +65,8 @@ public sealed class CampaignQueries(
     /// <summary>A campaign belongs to the unit that it covers. Its case may stand at a lower one.</summary>
     private bool IsOfLowerUnit(CampaignHead head, Viewer viewer)
     {
-        var directory = register.Current.Directory;
-        var drawn = register.Current.Definitions.Find(head.Version)?.Nodes.GetValueOrDefault(head.Step)?.Campaign;
+        var directory = referenceData.Current.Directory;
+        var drawn = referenceData.Current.Definitions.Find(head.Version)?.Nodes.GetValueOrDefault(head.Step)?.Campaign;
         if (head.IsReadersWork || drawn is null)
             return false;
         var top = ScopeFinder.TopOf(drawn, head.Organisation, directory, viewer.Today);
@@ -77,7 +77,7 @@ public sealed class CampaignQueries(
     /// <summary>A campaign without a name is stored under its step and its number. Readers know it by its procedure.</summary>
     private Text NameOf(StoredCampaign stored)
     {
-        var drawing = register.Current.Definitions.Find(stored.Version)!;
+        var drawing = referenceData.Current.Definitions.Find(stored.Version)!;
         var step = drawing[stored.Step].Label;
         if (!stored.Name.StartsWith($"{step.Vi} {drawing.Prefix} ", StringComparison.Ordinal))
             return new(stored.Name);
@@ -86,7 +86,7 @@ public sealed class CampaignQueries(
     }
 
     private bool IsRoutineQuestion(CampaignHead head) =>
-        register.Current.Definitions.Find(head.Version) is { Start.OpensByItself: true } drawing
+        referenceData.Current.Definitions.Find(head.Version) is { Start.OpensByItself: true } drawing
         && drawing.Nodes.GetValueOrDefault(head.Step) is Consultation;
 
     private async Task<Page<CampaignListView>> PageAsync(
@@ -230,7 +230,7 @@ public sealed class CampaignQueries(
         var view = View(seen, opens, total, units, shown, cursor, viewer, context) with
         {
             Choices = choices,
-            Procedures = BoardProcedures.Of(seen.Drawn, opens, register.Current.Definitions, context),
+            Procedures = BoardProcedures.Of(seen.Drawn, opens, referenceData.Current.Definitions, context),
             RatingYear = BoardProcedures.RatingYearOf(seen),
             Plan =
                 opens is null
@@ -355,7 +355,9 @@ public sealed class CampaignQueries(
             viewer.IsOpenOnly ? default : viewer.Person,
             cancel
         );
-        var drawings = seen.Drawn.Opens.Select(opens => register.Current.Definitions.Latest(opens.Procedure)).ToArray();
+        var drawings = seen
+            .Drawn.Opens.Select(opens => referenceData.Current.Definitions.Latest(opens.Procedure))
+            .ToArray();
         var shownOf = ofOneUnit
             ? await tables.ReadAsync(seen.Drawn, [.. items.Select(item => item.Row)], within, context, cancel)
             : null;
@@ -386,7 +388,7 @@ public sealed class CampaignQueries(
     {
         var (stored, drawn) = (seen.Stored, seen.Drawn);
         var results = CampaignWords
-            .Results(drawn, total, register.Current.Definitions, context)
+            .Results(drawn, total, referenceData.Current.Definitions, context)
             .Where(result =>
                 BoardProcedures.Has(drawn, opens, drawn.Results.FirstOrDefault(one => one.Id == result.Id)?.Of)
             )
@@ -475,7 +477,7 @@ public sealed class CampaignQueries(
                     IsOfPeople = one.People is not null,
                 }),
             ],
-            Undone = CampaignWords.Undone(drawn, total, register.Current.Definitions, context),
+            Undone = CampaignWords.Undone(drawn, total, referenceData.Current.Definitions, context),
             Table =
             [
                 .. (drawn.Table?.Columns ?? []).Select(column => new ColumnView(column.Id, context.Say(column.Label))

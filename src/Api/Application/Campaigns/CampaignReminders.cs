@@ -32,7 +32,7 @@ public sealed class CampaignReminders(
     CampaignAccess access,
     SubCaseStore subCases,
     CampaignPost post,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     Views views,
     CaseClock clock,
     CampaignWeeks weeks
@@ -102,7 +102,7 @@ public sealed class CampaignReminders(
             if (reminded.GetValueOrDefault((campaign.Id, campaign.Step)) == now.Day)
                 continue;
             if (
-                registers
+                referenceData
                     .Current.Definitions.Find(campaign.Version)
                     ?.Nodes.GetValueOrDefault(campaign.Step)
                     ?.Campaign is
@@ -122,19 +122,19 @@ public sealed class CampaignReminders(
         CancellationToken cancel
     )
     {
-        var (register, queued) = (registers.Current, 0);
-        var pile = new CampaignLetter.Pile(register, today);
+        var (current, queued) = (referenceData.Current, 0);
+        var pile = new CampaignLetter.Pile(current, today);
         foreach (var (at, milestone) in drawn.Milestones.Index())
         {
             if (milestone.Ladder is not { } ladder)
                 continue;
             foreach (var (due, organisation, count) in await campaigns.WaitingAsync(campaign, at, cancel))
             {
-                if (register.Directory.Find(organisation) is null)
+                if (current.Directory.Find(organisation) is null)
                     continue;
-                var rungs = register
-                    .Rules.At(ladder, today, register.Province)
-                    .Ladder.Reminders(due, register.CalendarOf(organisation, today))
+                var rungs = current
+                    .Rules.At(ladder, today, current.Province)
+                    .Ladder.Reminders(due, current.CalendarOf(organisation, today))
                     .Where(rung => rung.On == today);
                 pile.Add(
                     rungs.SelectMany(rung => rung.Rung.To).Distinct(),
@@ -166,7 +166,7 @@ public sealed class CampaignReminders(
         CancellationToken cancel
     )
     {
-        var directory = registers.Current.Directory;
+        var directory = referenceData.Current.Directory;
         var letters = new List<CampaignLetter>();
         // a cell is reminded of what is its own to do, and of nothing that lies with a committee
         bool IsTold(Milestone milestone, OrganisationId unit) =>

@@ -12,7 +12,12 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>On the first working day of the week whoever keeps a campaign reads what has changed in it, unit by unit; where nothing has, no mail goes out.</summary>
-public sealed class CampaignWeeks(CampaignStore campaigns, Outbox outbox, ReferenceDataCache registers, CaseClock clock)
+public sealed class CampaignWeeks(
+    CampaignStore campaigns,
+    Outbox outbox,
+    ReferenceDataCache referenceData,
+    CaseClock clock
+)
 {
     private const int WeeksBack = 8;
 
@@ -26,10 +31,9 @@ public sealed class CampaignWeeks(CampaignStore campaigns, Outbox outbox, Refere
     /// <summary>How many mails were queued.</summary>
     public async Task<int> TellAsync(StoredCampaign campaign, Campaign drawn, CancellationToken cancel)
     {
-        var (today, register) = (clock.Today, registers.Current);
+        var (today, current) = (clock.Today, referenceData.Current);
         if (
-            campaign.Class.IsNeedToKnow()
-            || !IsFirstWorkingDay(today, register.CalendarOf(campaign.Organisation, today))
+            campaign.Class.IsNeedToKnow() || !IsFirstWorkingDay(today, current.CalendarOf(campaign.Organisation, today))
         )
             return 0;
         var keepers = await campaigns.KeepersAsync(campaign, cancel);
@@ -40,14 +44,14 @@ public sealed class CampaignWeeks(CampaignStore campaigns, Outbox outbox, Refere
         ImmutableArray<CampaignWeekUnit> units =
         [
             .. Sum.Below(
-                    ScopeFinder.TopOf(drawn, campaign.Organisation, register.Directory, today),
+                    ScopeFinder.TopOf(drawn, campaign.Organisation, current.Directory, today),
                     tallies,
-                    register.Directory,
+                    current.Directory,
                     today
                 )
                 .Select(unit => new CampaignWeekUnit(
                     unit.Unit,
-                    register.Directory.NameOf(unit.Unit),
+                    current.Directory.NameOf(unit.Unit),
                     unit.Tally.Scope,
                     unit.Tally.Done,
                     unit.Tally.Late

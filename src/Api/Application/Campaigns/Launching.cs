@@ -20,7 +20,7 @@ public sealed class Launching(
     ScopeFinder scopes,
     CaseRunner runner,
     MilestoneMoves moves,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     ILogger<Launching> log
 ) : IDisposable
@@ -71,16 +71,16 @@ public sealed class Launching(
 
     private async Task<int> CarryOutAsync(StoredCampaign campaign, CancellationToken cancel)
     {
-        var register = await registers.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         if (
-            register.Definitions.Find(campaign.Version)?.Nodes.GetValueOrDefault(campaign.Step)?.Campaign
+            current.Definitions.Find(campaign.Version)?.Nodes.GetValueOrDefault(campaign.Step)?.Campaign
             is not { } drawn
         )
             throw new KeyNotFoundException($"{campaign.Version} opens nothing at {campaign.Step}.");
         if (campaign.Moves > campaign.Told)
             await moves.TellAsync(campaign, drawn, Block, cancel);
         if (campaign.State == CampaignStates.Preparing)
-            await LayAsync(campaign, drawn, register, cancel);
+            await LayAsync(campaign, drawn, current, cancel);
         var opened = 0;
         do
         {
@@ -104,7 +104,7 @@ public sealed class Launching(
     private async Task LayAsync(
         StoredCampaign campaign,
         Campaign drawn,
-        ReferenceData register,
+        ReferenceData current,
         CancellationToken cancel
     )
     {
@@ -115,7 +115,7 @@ public sealed class Launching(
             database.Waited,
             LaidAtOnce
         );
-        await foreach (var one in scopes.FindAsync(drawn, campaign.Launch, campaign.Organisation, register, cancel))
+        await foreach (var one in scopes.FindAsync(drawn, campaign.Launch, campaign.Organisation, current, cancel))
         {
             block.Add(one);
             if (block.Count >= most)
@@ -132,7 +132,7 @@ public sealed class Launching(
             await written;
             var found = block;
             written = Task.Run(
-                () => campaigns.LayAsync(campaign, found, register.Directory, clock.Today, cancel),
+                () => campaigns.LayAsync(campaign, found, current.Directory, clock.Today, cancel),
                 cancel
             );
             most = database.Waited > waited ? FewLaid : LaidAtOnce;
@@ -169,7 +169,7 @@ public sealed class Launching(
                 );
                 return new PlannedBlock(
                     campaigns,
-                    registers,
+                    referenceData,
                     clock,
                     campaign,
                     index,
@@ -212,7 +212,7 @@ public sealed class Launching(
         ImmutableSortedDictionary<string, JsonElement> given
     )
     {
-        var directory = registers.Current.Directory;
+        var directory = referenceData.Current.Directory;
         // a member whose cell has ended goes on where its members went; an organisation that has ended gets no case
         var place = row.Person is null
             ? row.Organisation

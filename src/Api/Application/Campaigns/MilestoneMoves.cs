@@ -12,7 +12,7 @@ public sealed class MilestoneMoves(
     CampaignStore campaigns,
     CaseRunner runner,
     CampaignPost post,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     CaseClock clock
 )
 {
@@ -48,11 +48,11 @@ public sealed class MilestoneMoves(
         CancellationToken cancel
     )
     {
-        var (register, today) = (registers.Current, clock.Today);
-        var pile = new CampaignLetter.Pile(register, today);
+        var (current, today) = (referenceData.Current, clock.Today);
+        var pile = new CampaignLetter.Pile(current, today);
         foreach (var (at, milestone) in drawn.Milestones.Index().Where(one => one.Item.Id == move.Milestone))
         foreach (var (due, organisation, count) in await campaigns.WaitingAsync(campaign, at, cancel))
-            if (register.Directory.Find(organisation) is not null)
+            if (current.Directory.Find(organisation) is not null)
                 pile.Add(["handler"], new(at, milestone, count, due), organisation);
         foreach (var letter in pile.Letters)
             await post.QueueAsync(

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Campaigns;
 internal sealed class OrganisationValues(
     Organisation organisation,
     OrganisationSnapshot facts,
-    ReferenceData register,
+    ReferenceData referenceData,
     DateOnly today
 ) : IValues
 {
@@ -25,7 +25,7 @@ internal sealed class OrganisationValues(
         {
             "id" => Value.Of(organisation.Id.Value),
             "name" => Value.Of(organisation.Name),
-            "type" => Value.Of(register.Directory.TypeAt(organisation.Id, today)),
+            "type" => Value.Of(referenceData.Directory.TypeAt(organisation.Id, today)),
             "kind" => Value.Of(organisation.Kind),
             "area" => Value.Of(organisation.Area),
             "founded" => Value.Of(organisation.Founded),
@@ -33,13 +33,15 @@ internal sealed class OrganisationValues(
                 organisation.Term?.Name
             ),
             "officials" or "members" => Value.Of(facts.CountOf(organisation.Id, officials: name == "officials")),
-            "hasCommittee" => Value.Of(!register.Directory.Body(organisation.Id, Bodies.FullCommittee, today).IsEmpty),
+            "hasCommittee" => Value.Of(
+                !referenceData.Directory.Body(organisation.Id, Bodies.FullCommittee, today).IsEmpty
+            ),
             _ => facts.Noted(organisation.Id, name),
         };
     }
 
     public Value Rule(string id) =>
-        register.Rules.At(id, today, register.Province) switch
+        referenceData.Rules.At(id, today, referenceData.Province) switch
         {
             { Content: CountRule count } => Value.Of(count.Count),
             { Content: DurationRule duration } => Value.Of(duration.Duration.Amount),
@@ -49,10 +51,10 @@ internal sealed class OrganisationValues(
         };
 
     public DateOnly AddWorkingDays(DateOnly from, int days) =>
-        register.CalendarOf(organisation.Id, today).AddWorkingDays(from, days);
+        referenceData.CalendarOf(organisation.Id, today).AddWorkingDays(from, days);
 
     public DateOnly LastWorkingDayOnOrBefore(DateOnly day) =>
-        register.CalendarOf(organisation.Id, today).LastWorkingDayOnOrBefore(day);
+        referenceData.CalendarOf(organisation.Id, today).LastWorkingDayOnOrBefore(day);
 
     // there are no rows before there is a form
     public IValues InRow(ObjectValue row) => this;

@@ -38,7 +38,7 @@ public sealed class ScopeFinder(ScopeStore scopes)
         Campaign campaign,
         CampaignLaunched launch,
         OrganisationId organisation,
-        ReferenceData register,
+        ReferenceData referenceData,
         [EnumeratorCancellation] CancellationToken cancel = default
     )
     {
@@ -46,7 +46,7 @@ public sealed class ScopeFinder(ScopeStore scopes)
         {
             var opens = campaign.Opens[index];
             var top = opens.Under is { } under
-                ? register.Directory.Place(under, organisation, launch.On) ?? organisation
+                ? referenceData.Directory.Place(under, organisation, launch.On) ?? organisation
                 : organisation;
             var found = opens.For switch
             {
@@ -56,11 +56,19 @@ public sealed class ScopeFinder(ScopeStore scopes)
                     top,
                     campaign,
                     launch,
-                    register,
+                    referenceData,
                     cancel
                 ),
-                MembersIn members => MembersAsync(members.Condition, index, top, campaign, launch, register, cancel),
-                _ => RowsAsync(index, launch, register),
+                MembersIn members => MembersAsync(
+                    members.Condition,
+                    index,
+                    top,
+                    campaign,
+                    launch,
+                    referenceData,
+                    cancel
+                ),
+                _ => RowsAsync(index, launch, referenceData),
             };
             await foreach (var one in found)
                 yield return one;
@@ -73,16 +81,16 @@ public sealed class ScopeFinder(ScopeStore scopes)
         OrganisationId top,
         Campaign campaign,
         CampaignLaunched launch,
-        ReferenceData register,
+        ReferenceData referenceData,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
         var facts = await scopes.OrganisationsAsync(launch.On, cancel);
-        foreach (var id in register.Directory.WithinAt(top, launch.On).Order())
+        foreach (var id in referenceData.Directory.WithinAt(top, launch.On).Order())
         {
-            var organisation = register.Directory.Get(id);
+            var organisation = referenceData.Directory.Get(id);
             var values = new GivenValues(
-                new OrganisationValues(organisation, facts, register, launch.On),
+                new OrganisationValues(organisation, facts, referenceData, launch.On),
                 launch.Given
             );
             if (condition.Holds(values))
@@ -96,21 +104,21 @@ public sealed class ScopeFinder(ScopeStore scopes)
         OrganisationId top,
         Campaign campaign,
         CampaignLaunched launch,
-        ReferenceData register,
+        ReferenceData referenceData,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        var path = register.Directory.ReachAt(top, launch.On);
+        var path = referenceData.Directory.ReachAt(top, launch.On);
         var plain = condition.References.Concat(campaign.Excluded.SelectMany(one => one.When.References)).All(IsPlain);
         await foreach (var page in scopes.MembersAsync(path, launch.On, plain, cancel))
         {
             foreach (var member in page)
             {
                 var values = new GivenValues(
-                    new SubjectValues(SubjectValues.Of(member), register, launch.On) { Marks = member.Marks },
+                    new SubjectValues(SubjectValues.Of(member), referenceData, launch.On) { Marks = member.Marks },
                     launch.Given
                 );
-                if (register.Directory.Find(member.Cell) is not null && condition.Holds(values))
+                if (referenceData.Directory.Find(member.Cell) is not null && condition.Holds(values))
                     yield return new(
                         new(index, member.Id.Value),
                         member.Cell,
@@ -122,12 +130,16 @@ public sealed class ScopeFinder(ScopeStore scopes)
         }
     }
 
-    private static async IAsyncEnumerable<InScope> RowsAsync(int index, CampaignLaunched launch, ReferenceData register)
+    private static async IAsyncEnumerable<InScope> RowsAsync(
+        int index,
+        CampaignLaunched launch,
+        ReferenceData referenceData
+    )
     {
         await Task.CompletedTask;
         foreach (
             var row in launch.Rows.Where(row =>
-                row.Opens == index && register.Directory.Find(row.Organisation) is not null
+                row.Opens == index && referenceData.Directory.Find(row.Organisation) is not null
             )
         )
             yield return new(
@@ -135,8 +147,8 @@ public sealed class ScopeFinder(ScopeStore scopes)
                 row.Organisation,
                 row.Person,
                 row.Person is { } person
-                    ? register.Directory.NameOf(person) ?? ""
-                    : register.Directory.NameOf(row.Organisation)
+                    ? referenceData.Directory.NameOf(person) ?? ""
+                    : referenceData.Directory.NameOf(row.Organisation)
             );
     }
 

@@ -12,7 +12,7 @@ public sealed class ScopeProposals(
     SubCaseStore subCases,
     CampaignStore campaigns,
     ScopeFinder scopes,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     CaseClock clock
 )
 {
@@ -37,7 +37,7 @@ public sealed class ScopeProposals(
             );
         }
         foreach (var founded in await FoundedAsync(campaign, today, cancel))
-            rows.Add(Row(founded, "add", "founded", registers.Current.Directory.Get(founded).Founded));
+            rows.Add(Row(founded, "add", "founded", referenceData.Current.Directory.Get(founded).Founded));
         return rows.Count == 0 ? null : JsonSerializer.SerializeToElement(rows.Take(Most));
     }
 
@@ -48,12 +48,12 @@ public sealed class ScopeProposals(
         CancellationToken cancel
     )
     {
-        var (register, founded) = (registers.Current, new List<OrganisationId>());
+        var (current, founded) = (referenceData.Current, new List<OrganisationId>());
         if (
-            register.Definitions.Find(campaign.Version)?.Nodes.GetValueOrDefault(campaign.Step)?.Campaign
+            current.Definitions.Find(campaign.Version)?.Nodes.GetValueOrDefault(campaign.Step)?.Campaign
                 is not { } drawn
             || !drawn.Opens.Any(opens => opens.For is OrganisationsIn)
-            || !register.Directory.All.Any(one => one.Founded > campaign.Launch.On && one.Founded <= today)
+            || !current.Directory.All.Any(one => one.Founded > campaign.Launch.On && one.Founded <= today)
         )
             return founded;
         var known = await subCases.RowsAsync(campaign, cancel);
@@ -68,13 +68,13 @@ public sealed class ScopeProposals(
                     On = today,
                 },
                 campaign.Organisation,
-                register,
+                current,
                 cancel
             )
         )
             if (
                 one.Excluded is null
-                && register.Directory.Get(one.Organisation).Founded > campaign.Launch.On
+                && current.Directory.Get(one.Organisation).Founded > campaign.Launch.On
                 && !known.Contains(one.Key.Row)
             )
                 founded.Add(one.Organisation);

@@ -12,7 +12,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>What stands beside a unit's own sub-cases: the register as it is today, and what their rows say of them; never a case's state.</summary>
-public sealed class UnitTableQueries(ScopeStore scopes, PersonStore persons, ReferenceDataCache registers)
+public sealed class UnitTableQueries(ScopeStore scopes, PersonStore persons, ReferenceDataCache referenceData)
 {
     /// <param name="path">of the unit: "/1/12/"</param>
     /// <returns>for each row the words of each column</returns>
@@ -26,20 +26,20 @@ public sealed class UnitTableQueries(ScopeStore scopes, PersonStore persons, Ref
     {
         if (drawn.Table is not { Columns: { IsEmpty: false } columns } || rows.Count == 0)
             return [.. rows.Select(_ => Array.Empty<string>())];
-        var register = registers.Current;
+        var current = referenceData.Current;
         var facts = columns.Any(column => column.IsOfRegister)
             ? await scopes.OrganisationsAsync(context.Today, cancel, path)
             : null;
-        var opened = drawn.Opens.Select(opens => register.Definitions.Latest(opens.Procedure)).ToArray();
+        var opened = drawn.Opens.Select(opens => current.Definitions.Latest(opens.Procedure)).ToArray();
         Value[][] values =
         [
             .. rows.Select(row =>
             {
                 var (shown, own) = (
                     row.Shown is { } json ? JsonElement.Parse(json) : CaseJson.Empty,
-                    facts is null || register.Directory.Find(row.Organisation) is not { } organisation
+                    facts is null || current.Directory.Find(row.Organisation) is not { } organisation
                         ? null
-                        : new OrganisationValues(organisation, facts, register, context.Today)
+                        : new OrganisationValues(organisation, facts, current, context.Today)
                 );
                 return columns
                     .Select(column =>

@@ -14,7 +14,7 @@ internal sealed class CaseList(
     CaseStore cases,
     CaseQueries queries,
     InboxStore inbox,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     Views views
 ) : ITakenList
 {
@@ -95,7 +95,7 @@ internal sealed class CaseList(
                 Narrowed =
                 [
                     .. query.Procedure is { } procedure
-                        ? [register.Current.Definitions.Latest(procedure)?.Name ?? new Text(procedure)]
+                        ? [referenceData.Current.Definitions.Latest(procedure)?.Name ?? new Text(procedure)]
                         : Array.Empty<Text>(),
                     .. CaseQueries.Status(query.State) is { } status
                         ? [context.Both(words => Words.State(status, words).ToLowerInvariant())]

@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Cases;
 
 /// <summary>Gathers what views are made with: the directory, calendar and rules in memory, the case clock, the sign-in names of those who are named.</summary>
 public sealed class Views(
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     AccountStore accounts,
     DefinitionStore definitions
@@ -36,12 +36,12 @@ public sealed class Views(
         );
     }
 
-    public Viewer ProvinceReader() => ReaderOf(register.Current.Directory.Root);
+    public Viewer ProvinceReader() => ReaderOf(referenceData.Current.Directory.Root);
 
     /// <summary>Somebody who sees a unit and all below it, and belongs to no circle.</summary>
     public Viewer ReaderOf(OrganisationId unit)
     {
-        var post = new ViewerPost("", unit, register.Current.Directory.ReachAt(unit, clock.Today));
+        var post = new ViewerPost("", unit, referenceData.Current.Directory.ReachAt(unit, clock.Today));
         return new("", default, "", "", [post], false, clock.Today) { Now = clock.Now };
     }
 
@@ -49,7 +49,7 @@ public sealed class Views(
 
     private ViewContext Context(Viewer viewer, Language language, IReadOnlyDictionary<PersonId, string> userNames)
     {
-        var current = register.Current;
+        var current = referenceData.Current;
         return new ViewContext(
             viewer,
             language,

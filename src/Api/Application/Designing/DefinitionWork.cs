@@ -24,7 +24,7 @@ public sealed record DefinitionResult(StoredDefinition? Stored, Refusal? Refusal
 /// </summary>
 public sealed class DefinitionWork(
     DefinitionVersionStore versions,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     Retiring retiring,
     VersionInForce inForce
 )
@@ -149,12 +149,12 @@ public sealed class DefinitionWork(
     }
 
     /// <summary>The errors that keep a drawing from being published.</summary>
-    public ImmutableArray<DefinitionProblem> Errors(string json) => Errors(json, register);
+    public ImmutableArray<DefinitionProblem> Errors(string json) => Errors(json, referenceData);
 
-    internal static ImmutableArray<DefinitionProblem> Errors(string json, ReferenceDataCache register) =>
+    internal static ImmutableArray<DefinitionProblem> Errors(string json, ReferenceDataCache referenceCache) =>
         [
             .. DefinitionChecks
-                .Run(WorkflowDocument.Parse(json), register.CheckFacts())
+                .Run(WorkflowDocument.Parse(json), referenceCache.CheckFacts())
                 .Where(problem => problem.Severity == Severity.Error),
         ];
 
@@ -228,7 +228,7 @@ public sealed class DefinitionWork(
     /// drawn again without its secrets and without a second person.
     /// </summary>
     private bool KeepsSecrets(string versionId) =>
-        register.Current.Definitions.Find(versionId) is { } published
+        referenceData.Current.Definitions.Find(versionId) is { } published
         && (published.Class.IsNeedToKnow() || !published.SecretSteps().IsEmpty);
 
     /// <summary>An id for a new procedure: its name without marks. A drawing that was created a moment ago and comes again is the same procedure.</summary>

@@ -61,7 +61,7 @@ public sealed class PublishingWork(
     DefinitionWork work,
     DefinitionVersionStore versions,
     PublicationStore publications,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     Connections connections,
     CaseRunner runner,
     CaseDryRun looks,
@@ -97,7 +97,7 @@ public sealed class PublishingWork(
         CancellationToken cancel
     )
     {
-        var current = await register.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         var latest = await work.FindAsync(procedure, VersionOptions.Latest, cancel);
         if ((drawing ?? latest?.Json) is not { } json)
             return (null, DefinitionRefusals.NoSuchDefinition);
@@ -134,7 +134,7 @@ public sealed class PublishingWork(
         var before = published is null ? null : await versions.JsonAsync(published.VersionId, cancel);
         var problems = DefinitionChecks.Run(
             document,
-            register.CheckFacts(clock.Today) with
+            referenceData.CheckFacts(clock.Today) with
             {
                 Connections = connections.Ids,
             }
@@ -216,7 +216,7 @@ public sealed class PublishingWork(
             var (total, vanished) = await LookAheadAsync(procedure, move, mapping, document.ToDefinition(), viewer);
             if (vanished is not null)
                 return (null, vanished);
-            var previous = register.Current.Definitions.LatestDrawn(procedure)?.VersionId;
+            var previous = referenceData.Current.Definitions.LatestDrawn(procedure)?.VersionId;
             var publication = new Publication(
                 latest.Version.Id,
                 procedure,
@@ -250,11 +250,11 @@ public sealed class PublishingWork(
             return null;
         var canUndo =
             found is { UndoneAt: null, Previous: not null }
-            && register.Current.Definitions.LatestDrawn(procedure)?.VersionId == found.VersionId
+            && referenceData.Current.Definitions.LatestDrawn(procedure)?.VersionId == found.VersionId
             && (await ActedAsync(found.VersionId)).Count == 0;
         return new PublicationView(
             found.VersionId,
-            register.Current.Definitions.Find(found.VersionId)?.Version ?? 0,
+            referenceData.Current.Definitions.Find(found.VersionId)?.Version ?? 0,
             found.Previous,
             found.Asked.Total,
             found.Moved,
@@ -273,7 +273,7 @@ public sealed class PublishingWork(
     {
         if (
             await publications.LatestAsync(procedure) is not { UndoneAt: null, Previous: { } previous } found
-            || register.Current.Definitions.LatestDrawn(procedure)?.VersionId != found.VersionId
+            || referenceData.Current.Definitions.LatestDrawn(procedure)?.VersionId != found.VersionId
         )
             return (null, NothingToUndo);
         if (await ActedAsync(found.VersionId) is { Count: > 0 and var acted })
@@ -311,7 +311,7 @@ public sealed class PublishingWork(
         {
             if (
                 !stayed.Contains(state.Number)
-                && register.Current.Definitions.Find(state.DefinitionVersion) is { } from
+                && referenceData.Current.Definitions.Find(state.DefinitionVersion) is { } from
                 && publication.Asked.Move.Contains(GroupOf(state, from))
             )
                 block.Add(state);
@@ -326,7 +326,7 @@ public sealed class PublishingWork(
             var (moved, more) = await EachAsync(
                 block,
                 state => new MigrateCase(
-                    register.Current.Definitions.Find(state.DefinitionVersion)!,
+                    referenceData.Current.Definitions.Find(state.DefinitionVersion)!,
                     publication.VersionId,
                     publication.Asked.Mapping,
                     publication.Asked.Reason
@@ -395,7 +395,7 @@ public sealed class PublishingWork(
             await foreach (var (state, shown) in OpenStatesAsync(procedure, null, viewer, default))
             {
                 if (
-                    register.Current.Definitions.Find(state.DefinitionVersion) is not { } from
+                    referenceData.Current.Definitions.Find(state.DefinitionVersion) is not { } from
                     || !move.Contains(GroupOf(state, from))
                 )
                     continue;

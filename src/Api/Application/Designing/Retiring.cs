@@ -13,7 +13,7 @@ public sealed class Retiring(
     IDatabase database,
     DefinitionVersionStore versions,
     PublicationStore publications,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock
 )
 {
@@ -67,7 +67,7 @@ public sealed class Retiring(
             || await versions.JsonAsync(last.Id) is not { } json
         )
             return NeverUsed;
-        if (DefinitionWork.Errors(json, register) is { IsEmpty: false } errors)
+        if (DefinitionWork.Errors(json, referenceData) is { IsEmpty: false } errors)
             return DefinitionRefusals.Of(errors);
         await MoveAsync(last, true, by, "procedure-used-again", reason);
         return null;
@@ -106,7 +106,7 @@ public sealed class Retiring(
             },
             alone: true
         );
-        await register.RefreshAsync();
+        await referenceData.RefreshAsync();
         return moved;
     }
 }

@@ -9,7 +9,11 @@ namespace Procedures.Api.Application.Designing;
 public sealed record ChangeView(string? Node, TextView Text);
 
 /// <summary>Says in sentences how two drawings of a procedure differ.</summary>
-public sealed class VersionComparison(DefinitionVersionStore versions, ReferenceDataCache register, CaseClock clock)
+public sealed class VersionComparison(
+    DefinitionVersionStore versions,
+    ReferenceDataCache referenceData,
+    CaseClock clock
+)
 {
     /// <returns>null when one of the two is no version of this procedure</returns>
     public async Task<ChangeView[]?> BetweenAsync(string procedure, string from, string to, CancellationToken cancel)
@@ -27,7 +31,7 @@ public sealed class VersionComparison(DefinitionVersionStore versions, Reference
 
     public ChangeView[] Between(WorkflowDocument before, WorkflowDocument after)
     {
-        var current = register.Current;
+        var current = referenceData.Current;
         var changes = DefinitionChanges.Between(
             before,
             after,

@@ -18,7 +18,7 @@ namespace Procedures.Api.Application.Designing;
 public sealed class VersionInForce(
     DefinitionVersionStore versions,
     TwoPersonRule rule,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock
 )
 {
@@ -65,7 +65,7 @@ public sealed class VersionInForce(
         {
             if (await versions.JsonAsync(previous) is not { } json)
                 return DefinitionRefusals.NoSuchDefinition;
-            var undone = register.Current.Definitions.Find(publication.VersionId)!;
+            var undone = referenceData.Current.Definitions.Find(publication.VersionId)!;
             var title = new Text(
                 $"Thu hồi công bố quy trình {undone.Name.Vi}",
                 $"Undo the publication of {undone.Name.En}"
@@ -108,7 +108,7 @@ public sealed class VersionInForce(
     /// <summary>Null when the new drawing widens nothing.</summary>
     private async Task<AccessChange?> ChangeAsync(Text title, string procedure, string json, IEnumerable<Text> details)
     {
-        var current = register.Current;
+        var current = referenceData.Current;
         var published = current.Definitions.AllOf(procedure);
         var inForce = current.Definitions.LatestDrawn(procedure) ?? published.MaxBy(version => version.Version);
         var before =

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Exports;
 public sealed record TakenInADay(PersonId Person, string Name, DateOnly Day, int People, int Lists);
 
 /// <summary>Sums up how many people the lists name that somebody takes in a day: administrators are told of more than <see cref="Many"/>.</summary>
-public sealed class TakenPeople(ExportLogStore exports, ReferenceDataCache register)
+public sealed class TakenPeople(ExportLogStore exports, ReferenceDataCache referenceData)
 {
     public const int Many = 20_000;
 
@@ -35,5 +35,5 @@ public sealed class TakenPeople(ExportLogStore exports, ReferenceDataCache regis
 
     /// <summary>The working day before: who works today has not seen yet what came after it.</summary>
     public DateOnly LastWorkingDay(DateOnly today) =>
-        register.Current.Calendars.Province.LastWorkingDayOnOrBefore(today.AddDays(-1));
+        referenceData.Current.Calendars.Province.LastWorkingDayOnOrBefore(today.AddDays(-1));
 }

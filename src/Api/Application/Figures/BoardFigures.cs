@@ -44,7 +44,7 @@ public sealed class BoardFigures(
     FigureCaseStore cases,
     FigureEntries entries,
     FigureLockStore locks,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     ProvinceSums sums
 )
@@ -103,7 +103,7 @@ public sealed class BoardFigures(
     /// <summary>The register in memory with what cells have said of themselves.</summary>
     public async Task<RegisterFigures> RegisterAsync(FigurePeriod period, CancellationToken cancel)
     {
-        var (current, on) = (register.Current, period.Until(clock.Today).Last);
+        var (current, on) = (referenceData.Current, period.Until(clock.Today).Last);
         return await SaidAsync(
             new(
                 await members.CurrentAsync(cancel),
@@ -134,7 +134,7 @@ public sealed class BoardFigures(
         CancellationToken cancel
     )
     {
-        var (tree, days) = (register.Current.Directory, period.Until(clock.Today));
+        var (tree, days) = (referenceData.Current.Directory, period.Until(clock.Today));
         if (tree.Find(unit) is null)
             return FrozenDictionary<string, FigureNumber>.Empty;
         var found = book.Of(unit, days, counts ?? book.CountsOf(unit, days));

@@ -17,7 +17,7 @@ namespace Procedures.Api.Application.Figures;
 public sealed class FigureEntries(
     FigureEntryStore stored,
     IDatabase database,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock
 )
 {
@@ -43,8 +43,8 @@ public sealed class FigureEntries(
 
     /// <summary>Whether somebody keeps the figures of an organisation.</summary>
     public bool May(Viewer viewer, OrganisationId organisation) =>
-        register.Current.Directory.Find(organisation) is not null
-        && ReportingUnits.MayKeep(organisation, viewer.Person, register.Current.Directory, clock.Today);
+        referenceData.Current.Directory.Find(organisation) is not null
+        && ReportingUnits.MayKeep(organisation, viewer.Person, referenceData.Current.Directory, clock.Today);
 
     /// <param name="number">null: what stands there is taken back</param>
     /// <param name="source">where it comes from</param>
@@ -67,7 +67,7 @@ public sealed class FigureEntries(
         CancellationToken cancel = default
     )
     {
-        var tree = register.Current.Directory;
+        var tree = referenceData.Current.Directory;
         if (tree.Find(organisation) is not { } found || !by.Sees(tree.PathAt(organisation, clock.Today)))
             return Refusals.NotFound;
         if (!May(by, organisation))

@@ -27,7 +27,7 @@ public sealed class ImportCommands(
     ImportReader reader,
     ImportService service,
     FileStore files,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     PersonNumbers numbers,
     UnitPathStore paths,
     Rerouting rerouting,
@@ -63,7 +63,7 @@ public sealed class ImportCommands(
     );
 
     public bool May(Viewer viewer, ListKind kind) =>
-        ImportRights.ReachOf(viewer, kind, registers.Current.Directory) is not null;
+        ImportRights.ReachOf(viewer, kind, referenceData.Current.Directory) is not null;
 
     /// <summary>Takes a file and begins to read it.</summary>
     public async Task<(int Number, Refusal? Refusal)> UploadAsync(
@@ -74,7 +74,7 @@ public sealed class ImportCommands(
         CancellationToken cancel = default
     )
     {
-        if (ImportRights.ReachOf(viewer, kind, registers.Current.Directory) is not { } reach)
+        if (ImportRights.ReachOf(viewer, kind, referenceData.Current.Directory) is not { } reach)
             return (0, Refusal.NotAllowed);
         switch (await files.SaveAsync(content, name, viewer.Person, ListFiles.MaxBytes, anyType: true, cancel))
         {
@@ -97,7 +97,7 @@ public sealed class ImportCommands(
     /// <summary>An import that the viewer may see; null for all others.</summary>
     public async Task<Import?> FindAsync(Viewer viewer, int number, CancellationToken cancel = default) =>
         await imports.FindAsync(number, cancel) is { } found
-        && ImportRights.Covers(viewer, found, registers.Current.Directory)
+        && ImportRights.Covers(viewer, found, referenceData.Current.Directory)
             ? found
             : null;
 
@@ -321,7 +321,7 @@ public sealed class ImportCommands(
             ReferenceDataCache.ReadingVersion(read => version = read),
             ImportStore.Reading(number, found => import = found)
         );
-        return (act, import!, (await registers.AtAsync(version, session.ReadAsync)).Directory);
+        return (act, import!, (await referenceData.AtAsync(version, session.ReadAsync)).Directory);
     }
 
     private Call Entry(Viewer viewer, int act, string name, Import import, Text detail) =>
@@ -349,7 +349,7 @@ public sealed class ImportCommands(
         await database.MeasureAsync(default);
         if (!routes)
             return;
-        await registers.RefreshAsync();
+        await referenceData.RefreshAsync();
         if (import.Kind == ListKind.Organisations)
             await paths.RewriteAsync(clock.Today);
         await rerouting.SoonAsync();
@@ -359,7 +359,7 @@ public sealed class ImportCommands(
     private async Task ChooseAsync(Import import, KeyValuePair<string, string>[] given)
     {
         await numbers.LoadAsync();
-        var rows = new MemberRows(registers.Current, numbers, import.Reach, import.AsOf, clock.Today);
+        var rows = new MemberRows(referenceData.Current, numbers, import.Reach, import.AsOf, clock.Today);
         var calls = new List<Call>();
         foreach (var (place, chosen) in given.Where(one => one.Key.Contains('!', StringComparison.Ordinal)))
             if (

@@ -17,7 +17,7 @@ public sealed class ImportReader(
     IDatabase database,
     ImportStore imports,
     FileStore files,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     DefinitionStore definitions,
     PersonNumbers numbers,
     OrganisationPreview organisations,
@@ -74,7 +74,7 @@ public sealed class ImportReader(
                     import.FileName,
                     import.Kind,
                     new ReadContext(
-                        (await registers.RefreshAsync(cancel)).Directory,
+                        (await referenceData.RefreshAsync(cancel)).Directory,
                         clock.Today,
                         import.Reach,
                         import.Answers,
@@ -115,7 +115,7 @@ public sealed class ImportReader(
 
     private async Task PreviewAsync(Import import, IListFile file, CancellationToken cancel)
     {
-        var (register, today) = (registers.Current, clock.Today);
+        var (current, today) = (referenceData.Current, clock.Today);
         if (file.Head.Refusal is not null)
         {
             await RefuseAsync(import, ImportHeads.Of(file.Head), cancel);
@@ -125,7 +125,7 @@ public sealed class ImportReader(
         var scope = file.Head.Scope ?? import.Reach;
         if (import.Kind == ListKind.Organisations)
         {
-            var (counts, head) = await organisations.PreviewAsync(import, file, register, asOf, cancel);
+            var (counts, head) = await organisations.PreviewAsync(import, file, current, asOf, cancel);
             await imports.FinishAsync(import, ImportStates.Read, scope, asOf, counts, head, 0, cancel);
             return;
         }
@@ -133,7 +133,7 @@ public sealed class ImportReader(
             database,
             People(),
             numbers,
-            new MemberRows(register, numbers, import.Reach, asOf, today),
+            new MemberRows(current, numbers, import.Reach, asOf, today),
             import
         );
         if (

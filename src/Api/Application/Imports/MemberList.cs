@@ -18,7 +18,7 @@ namespace Procedures.Api.Application.Imports;
 /// secretary that of his cell.
 /// </summary>
 public sealed class MemberList(
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     MemberStore members,
     ListedMemberStore listed,
     CaseClock clock
@@ -43,7 +43,11 @@ public sealed class MemberList(
         CancellationToken cancel
     )
     {
-        var (state, asked, directory) = (filter["state"], filter.Number("organisation"), register.Current.Directory);
+        var (state, asked, directory) = (
+            filter["state"],
+            filter.Number("organisation"),
+            referenceData.Current.Directory
+        );
         if (!May(viewer, state))
             return new((TakenList?)null);
         var scope = viewer.ForReads() with { UnitPaths = [.. PostsOf(viewer).Select(post => post.Path).Distinct()] };
@@ -96,7 +100,7 @@ public sealed class MemberList(
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        var (directory, today) = (register.Current.Directory, clock.Today);
+        var (directory, today) = (referenceData.Current.Directory, clock.Today);
         var people = await members.AllAsync(scope, filter, cancel);
         var cells = new Dictionary<OrganisationId, ListedCell>();
         var row = new SheetValue[SampleFiles.Members.Count - (cards ? 1 : 2)];
@@ -198,7 +202,12 @@ public sealed class MemberList(
 
     /// <summary>Whether it is he who keeps the members' records there.</summary>
     private bool Keeps(Viewer viewer, ViewerPost post) =>
-        RegisterRights.MayEditMembersOf(post.Organisation, viewer.Person, register.Current.Directory, viewer.Today);
+        RegisterRights.MayEditMembersOf(
+            post.Organisation,
+            viewer.Person,
+            referenceData.Current.Directory,
+            viewer.Today
+        );
 
     private sealed record ListedCell(string? Code, string? Name, OrganisationId? Above)
     {

@@ -41,7 +41,7 @@ internal sealed record TakenLine(
 /// <param name="reach">whose people may be changed</param>
 /// <param name="asOf">the day of the list</param>
 internal sealed class MemberRows(
-    ReferenceData register,
+    ReferenceData referenceData,
     PersonNumbers numbers,
     OrganisationId reach,
     DateOnly asOf,
@@ -62,9 +62,9 @@ internal sealed class MemberRows(
         new(RowChoice.Keep, new("Bỏ dòng này", "Leave this line out")),
     ];
 
-    private readonly OrganisationDirectory directory = register.Directory;
+    private readonly OrganisationDirectory directory = referenceData.Directory;
     private readonly Dictionary<OrganisationId, string> paths = [];
-    private readonly int probation = register.Rules.At("probation", today, register.Province).Content
+    private readonly int probation = referenceData.Rules.At("probation", today, referenceData.Province).Content
         is DurationRule { Duration: { Unit: DeadlineUnit.Months, Amount: var months } }
         ? months
         : throw new InvalidOperationException("The rule value “probation” is not counted in months.");

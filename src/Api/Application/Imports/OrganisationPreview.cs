@@ -17,12 +17,12 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
     public async Task<(ImportCounts Counts, ImportHead Head)> PreviewAsync(
         Import import,
         IListFile file,
-        ReferenceData register,
+        ReferenceData referenceData,
         DateOnly asOf,
         CancellationToken cancel
     )
     {
-        var directory = register.Directory;
+        var directory = referenceData.Directory;
         OrganisationLine[] lines = [.. file.Organisations()];
         OrganisationLine[] used = [.. lines.Where(line => line.Skipped is null && line.Faults.IsEmpty)];
         var matched = new OrganisationMatching([.. used.Select(Of)], directory, asOf, clock.Now)

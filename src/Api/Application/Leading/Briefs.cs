@@ -18,7 +18,7 @@ public sealed class Briefs(
     WeekFigureStore weeks,
     MorningStore mornings,
     DigestStore cases,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     Views views
 )
 {
@@ -41,7 +41,7 @@ public sealed class Briefs(
         var writers = new Dictionary<OrganisationId, BriefWriter>();
         if (committees.Count == 0)
             return writers;
-        var book = await books.ReadAsync(register.Current.Directory.Root);
+        var book = await books.ReadAsync(referenceData.Current.Directory.Root);
         foreach (var unit in committees)
         {
             var context = views.Context(views.ReaderOf(unit), Language.Vietnamese);
@@ -59,7 +59,7 @@ public sealed class Briefs(
         Language language
     )
     {
-        var current = register.Current;
+        var current = referenceData.Current;
         var context = views.Context(views.ProvinceReader(), language);
         OwnWork[] ordinary = [.. own.Where(work => !work.Restricted)];
         OwnWork[] urgent = [.. ordinary.Take(BriefWriter.MostNeeds)];

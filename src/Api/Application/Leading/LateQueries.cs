@@ -14,7 +14,7 @@ public sealed class LateQueries(
     LateWorkStore store,
     UrgingStore urgings,
     ProvinceSums sums,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     Views views
 )
@@ -71,18 +71,18 @@ public sealed class LateQueries(
 
     /// <summary>For pages. That of a large province is kept for a minute, or until some of it ends.</summary>
     internal async Task<LateWork> ShownAsync(OrganisationId unit) =>
-        unit == register.Current.Directory.Root
+        unit == referenceData.Current.Directory.Root
             ? await sums.GetAsync(unit, () => ReadAsync(unit, clock.Today), await store.VersionAsync(clock.Today))
             : await ReadAsync(unit, clock.Today);
 
     /// <summary>For acts and mails, which never rely on what was kept.</summary>
     internal async Task<LateWork> ReadAsync(OrganisationId unit, DateOnly today)
     {
-        var current = register.Current;
+        var current = referenceData.Current;
         return new(await store.WithinAsync(current.Directory.ReachAt(unit, today), today), current, today);
     }
 
-    internal void Forget() => sums.Forget<LateWork>(register.Current.Directory.Root);
+    internal void Forget() => sums.Forget<LateWork>(referenceData.Current.Directory.Root);
 
     internal async Task<LateHolderView[]> HoldersAsync(
         IReadOnlyList<HeldWork> holders,

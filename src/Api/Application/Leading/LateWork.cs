@@ -29,7 +29,7 @@ internal sealed record LateGroup(LateFilter Filter, IReadOnlyList<LateItem> Item
 }
 
 /// <summary>The late work of a unit and of every unit below it, at one moment.</summary>
-internal sealed class LateWork(IEnumerable<LateItem> items, ReferenceData register, DateOnly today)
+internal sealed class LateWork(IEnumerable<LateItem> items, ReferenceData referenceData, DateOnly today)
 {
     private readonly ILookup<string, LateItem> byPath = UnitPaths.RollUp(items, item => item.UnitPath);
 
@@ -41,7 +41,7 @@ internal sealed class LateWork(IEnumerable<LateItem> items, ReferenceData regist
     /// <summary>A group for each unit directly below, and one for the unit's own cases. The largest comes first.</summary>
     public LateGroup[] Below(OrganisationId unit)
     {
-        var top = register.Directory.PathAt(unit, today);
+        var top = referenceData.Directory.PathAt(unit, today);
         var groups =
             from item in Within(unit)
             group item by UnitPaths.StepBelow(top, item.UnitPath) into below
@@ -52,11 +52,11 @@ internal sealed class LateWork(IEnumerable<LateItem> items, ReferenceData regist
 
     /// <summary>In working days. Work that is late over days off alone is one day late.</summary>
     public int DaysLate(LateItem item) =>
-        Math.Max(1, register.CalendarOf(item.Case.Organisation, today).WorkingDaysBetween(item.Due, today));
+        Math.Max(1, referenceData.CalendarOf(item.Case.Organisation, today).WorkingDaysBetween(item.Due, today));
 
     public Text StepName(LateItem item)
     {
-        var drawing = register.Definitions.Find(item.Case.DefinitionVersion)!;
+        var drawing = referenceData.Definitions.Find(item.Case.DefinitionVersion)!;
         return drawing.Nodes.GetValueOrDefault(item.Of)?.Label
             ?? drawing.Spans.FirstOrDefault(span => span.Id == item.Of)?.Name
             ?? drawing.Name;
@@ -66,5 +66,5 @@ internal sealed class LateWork(IEnumerable<LateItem> items, ReferenceData regist
     public static (int Day, string Number, int Deadline) PlaceOf(LateItem item) =>
         (item.Due.DayNumber, item.Case.Number, item.Deadline);
 
-    private IEnumerable<LateItem> Within(OrganisationId unit) => byPath[register.Directory.PathAt(unit, today)];
+    private IEnumerable<LateItem> Within(OrganisationId unit) => byPath[referenceData.Directory.PathAt(unit, today)];
 }

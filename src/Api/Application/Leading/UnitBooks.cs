@@ -19,20 +19,20 @@ public sealed class UnitBooks(
     FigureLockStore locks,
     RatingStore ratings,
     ProvinceSums sums,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock
 )
 {
     /// <summary>For pages. That of a large province is kept for a minute, or until somebody enters a target.</summary>
     /// <param name="allMonths">false: only the meetings of recent months are read</param>
     internal async Task<UnitBook> ShownAsync(OrganisationId top, bool allMonths = true) =>
-        top == register.Current.Directory.Root
+        top == referenceData.Current.Directory.Root
             ? await sums.GetAsync((top, allMonths), () => ReadAsync(top, allMonths), await entries.VersionAsync())
             : await ReadAsync(top, allMonths);
 
     internal async Task<UnitBook> ReadAsync(OrganisationId top, bool allMonths = true)
     {
-        var current = register.Current;
+        var current = referenceData.Current;
         var tree = current.Directory;
         var today = clock.Today;
         var path = tree.ReachAt(top, today);

@@ -13,12 +13,12 @@ namespace Procedures.Api.Application.Leading;
 internal sealed class UnitMeetingBook(
     IReadOnlyCollection<OwedMeeting> owed,
     IReadOnlyList<Period> months,
-    ReferenceData register,
+    ReferenceData referenceData,
     DateOnly today
 )
 {
     private readonly ILookup<string, OwedMeeting> byMonth = owed.ToLookup(meeting => meeting.Month.Id);
-    private readonly Period[] over = [.. months.Where(month => MeetingPeriods.IsOver(month, register, today))];
+    private readonly Period[] over = [.. months.Where(month => MeetingPeriods.IsOver(month, referenceData, today))];
     private readonly ConcurrentDictionary<string, ILookup<string, OwedMeeting>> byMonthAndPath = [];
 
     /// <summary>The running month is the last.</summary>
@@ -35,15 +35,15 @@ internal sealed class UnitMeetingBook(
         ];
 
     /// <summary>The months that a unit's figures need: the two latest that are over, and those after them.</summary>
-    public static IEnumerable<Period> RecentOf(Period[] months, ReferenceData register, DateOnly today) =>
-        months.Skip(months.Count(month => MeetingPeriods.IsOver(month, register, today)) - 2);
+    public static IEnumerable<Period> RecentOf(Period[] months, ReferenceData current, DateOnly today) =>
+        months.Skip(months.Count(month => MeetingPeriods.IsOver(month, current, today)) - 2);
 
     public IEnumerable<OwedMeeting> Owed(OrganisationId unit, Period month)
     {
         var byPath = byMonthAndPath.GetOrAdd(month.Id, id =>
             UnitPaths.RollUp(byMonth[id], meeting => meeting.CellPath)
         );
-        return byPath[register.Directory.PathAt(unit, today)];
+        return byPath[referenceData.Directory.PathAt(unit, today)];
     }
 
     /// <summary>The cells that met, of those that owed it. It is unknown for a month without cases.</summary>

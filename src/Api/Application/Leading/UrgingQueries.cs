@@ -19,7 +19,7 @@ public sealed class UrgingQueries(
     LateQueries late,
     LateWorkStore lateItems,
     UrgingStore urgings,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     Views views
 )
 {
@@ -56,7 +56,7 @@ public sealed class UrgingQueries(
             [
                 .. urged.Where(item => item.IsHeldBy(viewer.Person) && seen.Add((item.Case.Id, item.Deadline))),
             ];
-            var work = new LateWork(items, register.Current, context.Today);
+            var work = new LateWork(items, referenceData.Current, context.Today);
             if (items.Length > 0)
                 own.Add(new(urging, [.. items.Select(item => LateQueries.Row(item, work, context))]));
         }

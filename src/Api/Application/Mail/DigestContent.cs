@@ -13,13 +13,13 @@ internal static class DigestContent
         DigestMail mail,
         string name,
         IReadOnlyDictionary<CaseId, CaseSummary> cases,
-        ReferenceData register,
+        ReferenceData referenceData,
         MailAddresses addresses,
         Language language
     )
     {
-        var words = new DigestWords(register, mail.Day, language);
-        var texts = register.Words(MailKinds.Digest, mail.Day, language);
+        var words = new DigestWords(referenceData, mail.Day, language);
+        var texts = referenceData.Words(MailKinds.Digest, mail.Day, language);
         var groups = mail.Lines.Where(line => cases.ContainsKey(line.Case)).GroupBy(line => line.Consequence).ToArray();
         return new MailContent
         {
@@ -61,7 +61,7 @@ internal static class DigestContent
 }
 
 /// <summary>The words of a digest's lines, for the mail and for the page that shows it.</summary>
-internal sealed class DigestWords(ReferenceData register, DateOnly today, Language language)
+internal sealed class DigestWords(ReferenceData referenceData, DateOnly today, Language language)
 {
     public string Say(string vi, string en) => language == Language.English ? en : vi;
 
@@ -114,15 +114,15 @@ internal sealed class DigestWords(ReferenceData register, DateOnly today, Langua
                 new[]
                 {
                     NameOf(line.Of, @case),
-                    CaseNames.In(language, @case.SubjectName, @case.Organisation, register.Directory),
+                    CaseNames.In(language, @case.SubjectName, @case.Organisation, referenceData.Directory),
                     @case.Number,
-                    register.Directory.NameOf(@case.Organisation, language == Language.English),
+                    referenceData.Directory.NameOf(@case.Organisation, language == Language.English),
                 }.Where(word => word.Length > 0)
             );
 
     private string NameOf(string of, CaseSummary @case)
     {
-        var definition = register.Definitions.Find(@case.DefinitionVersion);
+        var definition = referenceData.Definitions.Find(@case.DefinitionVersion);
         return definition is null ? ""
             : definition.Nodes.TryGetValue(of, out var node) ? node.Label.In(language)
             : definition.Spans.FirstOrDefault(span => span.Id == of)?.Name.In(language) ?? definition.Name.In(language);

@@ -36,7 +36,7 @@ public sealed record DigestLineView(
 );
 
 /// <summary>Shows a leader his own digest, and switches it.</summary>
-public sealed class DigestQueries(DigestStore store, ReferenceDataCache registers, CaseClock clock)
+public sealed class DigestQueries(DigestStore store, ReferenceDataCache referenceData, CaseClock clock)
 {
     private static readonly DirectoryCache<OrganisationId, Dictionary<PersonId, Leader>> Leaders = new(
         (directory, day, _) => Leader.Of(directory, day).ToDictionary(leader => leader.Person)
@@ -44,36 +44,36 @@ public sealed class DigestQueries(DigestStore store, ReferenceDataCache register
 
     public async Task<DigestView> ViewAsync(Viewer viewer, Language language, CancellationToken cancel = default)
     {
-        var (register, today) = (registers.Current, clock.Today);
+        var (current, today) = (referenceData.Current, clock.Today);
         var (told, off, queued) = await store.ToldAsync(
             viewer.Person,
             MorningMails.KeyOf(viewer.Person, today),
             cancel
         );
         if (LeaderOf(viewer) is not { } leader)
-            return new(false, !off, today, register.Calendars.Province.IsWorkingDay(today), queued?.InVietnam, []);
-        var soon = MorningMails.Soon(register, today);
-        var until = MorningMails.Until(register, today, soon);
-        var items = await store.OwnItemsAsync(leader.Person, until, register, today, cancel);
+            return new(false, !off, today, current.Calendars.Province.IsWorkingDay(today), queued?.InVietnam, []);
+        var soon = MorningMails.Soon(current, today);
+        var until = MorningMails.Until(current, today, soon);
+        var items = await store.OwnItemsAsync(leader.Person, until, current, today, cancel);
         foreach (var unit in leader.Leads)
-            items.AddRange(await store.ItemsOfLeaderAsync(unit, until, register, today, cancel));
+            items.AddRange(await store.ItemsOfLeaderAsync(unit, until, current, today, cancel));
         if (leader.Administrator)
-            items.AddRange(await store.ParkedAsync(register, today, cancel));
+            items.AddRange(await store.ParkedAsync(current, today, cancel));
         var found = items
             .DistinctBy(one => (one.Item.Case, one.Item.Deadline))
             .ToDictionary(one => (one.Item.Case, one.Item.Deadline));
         var lines = Digest.Lines(
-            new DigestBoard(found.Values.Select(one => one.Item), register.Directory, today).For(leader),
+            new DigestBoard(found.Values.Select(one => one.Item), current.Directory, today).For(leader),
             told,
             today,
             soon
         );
-        var words = new DigestWords(register, today, language);
+        var words = new DigestWords(current, today, language);
         return new(
             true,
             !off,
             today,
-            MorningMails.IsWorkingDayOf(leader, [], register, today),
+            MorningMails.IsWorkingDayOf(leader, [], current, today),
             queued?.InVietnam,
             [
                 .. lines
@@ -118,6 +118,6 @@ public sealed class DigestQueries(DigestStore store, ReferenceDataCache register
 
     private Leader? LeaderOf(Viewer viewer) =>
         Leaders
-            .Get(registers.Current.Directory, clock.Today, registers.Current.Directory.Root)
+            .Get(referenceData.Current.Directory, clock.Today, referenceData.Current.Directory.Root)
             .GetValueOrDefault(viewer.Person);
 }

@@ -24,7 +24,7 @@ public sealed record MailChoiceView(
 public sealed partial class MailChoices(
     MailChoiceStore store,
     DigestStore digests,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     IOptions<GatewayOptions> gateway
 )
 {
@@ -39,7 +39,7 @@ public sealed partial class MailChoices(
         var choice = await store.OfAsync(viewer.Person);
         bool? tellsBelow =
             viewer.May(PostRight.Lead) || viewer.Administrator ? !await digests.IsOffAsync(viewer.Person) : null;
-        var current = register.Current;
+        var current = referenceData.Current;
         return new(
             choice with
             {
@@ -53,7 +53,7 @@ public sealed partial class MailChoices(
 
     public async Task<Refusal?> SetAsync(Viewer viewer, string? rhythm, string? typedPhone)
     {
-        if (rhythm is null || !Allowed(register.Current, viewer.Today).Contains(rhythm))
+        if (rhythm is null || !Allowed(referenceData.Current, viewer.Today).Contains(rhythm))
             return Refusal.At("rhythm", "invalid", new("Đề nghị chọn một cách nhận thư.", "Choose one of these."));
         var phone = ReadPhone(typedPhone ?? "");
         if (phone is null && !string.IsNullOrWhiteSpace(typedPhone))
@@ -70,8 +70,8 @@ public sealed partial class MailChoices(
     }
 
     /// <summary>A choice that the office no longer allows counts as daily.</summary>
-    internal static string RhythmOf(MailChoice? choice, ReferenceData register, DateOnly today) =>
-        choice is not null && Allowed(register, today).Contains(choice.Rhythm) ? choice.Rhythm : MailChoice.Daily;
+    internal static string RhythmOf(MailChoice? choice, ReferenceData current, DateOnly today) =>
+        choice is not null && Allowed(current, today).Contains(choice.Rhythm) ? choice.Rhythm : MailChoice.Daily;
 
     /// <summary>A Vietnamese mobile number as "+84…". Null when it is none.</summary>
     internal static string? ReadPhone(string typed) =>
@@ -79,9 +79,9 @@ public sealed partial class MailChoices(
             ? $"+84{match.Groups[1].Value}"
             : null;
 
-    private static IEnumerable<string> Allowed(ReferenceData register, DateOnly today) =>
+    private static IEnumerable<string> Allowed(ReferenceData current, DateOnly today) =>
         Optional
-            .Where(option => register.Rules.At(option.Rule, today, register.Province).Content is FlagRule { On: true })
+            .Where(option => current.Rules.At(option.Rule, today, current.Province).Content is FlagRule { On: true })
             .Select(option => option.Rhythm)
             .Prepend(MailChoice.Daily);
 

@@ -9,7 +9,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Mail;
 
 /// <summary>Writes the mail of an outbox row from the entry that called for it and the case as it stands now.</summary>
-public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache register)
+public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache referenceData)
 {
     /// <summary>The cases that mails about several speak of.</summary>
     public static IEnumerable<CaseId> CasesOf(IEnumerable<OutboxMail> mails) =>
@@ -70,7 +70,7 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache regis
                     morning,
                     heads,
                     task => stillOpen?.Contains((mail.Person, task.Case, task.Item)) != false,
-                    register.Current,
+                    referenceData.Current,
                     addresses,
                     language
                 );
@@ -84,7 +84,7 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache regis
                 return CampaignContent.Of(
                     campaign,
                     mail.Name,
-                    register.Current.Words(MailKinds.Campaign, mail.QueuedAt.Day, language),
+                    referenceData.Current.Words(MailKinds.Campaign, mail.QueuedAt.Day, language),
                     addresses,
                     language
                 );
@@ -92,16 +92,16 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache regis
                 return CampaignContent.Of(
                     week,
                     mail.Name,
-                    register.Current.Words(MailKinds.CampaignWeek, mail.QueuedAt.Day, language),
+                    referenceData.Current.Words(MailKinds.CampaignWeek, mail.QueuedAt.Day, language),
                     addresses,
                     language
                 );
             case DigestMail digest:
-                return DigestContent.Of(digest, mail.Name, heads, register.Current, addresses, language);
+                return DigestContent.Of(digest, mail.Name, heads, referenceData.Current, addresses, language);
         }
         if (source.Case is not { } @case)
             return null;
-        var current = register.Current;
+        var current = referenceData.Current;
         var definition = current.Definitions.Find(@case.DefinitionVersion);
         var says =
             mail.Model is { } json ? MailJson.Read(mail.Kind, json)

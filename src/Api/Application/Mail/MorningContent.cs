@@ -20,13 +20,13 @@ internal static class MorningContent
         MorningMail mail,
         IReadOnlyDictionary<CaseId, CaseSummary> cases,
         Func<MorningTask, bool> isOpen,
-        ReferenceData register,
+        ReferenceData referenceData,
         MailAddresses addresses,
         Language language
     )
     {
         string Say(string vi, string en) => language == Language.English ? en : vi;
-        var words = register.Words(MailKinds.Morning, mail.Day, language);
+        var words = referenceData.Words(MailKinds.Morning, mail.Day, language);
         var tasks = mail.Tasks.Where(task => cases.ContainsKey(task.Case) && isOpen(task)).ToArray();
         var late = mail.LateInAll ?? mail.Units.Sum(unit => unit.Late);
         var sections = ImmutableArray.CreateBuilder<MailSection>();
@@ -56,7 +56,7 @@ internal static class MorningContent
                     [
                         .. parked.Select(id => new MailItem(
                             cases[id].Number,
-                            register.Directory.NameOf(cases[id].Organisation, language == Language.English),
+                            referenceData.Directory.NameOf(cases[id].Organisation, language == Language.English),
                             new(Say("Mở hồ sơ", "Open the case"), addresses.OfCase(id))
                         )),
                     ]
@@ -94,7 +94,7 @@ internal static class MorningContent
         };
 
         string NameOf(CaseSummary head) =>
-            CaseNames.In(language, head.SubjectName, head.Organisation, register.Directory);
+            CaseNames.In(language, head.SubjectName, head.Organisation, referenceData.Directory);
 
         IEnumerable<MailItem> Notices() =>
             mail.Notices.Length <= FewNotices
@@ -134,8 +134,11 @@ internal static class MorningContent
 
         MailItem Task(MorningTask task)
         {
-            var (head, definition) = (cases[task.Case], register.Definitions.Find(cases[task.Case].DefinitionVersion));
-            var calendar = register.CalendarOf(head.Organisation, mail.Day);
+            var (head, definition) = (
+                cases[task.Case],
+                referenceData.Definitions.Find(cases[task.Case].DefinitionVersion)
+            );
+            var calendar = referenceData.CalendarOf(head.Organisation, mail.Day);
             var news = task.News switch
             {
                 WorkNews.New => Say("Mới", "New") + Came(task.Came),
@@ -156,7 +159,7 @@ internal static class MorningContent
                 );
             return new(
                 definition?.Nodes.GetValueOrDefault(task.Step)?.Label.In(language) ?? task.Step,
-                $"{NameOf(head)}, {register.Directory.NameOf(head.Organisation, language == Language.English)}",
+                $"{NameOf(head)}, {referenceData.Directory.NameOf(head.Organisation, language == Language.English)}",
                 new(Say("Mở việc", "Open"), addresses.OfWorkItem(task.Case, task.Item)),
                 string.Join(" · ", new[] { news, due }.OfType<string>()),
                 task.Due <= mail.Day
@@ -165,7 +168,7 @@ internal static class MorningContent
 
         MailItem Unit(MorningUnit unit) =>
             new(
-                $"{register.Directory.NameOf(unit.Unit, language == Language.English)}: {Say($"{unit.Late} việc", unit.Late == 1 ? "1 task" : $"{unit.Late} tasks")}",
+                $"{referenceData.Directory.NameOf(unit.Unit, language == Language.English)}: {Say($"{unit.Late} việc", unit.Late == 1 ? "1 task" : $"{unit.Late} tasks")}",
                 unit is { Holders: [var most, ..], Held: { } count }
                     ? $"{Holder(most)} {Say($"giữ {count} việc", $"holds {count}")}"
                     : "",
@@ -178,11 +181,11 @@ internal static class MorningContent
 
         string Holder(PersonId person)
         {
-            var post = register.Directory.PostsOf(person, mail.Day).FirstOrDefault();
-            var name = register.Directory.NameOf(person) ?? Say("một đồng chí", "somebody");
+            var post = referenceData.Directory.PostsOf(person, mail.Day).FirstOrDefault();
+            var name = referenceData.Directory.NameOf(person) ?? Say("một đồng chí", "somebody");
             return post is null
                 ? name
-                : $"{name}, {register.Directory.Roles.NameOf(post.Role, language == Language.English).ToLowerInvariant()}";
+                : $"{name}, {referenceData.Directory.Roles.NameOf(post.Role, language == Language.English).ToLowerInvariant()}";
         }
     }
 

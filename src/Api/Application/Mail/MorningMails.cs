@@ -23,7 +23,7 @@ public sealed class MorningMails(
     MailChoiceStore choices,
     LateQueries late,
     Briefs briefs,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     ScheduleStore schedules
 )
 {
@@ -74,11 +74,11 @@ public sealed class MorningMails(
     /// <param name="due">the earliest round that has not run yet</param>
     private async Task<int> WriteMorningAsync(Instant now, Instant due, CancellationToken cancel)
     {
-        var register = await registers.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         var today = now.Day;
-        if (!register.Calendars.IsWorkedAnywhere(today))
+        if (!current.Calendars.IsWorkedAnywhere(today))
             return 0;
-        var soon = Soon(register, today);
+        var soon = Soon(current, today);
         await store.ForgetAsync(cancel);
         var readers = await store.ReadersAsync(cancel);
         var (untold, waiting, unsent) = (
@@ -86,12 +86,12 @@ public sealed class MorningMails(
             await store.WaitingAsync(cancel),
             await store.UnsentAsync(cancel)
         );
-        var leaders = Leader.Of(register.Directory, today).ToDictionary(leader => leader.Person);
-        var items = (await deadlines.ItemsAsync("/", Until(register, today, soon), register, today, cancel))
+        var leaders = Leader.Of(current.Directory, today).ToDictionary(leader => leader.Person);
+        var items = (await deadlines.ItemsAsync("/", Until(current, today, soon), current, today, cancel))
             .Select(one => one.Item)
             .ToArray();
         var (told, off) = await deadlines.ToldAsync(cancel);
-        var board = new DigestBoard(items, register.Directory, today);
+        var board = new DigestBoard(items, current.Directory, today);
         var people = leaders
             .Keys.Concat(items.SelectMany(item => item.Handlers))
             .Concat(untold.Select(one => one.Key))
@@ -107,12 +107,12 @@ public sealed class MorningMails(
                 .Where(reader => reader.MayHaveNews || untold.Contains(reader.Person)),
         ];
 
-        var lateWork = await late.ReadAsync(register.Directory.Root, today);
+        var lateWork = await late.ReadAsync(current.Directory.Root, today);
         var briefUnits = toTell
             .Where(reader => reader.IsBriefDue)
             .Select(reader => reader.BriefUnit!.Value)
             .ToHashSet();
-        var round = new MorningRound(register, now, KeyEndAt(now))
+        var round = new MorningRound(current, now, KeyEndAt(now))
         {
             Late = lateWork,
             Briefs = await briefs.BeginWeekAsync(briefUnits, lateWork),
@@ -135,14 +135,13 @@ public sealed class MorningMails(
         {
             var leader = leaders.GetValueOrDefault(person)
                 ?? new Leader(person, readers.GetValueOrDefault(person, ""), [], [], false);
-            bool Works(DateOnly day) =>
-                IsWorkingDayOf(leader, untold[person].Select(work => work.Place), register, day);
+            bool Works(DateOnly day) => IsWorkingDayOf(leader, untold[person].Select(work => work.Place), current, day);
             if (!Works(today))
                 return null;
             var firstWorkingDay = Enumerable.Range(0, 7).Select(Weeks.MondayOf(today).AddDays).First(Works);
             // who wants to hear nothing of others' work still hears of his own
             var concerned = off.Contains(person) ? leader with { Leads = [], Administrator = false } : leader;
-            var rhythm = MailChoices.RhythmOf(chosen.GetValueOrDefault(person), register, today);
+            var rhythm = MailChoices.RhythmOf(chosen.GetValueOrDefault(person), current, today);
             var getsBrief = readers.ContainsKey(person) && rhythm != MailChoice.UrgentOnly;
             return new(concerned, rhythm, today)
             {
@@ -151,7 +150,7 @@ public sealed class MorningMails(
                 Unsent = [.. unsent[person]],
                 // a host that was down on Monday begins the week when it is back
                 BeginsWeek = due <= Instant.StartOf(firstWorkingDay) + Morning,
-                BriefUnit = getsBrief ? CommitteeOf(concerned, register.Directory, today) : null,
+                BriefUnit = getsBrief ? CommitteeOf(concerned, current.Directory, today) : null,
             };
         }
     }
@@ -172,9 +171,9 @@ public sealed class MorningMails(
 
     private async Task<int> WriteLaterAsync(Instant now, CancellationToken cancel)
     {
-        var register = await registers.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         var today = now.Day;
-        if (!register.Calendars.IsWorkedAnywhere(today) || await store.UntoldAsync(cancel) is not { Count: > 0 } untold)
+        if (!current.Calendars.IsWorkedAnywhere(today) || await store.UntoldAsync(cancel) is not { Count: > 0 } untold)
             return 0;
         var readers = await store.ReadersAsync(cancel);
         var hadOne = await store.WrittenAsync(
@@ -183,7 +182,7 @@ public sealed class MorningMails(
             cancel
         );
         var chosen = await choices.AllAsync(cancel);
-        var round = new MorningRound(register, now, KeyEndAt(now));
+        var round = new MorningRound(current, now, KeyEndAt(now));
         var written = 0;
         foreach (
             var person in untold.Where(person =>
@@ -193,9 +192,9 @@ public sealed class MorningMails(
         )
         {
             var reader = new Leader(person.Key, readers[person.Key], [], [], false);
-            var rhythm = MailChoices.RhythmOf(chosen.GetValueOrDefault(person.Key), register, today);
+            var rhythm = MailChoices.RhythmOf(chosen.GetValueOrDefault(person.Key), current, today);
             if (
-                IsWorkingDayOf(reader, person.Select(one => one.Place), register, today)
+                IsWorkingDayOf(reader, person.Select(one => one.Place), current, today)
                 && await writer.WriteAsync(new(reader, rhythm, today), round, cancel)
             )
                 written++;
@@ -213,20 +212,20 @@ public sealed class MorningMails(
     internal static string KeyOf(PersonId person, DateOnly day) =>
         string.Create(CultureInfo.InvariantCulture, $"morning/{person}/{day:yyyyMMdd}");
 
-    internal static int Soon(ReferenceData register, DateOnly today) =>
-        register.Rules.At("digest.due-soon", today, register.Province).Duration.Duration.Amount;
+    internal static int Soon(ReferenceData current, DateOnly today) =>
+        current.Rules.At("digest.due-soon", today, current.Province).Duration.Duration.Amount;
 
-    internal static DateOnly Until(ReferenceData register, DateOnly today, int soon) =>
-        register.Calendars.Province.AddWorkingDays(today, soon).AddDays(Slack);
+    internal static DateOnly Until(ReferenceData current, DateOnly today, int soon) =>
+        current.Calendars.Province.AddWorkingDays(today, soon).AddDays(Slack);
 
     /// <summary>Nobody is written to on a day off of all the organisations through which he has work or which he leads.</summary>
     internal static bool IsWorkingDayOf(
         Leader reader,
         IEnumerable<OrganisationId> works,
-        ReferenceData register,
+        ReferenceData current,
         DateOnly day
     ) =>
         reader.Leads.Concat(works).Distinct().ToArray() is { Length: > 0 } places
-            ? places.Any(place => register.CalendarOf(place, day).IsWorkingDay(day))
-            : register.Calendars.Province.IsWorkingDay(day);
+            ? places.Any(place => current.CalendarOf(place, day).IsWorkingDay(day))
+            : current.Calendars.Province.IsWorkingDay(day);
 }

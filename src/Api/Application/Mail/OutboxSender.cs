@@ -36,7 +36,7 @@ public sealed class OutboxSender(
     DigestStore digests,
     MorningStore mornings,
     CaseClock clock,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     MailWriter writer,
     MailAddresses addresses,
     IMailTransport transport,
@@ -172,7 +172,7 @@ public sealed class OutboxSender(
         ImmutableArray<OutboxMail> mails
     )
     {
-        await register.RefreshAsync();
+        await referenceData.RefreshAsync();
         var run = OutboxRun.Nothing;
         var ready = new List<(OutboxMail, MailMessage)>(mails.Length);
         // a morning's mail is true on its day; the next one takes its place

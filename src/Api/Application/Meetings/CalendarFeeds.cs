@@ -16,7 +16,7 @@ public sealed class CalendarFeeds(
     MorningStore work,
     DigestStore cases,
     MailAddresses addresses,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock
 )
 {
@@ -47,7 +47,7 @@ public sealed class CalendarFeeds(
         var heads = await cases.HeadsAsync(tasks.Select(task => task.Case));
         return from task in tasks
             let head = heads[task.Case]
-            let step = register.Current.Definitions.Find(head.DefinitionVersion)!.Step(task.Step)
+            let step = referenceData.Current.Definitions.Find(head.DefinitionVersion)!.Step(task.Step)
             select new CalendarMeeting(
                 Id: addresses.MessageId($"work.{task.Case}.{task.Item}"),
                 Sequence: 0,

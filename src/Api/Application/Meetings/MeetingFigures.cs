@@ -51,7 +51,7 @@ public sealed record MeetingFiguresView(
 );
 
 /// <summary>Counts what cells have entered of their meetings in a year; nobody reports it.</summary>
-public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache register, ProvinceSums sums, Views views)
+public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache referenceData, ProvinceSums sums, Views views)
 {
     /// <param name="within">null: as high as the viewer sees</param>
     public Task<MeetingBoard> BoardAsync(Viewer viewer, int year, OrganisationId? within, Language language)
@@ -91,7 +91,7 @@ public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache regist
             .Select(quarter => MeetingPeriods.Of(new DateOnly(year, quarter * 3 + 1, 1), 3))
             .Where(quarter => quarter.Start <= context.Today)
             .ToArray();
-        var definitions = register.Current.Definitions;
+        var definitions = referenceData.Current.Definitions;
         var unit = within ?? context.Organisations.Root;
         if (context.Organisations.Find(unit) is null)
             return new(year, ShareView.Of(0, 0), ShareView.Of(0, 0), [], []);
@@ -116,7 +116,7 @@ public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache regist
             .. months.Concat(quarters).Where(period => meetings.Any(meeting => meeting.Period == period.Id)),
         ];
         var over = known
-            .Where(period => MeetingPeriods.IsOver(period, register.Current, context.Today))
+            .Where(period => MeetingPeriods.IsOver(period, referenceData.Current, context.Today))
             .Select(period => period.Id)
             .ToHashSet();
         var rhythm = MeetingRhythm.Of(meetings, over);

@@ -44,7 +44,7 @@ public sealed class PaperPrinter(
     Views views,
     PaperPress press,
     ListedCases listed,
-    ReferenceDataCache register
+    ReferenceDataCache referenceData
 )
 {
     /// <param name="reader">a paper that lists many cases has the rows that he may see</param>
@@ -117,7 +117,7 @@ public sealed class PaperPrinter(
     {
         var (state, definition) = (AsOf(found.Entries, paper.Entry), found.Drawing);
         var made = found.Entries.First(entry => entry.Number == paper.Entry);
-        var then = register.Current.AsEnteredUntil(made.At);
+        var then = referenceData.Current.AsEnteredUntil(made.At);
         var type = press.On(then.Own, paper.Date).For(paper.Drawn, definition);
         var people = await members.NamesAsync(PaperWriter.PeopleIn(paper, state, definition, then.Directory), made.At);
         var context = views.Context(reader, Language.Vietnamese) with

@@ -15,7 +15,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>The papers of cases that never were: told as stories by the examples of their drawings, in the built-in scene.</summary>
-public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache register, PaperPress press)
+public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache referenceData, PaperPress press)
 {
     private const int MostKept = 60;
 
@@ -33,7 +33,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
         CancellationToken cancel = default
     )
     {
-        var key = (definition.VersionId, paper.Code, today, register.Current.Version);
+        var key = (definition.VersionId, paper.Code, today, referenceData.Current.Version);
         if (told.TryGetValue(key, out var known))
             return known;
         if (told.Count > MostKept)

@@ -38,7 +38,7 @@ public sealed record TrialCaseView(string Id, string Name);
 
 /// <summary>Tries the text of a template that somebody is writing on a paper of a case that he may see, or of one that never was. Nothing is written.</summary>
 public sealed class TemplateTrials(
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     PaperQueries papers,
     SimulatedPapers simulated,
     CaseStore cases,
@@ -62,7 +62,7 @@ public sealed class TemplateTrials(
         CancellationToken cancel = default
     )
     {
-        var (look, now) = (registers.Current.Look(clock.Today), press.On(registers.Current.Own, clock.Today));
+        var (look, now) = (referenceData.Current.Look(clock.Today), press.On(referenceData.Current.Own, clock.Today));
         var name = key ?? "";
         text ??= now.Texts[name] ?? "";
         var tried = now.Texts.With(name, text);
@@ -116,34 +116,34 @@ public sealed class TemplateTrials(
     /// <summary>What several templates take in.</summary>
     public IReadOnlyList<(string Key, string Name)> Parts(Language language) =>
         [
-            .. Called(registers.Current, clock.Today)
+            .. Called(referenceData.Current, clock.Today)
                 .Where(one => one.Key[0] == TemplateKind.Part)
                 .Select(one => (one.Key, one.Name.In(language))),
         ];
 
     /// <summary>The templates by which a paper may be printed, by their names.</summary>
-    public static IEnumerable<WordView> Named(ReferenceData register, DateOnly today) =>
-        Called(register, today)
+    public static IEnumerable<WordView> Named(ReferenceData current, DateOnly today) =>
+        Called(current, today)
             .Where(one => one.Key[0] != TemplateKind.Part)
             .Select(one => new WordView(one.Key, one.Name))
             .OrderBy(one => one.Label.Vi, StringComparer.InvariantCultureIgnoreCase);
 
-    private static IEnumerable<(string Key, Text Name)> Called(ReferenceData register, DateOnly today) =>
-        register
+    private static IEnumerable<(string Key, Text Name)> Called(ReferenceData current, DateOnly today) =>
+        current
             .Look(today)
             .All(Templates)
             .Select(thing => (thing.Key, Templates.NameOf(thing.Key, thing.Shown(today).Content)));
 
     /// <summary>What the template is called.</summary>
     public string NameOf(string key, Language language) =>
-        Called(registers.Current, clock.Today)
+        Called(referenceData.Current, clock.Today)
             .Where(one => one.Key == key)
             .Select(one => one.Name.In(language))
             .FirstOrDefault()
         ?? key;
 
     /// <summary>The text that comes with the program; null: the office made the template itself.</summary>
-    public string? Shipped(string key) => registers.Current.Shipped.Templates.GetValueOrDefault(key);
+    public string? Shipped(string key) => referenceData.Current.Shipped.Templates.GetValueOrDefault(key);
 
     private static OwnKind Templates => OwnKinds.Find(TemplateKind.Kind)!;
 
@@ -151,8 +151,8 @@ public sealed class TemplateTrials(
         [
             .. TemplateKind.UsesOf(
                 key,
-                press.On(registers.Current.Own, clock.Today).Texts,
-                registers.Current.Look(clock.Today).Drawn
+                press.On(referenceData.Current.Own, clock.Today).Texts,
+                referenceData.Current.Look(clock.Today).Drawn
             ),
         ];
 

@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Records;
 
 /// <summary>The records of an office's kinds and their figures, for those who may know them.</summary>
 public sealed class RecordQueries(
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     KeptRecordStore store,
     PersonStore people,
     ProvinceSums sums,
@@ -86,14 +86,14 @@ public sealed class RecordQueries(
     /// <summary>Only years and half-years: a free range would find the day on which a sanction ended a record.</summary>
     private RecordScope? ScopeOf(Viewer viewer, OrganisationId unit, string? period, Language language)
     {
-        var register = registers.Current;
-        if (register.Directory.Find(unit) is null || !viewer.Sees(register.Directory.PathAt(unit, viewer.Today)))
+        var current = referenceData.Current;
+        if (current.Directory.Find(unit) is null || !viewer.Sees(current.Directory.PathAt(unit, viewer.Today)))
             return null;
         if (period?.Contains("..", StringComparison.Ordinal) == true)
             return null;
         var asked = period is null ? FigurePeriod.Year(viewer.Today.Year) : FormPeriods.Parse(period);
         return asked is { } days && days.First <= viewer.Today
-            ? new(register, unit, days, viewer.Today, language)
+            ? new(current, unit, days, viewer.Today, language)
             : null;
     }
 

@@ -16,7 +16,7 @@ public sealed class CampaignFollowing(
     OpenCaseStore openCases,
     CaseRunner runner,
     CaseDryRun looks,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     ILogger<CampaignFollowing> log
 )
@@ -53,7 +53,7 @@ public sealed class CampaignFollowing(
     private IEnumerable<InterruptCommand> CommandsFor(CaseState @case, string? ground, MemberRecord after, Actor by)
     {
         if (ground is not null)
-            return (registers.Current.Definitions.Find(@case.DefinitionVersion)?.Interrupts ?? [])
+            return (referenceData.Current.Definitions.Find(@case.DefinitionVersion)?.Interrupts ?? [])
                 .Where(interrupt => interrupt.ByRegister)
                 .Select(interrupt => new RaiseInterrupt(interrupt.Id, "Theo danh sách đảng viên", clock.Today)
                 {

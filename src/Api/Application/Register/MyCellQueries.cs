@@ -20,7 +20,7 @@ public sealed class MyCellQueries(
     SubjectCaseStore cases,
     MemberStore members,
     MemberReads reads,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     Views views
 )
 {
@@ -36,7 +36,7 @@ public sealed class MyCellQueries(
         if (CellOf(viewer) is not { } cell)
             return null;
         var context = views.Context(viewer, language);
-        var definitions = register.Current.Definitions;
+        var definitions = referenceData.Current.Definitions;
         var meetings = await OfLastYearAsync(cell, definitions.ProceduresFeeding(FigureFeed.RegularMeetings), context);
         var held = await HeldAsync(meetings);
         var coming = meetings

@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Register;
 internal sealed class OrganisationList(
     OrganisationQueries organisations,
     MemberStore members,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     Views views
 ) : ITakenList
 {
@@ -48,7 +48,7 @@ internal sealed class OrganisationList(
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        var (directory, today) = (register.Current.Directory, viewer.Today);
+        var (directory, today) = (referenceData.Current.Directory, viewer.Today);
         var counted = new Dictionary<OrganisationId, (int Official, int Probationary)>();
         foreach (var (cell, official, probationary) in await members.CountsAsync(cancel))
         foreach (var unit in directory.Find(cell) is null ? [] : directory.AncestorsAt(cell, today).Prepend(cell))

@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Register;
 
 /// <summary>Reads the tree for one viewer: his own organisations and below; above them the names alone that a case needs.</summary>
 public sealed class OrganisationQueries(
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     MemberStore members,
     UserStore protocol,
     Views views
@@ -22,21 +22,21 @@ public sealed class OrganisationQueries(
     /// <summary>An organisation within the viewer's reach; null otherwise.</summary>
     public OrganisationView? One(Viewer viewer, OrganisationId id, Language language)
     {
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         return directory.Find(id) is not null && viewer.Sees(directory.PathAt(id, viewer.Today))
             ? View(id, views.Context(viewer, language))
             : null;
     }
 
     /// <summary>Whether it was dissolved or merged into another.</summary>
-    public bool HasEnded(OrganisationId id) => register.Current.Directory.Find(id)?.Dissolved is not null;
+    public bool HasEnded(OrganisationId id) => referenceData.Current.Directory.Find(id)?.Dissolved is not null;
 
     /// <summary>What forms show to be edited.</summary>
     public OrganisationProfile Profile(OrganisationId id, DateOnly today) =>
-        OrganisationProfile.Of(register.Current.Directory.Get(id), today);
+        OrganisationProfile.Of(referenceData.Current.Directory.Get(id), today);
 
     public bool MayEdit(Viewer viewer, OrganisationId id) =>
-        register.Current.Directory is var directory
+        referenceData.Current.Directory is var directory
         && directory.Find(id) is not null
         && RegisterRights.MayEdit(directory.TypeAt(id, viewer.Today), id, viewer.Person, directory, viewer.Today);
 
@@ -47,21 +47,21 @@ public sealed class OrganisationQueries(
                 OrganisationTypes.Cell,
                 post.Organisation,
                 viewer.Person,
-                register.Current.Directory,
+                referenceData.Current.Directory,
                 viewer.Today
             )
         );
 
     public IReadOnlyList<Position> PostsAt(OrganisationId id, DateOnly today) =>
         [
-            .. register
+            .. referenceData
                 .Current.Directory.AllPosts.Where(post => post.Organisation == id && post.Covers(today))
                 .OrderBy(post => post.Id),
         ];
 
     /// <summary>Who sits in the committee of a cell today; of other organisations nobody is named.</summary>
     public IReadOnlyList<BodyMember> CellCommittee(OrganisationId id, DateOnly today) =>
-        [.. register.Current.Directory.Body(id, Bodies.CellCommittee, today)];
+        [.. referenceData.Current.Directory.Body(id, Bodies.CellCommittee, today)];
 
     /// <summary>From which day on those elected lead without being ratified yet; null: nobody waits for that.</summary>
     public Task<DateOnly?> UnratifiedAsync(OrganisationId id) => members.UnratifiedAsync(id);
@@ -103,7 +103,7 @@ public sealed class OrganisationQueries(
     /// <summary>All that <see cref="List"/> has on its pages.</summary>
     internal IEnumerable<OrganisationId> Listed(Viewer viewer, int? parent, string? q)
     {
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         var words = string.IsNullOrWhiteSpace(q) ? [] : Folded.Of(q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var ids = parent is { } above
             ? directory.Find(new OrganisationId(above)) is null
@@ -151,7 +151,7 @@ public sealed class OrganisationQueries(
     }
 
     /// <summary>Which posts there are.</summary>
-    public Roles Roles => register.Current.Directory.Roles;
+    public Roles Roles => referenceData.Current.Directory.Roles;
 
     /// <summary>The posts that people hold at an organisation today.</summary>
     internal static PostView[] Posts(OrganisationId id, ViewContext context) =>
@@ -204,5 +204,5 @@ public sealed class OrganisationQueries(
     }
 
     /// <summary>The whole tree with its posts, for pages of administrators.</summary>
-    public OrganisationDirectory Directory => register.Current.Directory;
+    public OrganisationDirectory Directory => referenceData.Current.Directory;
 }

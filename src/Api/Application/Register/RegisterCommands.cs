@@ -44,7 +44,7 @@ public sealed class RegisterCommands(
     RegisterEditStore edits,
     OpenCaseStore openCases,
     IDatabase database,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     CaseDryRun looks,
     Rerouting rerouting,
@@ -86,7 +86,7 @@ public sealed class RegisterCommands(
         if (result.Refusal is null && !result.Repeated)
         {
             if (after is not null)
-                await register.RefreshAsync();
+                await referenceData.RefreshAsync();
             await rerouting.SoonAsync();
         }
         if (result is { Refusal: null, Repeated: false, Changed: var (before, now) })
@@ -146,7 +146,7 @@ public sealed class RegisterCommands(
                 await session.ReadAsync([.. queries]);
                 if (answered is not null)
                     return (answered, null);
-                var current = await register.AtAsync(version, session.ReadAsync);
+                var current = await referenceData.AtAsync(version, session.ReadAsync);
                 return act switch
                 {
                     MemberAct member => await MemberAsync(
@@ -502,7 +502,7 @@ public sealed class RegisterCommands(
     /// <summary>"312 đảng viên, 7 hồ sơ đang mở chuyển theo; 2 việc đổi người nhận."</summary>
     private async Task<IEnumerable<Text>> TouchedAsync(OrganisationId moved, OrganisationDirectory after)
     {
-        var current = register.Current;
+        var current = referenceData.Current;
         var path = current.Directory.PathAt(moved, clock.Today);
         var members = await edits.CountMembersAsync(path);
         var cases = await openCases.WithinAsync(path);

@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Rules;
 /// <summary>Shows the calendars, says what a change would move, and enters it. An administrator changes the calendar of his own organisation and below.</summary>
 public sealed class CalendarCommands(
     CalendarStore store,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     RecountService recounts
 )
@@ -40,14 +40,14 @@ public sealed class CalendarCommands(
         CancellationToken cancel = default
     )
     {
-        var register = await registers.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         var unit = Unit(organisation);
-        if (unit is { } id && register.Directory.Find(id) is null)
+        if (unit is { } id && current.Directory.Find(id) is null)
             return null;
-        var calendar = unit is { } place ? register.CalendarOf(place, clock.Today) : register.Calendars.Province;
+        var calendar = unit is { } place ? current.CalendarOf(place, clock.Today) : current.Calendars.Province;
         var english = language == Language.English;
         var chain = unit is { } own
-            ? register
+            ? current
                 .Directory.AncestorsAt(own, clock.Today)
                 .Prepend(own)
                 .Cast<OrganisationId?>()
@@ -67,12 +67,12 @@ public sealed class CalendarCommands(
                 here
             ));
         // what is taken away stays to be seen, so that it can be brought back
-        var removed = register
+        var removed = current
             .Calendars.Edits.Where(edit => edit.Row is null && edit.Organisation == unit && edit.Day.Year == year)
             .Select(edit => new CalendarRowView(
                 edit.Day,
                 "removed",
-                register.Calendars.Files.RowOf(edit.Day) is { } was
+                current.Calendars.Files.RowOf(edit.Day) is { } was
                     ? english
                         ? was.En
                         : was.Vi
@@ -80,27 +80,25 @@ public sealed class CalendarCommands(
                 "",
                 "confirmed",
                 false,
-                NameOf(unit, register, english),
+                NameOf(unit, current, english),
                 true
             ));
         var changes = viewer.Administrator ? await store.ChangesAsync(cancel) : [];
         return new CalendarView(
             year,
             organisation,
-            NameOf(unit, register, english),
+            NameOf(unit, current, english),
             calendar.IsProvisional(new DateOnly(year, 1, 1), new DateOnly(year, 1, 1)),
-            MayChange(viewer, unit, register),
+            MayChange(viewer, unit, current),
             [.. rows.Concat(removed).OrderBy(row => row.Day)],
             [.. changes.Select(change => ChangeView(change, language))]
         );
 
         string From(DateOnly day, out bool here)
         {
-            var edit = chain
-                .Select(at => register.Calendars.EditOf(at, day))
-                .FirstOrDefault(found => found is not null);
+            var edit = chain.Select(at => current.Calendars.EditOf(at, day)).FirstOrDefault(found => found is not null);
             here = edit is not null && edit.Organisation == unit;
-            return edit is null ? "file" : NameOf(edit.Organisation, register, english);
+            return edit is null ? "file" : NameOf(edit.Organisation, current, english);
         }
     }
 
@@ -111,8 +109,8 @@ public sealed class CalendarCommands(
     public CalendarRow? RowOf(int? organisation, DateOnly day) =>
         (
             Unit(organisation) is { } place
-                ? registers.Current.CalendarOf(place, clock.Today)
-                : registers.Current.Calendars.Province
+                ? referenceData.Current.CalendarOf(place, clock.Today)
+                : referenceData.Current.Calendars.Province
         ).RowOf(day);
 
     /// <summary>What the entry would move; nothing is written.</summary>
@@ -123,17 +121,17 @@ public sealed class CalendarCommands(
         CancellationToken cancel = default
     )
     {
-        var register = await registers.RefreshAsync(cancel);
-        var (entry, refusal) = Read(request, viewer, register);
+        var current = await referenceData.RefreshAsync(cancel);
+        var (entry, refusal) = Read(request, viewer, current);
         return entry is null
             ? (null, refusal)
             : (
                 await PreviewAsync(
                     entry.Organisation,
                     entry.Day,
-                    register.Calendars.With(entry.Edit),
-                    WordsOf(entry, register),
-                    register,
+                    current.Calendars.With(entry.Edit),
+                    WordsOf(entry, current),
+                    current,
                     language,
                     cancel
                 ),
@@ -150,11 +148,11 @@ public sealed class CalendarCommands(
         CancellationToken cancel = default
     )
     {
-        var register = await registers.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         return
-            Removed(viewer, Unit(organisation), day, register) is var (calendars, words, _, refusal)
+            Removed(viewer, Unit(organisation), day, current) is var (calendars, words, _, refusal)
             && calendars is not null
-            ? (await PreviewAsync(Unit(organisation), day, calendars, words, register, language, cancel), null)
+            ? (await PreviewAsync(Unit(organisation), day, calendars, words, current, language, cancel), null)
             : (null, refusal);
     }
 
@@ -166,8 +164,8 @@ public sealed class CalendarCommands(
         CancellationToken cancel = default
     )
     {
-        var register = await registers.RefreshAsync(cancel);
-        var (entry, refusal) = Read(request, viewer, register);
+        var current = await referenceData.RefreshAsync(cancel);
+        var (entry, refusal) = Read(request, viewer, current);
         return entry is null
             ? (null, refusal)
             : (
@@ -175,12 +173,12 @@ public sealed class CalendarCommands(
                     viewer,
                     entry.Organisation,
                     entry.Day,
-                    register.Calendars.With(entry.Edit),
-                    WordsOf(entry, register),
+                    current.Calendars.With(entry.Edit),
+                    WordsOf(entry, current),
                     entry.Reason,
                     entry,
                     removes: false,
-                    register,
+                    current,
                     language,
                     cancel
                 ),
@@ -202,8 +200,8 @@ public sealed class CalendarCommands(
             return (null, tooLong);
         if (string.IsNullOrWhiteSpace(reason))
             return (null, Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence));
-        var register = await registers.RefreshAsync(cancel);
-        var (calendars, words, removes, refusal) = Removed(viewer, Unit(organisation), day, register);
+        var current = await referenceData.RefreshAsync(cancel);
+        var (calendars, words, removes, refusal) = Removed(viewer, Unit(organisation), day, current);
         return calendars is null
             ? (null, refusal)
             : (
@@ -216,7 +214,7 @@ public sealed class CalendarCommands(
                     reason.Trim(),
                     null,
                     removes,
-                    register,
+                    current,
                     language,
                     cancel
                 ),
@@ -239,12 +237,12 @@ public sealed class CalendarCommands(
         string reason,
         CalendarEntry? entry,
         bool removes,
-        ReferenceData register,
+        ReferenceData current,
         Language language,
         CancellationToken cancel
     )
     {
-        var moves = await store.MovesAsync(organisation, day, calendars, register.Directory, clock.Today, cancel);
+        var moves = await store.MovesAsync(organisation, day, calendars, current.Directory, clock.Today, cancel);
         var change = new CalendarChange(
             Guid.CreateVersion7().ToString("N"),
             organisation,
@@ -258,7 +256,7 @@ public sealed class CalendarCommands(
             false
         );
         await store.ChangeAsync(change, viewer.Person, entry, removes, cancel);
-        await registers.RefreshAsync(cancel);
+        await referenceData.RefreshAsync(cancel);
         recounts.Wake();
         return ChangeView(change, language);
     }
@@ -268,13 +266,13 @@ public sealed class CalendarCommands(
         DateOnly day,
         Calendars calendars,
         Text words,
-        ReferenceData register,
+        ReferenceData current,
         Language language,
         CancellationToken cancel
     )
     {
         var today = clock.Today;
-        var moves = (await store.MovesAsync(organisation, day, calendars, register.Directory, today, cancel))
+        var moves = (await store.MovesAsync(organisation, day, calendars, current.Directory, today, cancel))
             .Where(move => !move.Secret)
             .ToArray();
         return new CalendarPreview(
@@ -291,8 +289,8 @@ public sealed class CalendarCommands(
                         move.Case.ToString(),
                         move.CaseNumber,
                         move.SubjectName,
-                        register.Directory.NameOf(move.Organisation, language == Language.English),
-                        NameOf(move, register).In(language),
+                        current.Directory.NameOf(move.Organisation, language == Language.English),
+                        NameOf(move, current).In(language),
                         move.Statutory,
                         move.From,
                         move.To,
@@ -304,9 +302,9 @@ public sealed class CalendarCommands(
         bool BecomesOverdue(DeadlineMove move) => move.To < today && move.From >= today;
     }
 
-    private static Text NameOf(DeadlineMove move, ReferenceData register)
+    private static Text NameOf(DeadlineMove move, ReferenceData current)
     {
-        var definition = register.Definitions.Find(move.DefinitionVersion);
+        var definition = current.Definitions.Find(move.DefinitionVersion);
         return definition?.Nodes.GetValueOrDefault(move.Of)?.Label
             ?? definition?.Spans.FirstOrDefault(span => span.Id == move.Of)?.Name
             ?? new Text(move.Of);
@@ -316,36 +314,32 @@ public sealed class CalendarCommands(
         Viewer viewer,
         OrganisationId? organisation,
         DateOnly day,
-        ReferenceData register
+        ReferenceData current
     )
     {
         var words = new Text(
-            $"Lịch làm việc: bỏ dòng ngày {Day(day)}{For(organisation, register, false)}",
-            $"Working calendar: the row of {Day(day)} is taken away{For(organisation, register, true)}"
+            $"Lịch làm việc: bỏ dòng ngày {Day(day)}{For(organisation, current, false)}",
+            $"Working calendar: the row of {Day(day)} is taken away{For(organisation, current, true)}"
         );
-        if (!MayChange(viewer, organisation, register))
+        if (!MayChange(viewer, organisation, current))
             return (null, words, false, NotYours);
-        if (register.Calendars.EditOf(organisation, day) is not null)
-            return (register.Calendars.Without(organisation, day), words, false, null);
+        if (current.Calendars.EditOf(organisation, day) is not null)
+            return (current.Calendars.Without(organisation, day), words, false, null);
         var row = (
-            organisation is { } place ? register.CalendarOf(place, clock.Today) : register.Calendars.Province
+            organisation is { } place ? current.CalendarOf(place, clock.Today) : current.Calendars.Province
         ).RowOf(day);
         return row is null
             ? (null, words, false, NothingThere)
-            : (register.Calendars.With(new CalendarEdit(organisation, day, null)), words, true, null);
+            : (current.Calendars.With(new CalendarEdit(organisation, day, null)), words, true, null);
     }
 
-    private (CalendarEntry? Entry, Refusal? Refusal) Read(
-        CalendarRequest request,
-        Viewer viewer,
-        ReferenceData register
-    )
+    private (CalendarEntry? Entry, Refusal? Refusal) Read(CalendarRequest request, Viewer viewer, ReferenceData current)
     {
         var errors = ImmutableSortedDictionary.CreateBuilder<string, ImmutableArray<Text>>();
         var unit = Unit(request.Organisation);
-        if (unit is { } id && register.Directory.Find(id) is null)
+        if (unit is { } id && current.Directory.Find(id) is null)
             Wrong("organisation", "Đề nghị chọn tổ chức.", "Choose the organisation.");
-        else if (!MayChange(viewer, unit, register))
+        else if (!MayChange(viewer, unit, current))
             return (null, NotYours);
         if (Date(request.Day) is not { } day)
             Wrong("day", "Đề nghị nhập ngày, ví dụ 02/01/2026.", "Give the day, e.g. 02/01/2026.");
@@ -434,31 +428,31 @@ public sealed class CalendarCommands(
             errors[path] = [.. errors.GetValueOrDefault(path, []), new Text(vi, en)];
     }
 
-    private static Text WordsOf(CalendarEntry entry, ReferenceData register) =>
+    private static Text WordsOf(CalendarEntry entry, ReferenceData current) =>
         entry.Kind == DayKind.Off
             ? new(
-                $"Lịch làm việc: {Day(entry.Day)} là ngày nghỉ ({entry.Vi}){For(entry.Organisation, register, false)}",
-                $"Working calendar: {Day(entry.Day)} is a day off ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){For(entry.Organisation, register, true)}"
+                $"Lịch làm việc: {Day(entry.Day)} là ngày nghỉ ({entry.Vi}){For(entry.Organisation, current, false)}",
+                $"Working calendar: {Day(entry.Day)} is a day off ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){For(entry.Organisation, current, true)}"
             )
             : new(
-                $"Lịch làm việc: {Day(entry.Day)} là ngày làm việc ({entry.Vi}){For(entry.Organisation, register, false)}",
-                $"Working calendar: {Day(entry.Day)} is a working day ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){For(entry.Organisation, register, true)}"
+                $"Lịch làm việc: {Day(entry.Day)} là ngày làm việc ({entry.Vi}){For(entry.Organisation, current, false)}",
+                $"Working calendar: {Day(entry.Day)} is a working day ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){For(entry.Organisation, current, true)}"
             );
 
-    private static string For(OrganisationId? organisation, ReferenceData register, bool english) =>
-        organisation is { } id ? $", {register.Directory.NameOf(id, english)}" : "";
+    private static string For(OrganisationId? organisation, ReferenceData current, bool english) =>
+        organisation is { } id ? $", {current.Directory.NameOf(id, english)}" : "";
 
-    private static string NameOf(OrganisationId? organisation, ReferenceData register, bool english) =>
-        organisation is { } id ? register.Directory.NameOf(id, english)
+    private static string NameOf(OrganisationId? organisation, ReferenceData current, bool english) =>
+        organisation is { } id ? current.Directory.NameOf(id, english)
         : english ? "The whole province"
         : "Toàn tỉnh";
 
-    private bool MayChange(Viewer viewer, OrganisationId? organisation, ReferenceData register) =>
+    private bool MayChange(Viewer viewer, OrganisationId? organisation, ReferenceData current) =>
         viewer.Administrator
         && viewer.Posts.Any(post =>
             post.Role == Roles.Administrator
-            && register
-                .Directory.PathAt(organisation ?? register.Directory.Root, clock.Today)
+            && current
+                .Directory.PathAt(organisation ?? current.Directory.Root, clock.Today)
                 .StartsWith(post.Path, StringComparison.Ordinal)
         );
 

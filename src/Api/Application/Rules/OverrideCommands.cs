@@ -18,7 +18,7 @@ namespace Procedures.Api.Application.Rules;
 /// <summary>Enters what an office writes over what comes with the program. An entry, its line in the protocol and the register's new version are one commit; then running deadlines follow.</summary>
 public sealed class OverrideCommands(
     IDatabase database,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     OverrideRecounts following,
     TwoPersonRule rule
@@ -54,7 +54,7 @@ public sealed class OverrideCommands(
         DateOnly from
     )
     {
-        var look = registers.Current.Look(clock.Today);
+        var look = referenceData.Current.Look(clock.Today);
         if (key is null)
             return kind.New is null ? null : (kind.Form(variant, null, look), null);
         if (look.Find(kind, key) is not { } thing)
@@ -75,7 +75,7 @@ public sealed class OverrideCommands(
     {
         if (!viewer.KeepsRules())
             return (null, Refusal.NotAllowed);
-        var look = registers.Current.Look(clock.Today);
+        var look = referenceData.Current.Look(clock.Today);
         var thing = key is null ? null : look.Find(kind, key);
         if (key is null ? kind.New is null : thing is null)
             return (null, Refusals.NotFound);
@@ -185,7 +185,7 @@ public sealed class OverrideCommands(
         CancellationToken cancel = default
     )
     {
-        await registers.RefreshAsync(cancel);
+        await referenceData.RefreshAsync(cancel);
         if (OwnKinds.Find(kind) is not { } known)
             return (null, Refusals.NotFound);
         var (entry, refusal) = Read(viewer, known, key, variant, request);
@@ -206,8 +206,8 @@ public sealed class OverrideCommands(
     {
         if (!viewer.KeepsRules())
             return Refusal.NotAllowed;
-        await registers.RefreshAsync(cancel);
-        var look = registers.Current.Look(clock.Today);
+        await referenceData.RefreshAsync(cancel);
+        var look = referenceData.Current.Look(clock.Today);
         if (
             OwnKinds.Find(kind) is not { } known
             || look.Find(known, key) is not { } thing
@@ -235,7 +235,7 @@ public sealed class OverrideCommands(
             return Refusal.NotAllowed;
         // without the time, the same request is stored once
         var act = new GuardedAct.Override([.. entries.Select(entry => entry with { At = default })], seen);
-        var change = OverrideAccess.ChangeOf(entries, registers.Current, clock.Today);
+        var change = OverrideAccess.ChangeOf(entries, referenceData.Current, clock.Today);
         return await rule.GuardAsync(ActingUser.Of(viewer), async guard =>
             guard.Check(act, change) ?? await CommitAsync(viewer, guard, entries, seen, cancel)
         );
@@ -255,7 +255,7 @@ public sealed class OverrideCommands(
                 await guard.BeginAsync(session);
                 // whoever else enters something waits here, and sees this
                 var number = await AuditLog.NextAsync(session, entries.Count);
-                var layer = registers.Current.Own;
+                var layer = referenceData.Current.Own;
                 var later = new List<OwnEntry>();
                 await session.ReadAsync(OverrideStore.After(layer.Last, later.Add));
                 layer = layer.With(later);
@@ -296,7 +296,7 @@ public sealed class OverrideCommands(
         );
         if (refusal is not null)
             return refusal;
-        await registers.RefreshAsync(cancel);
+        await referenceData.RefreshAsync(cancel);
         following.Wake();
         return null;
     }
@@ -305,7 +305,7 @@ public sealed class OverrideCommands(
 
     private AuditLogEntry Told(OwnEntry entry)
     {
-        var (kind, look) = (OwnKinds.Find(entry.Kind)!, registers.Current.Look(clock.Today));
+        var (kind, look) = (OwnKinds.Find(entry.Kind)!, referenceData.Current.Look(clock.Today));
         var content = entry.Content ?? look.Find(kind, entry.Key)?.Shown(entry.From).Content;
         return new(
             First: entry.From,

@@ -28,7 +28,7 @@ public sealed record OverrideLineView(
 );
 
 /// <summary>Hands what an office wrote to another installation as one file, and takes such a file, or files of the program that were changed by hand.</summary>
-public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clock, OverrideCommands acts)
+public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock clock, OverrideCommands acts)
 {
     /// <summary>More than all templates and rules together, and what a form carries.</summary>
     public const int MostBytes = 3 * 1024 * 1024;
@@ -47,10 +47,10 @@ public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clo
     /// <summary>Everything that the office wrote, as one file.</summary>
     public (byte[] Content, string Name) AsFile()
     {
-        var register = registers.Current;
+        var current = referenceData.Current;
         return (
             Encoding.UTF8.GetBytes(
-                OwnFile.Write(register.Own, register.Directory.NameOf(register.Directory.Root), clock.Today)
+                OwnFile.Write(current.Own, current.Directory.NameOf(current.Directory.Root), clock.Today)
             ),
             $"quy-dinh-{clock.Today:yyyy-MM-dd}.json"
         );
@@ -67,9 +67,9 @@ public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clo
     {
         if (!viewer.KeepsRules())
             return (null, Refusal.NotAllowed);
-        var register = await registers.RefreshAsync(cancel);
-        var look = register.Look(clock.Today);
-        return OverrideFileReader.Read(name, text, register, clock.Today, (_, _) => true) is { } lines
+        var current = await referenceData.RefreshAsync(cancel);
+        var look = current.Look(clock.Today);
+        return OverrideFileReader.Read(name, text, current, clock.Today, (_, _) => true) is { } lines
             ? ([.. lines.Select((line, at) => View(line, at, look, language))], null)
             : (null, Unreadable);
     }
@@ -88,8 +88,8 @@ public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clo
     {
         if (!viewer.KeepsRules())
             return (0, Refusal.NotAllowed);
-        var register = await registers.RefreshAsync(cancel);
-        var read = OverrideFileReader.Read(name, text, register, clock.Today, (_, at) => chosen?.Contains(at) != false);
+        var current = await referenceData.RefreshAsync(cancel);
+        var read = OverrideFileReader.Read(name, text, current, clock.Today, (_, at) => chosen?.Contains(at) != false);
         if (read is not { } lines)
             return (0, Unreadable);
         var taken = lines
@@ -108,7 +108,7 @@ public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clo
     /// <summary>Enters lines that have no fault, all of them or none.</summary>
     internal Task<Refusal?> EnterAsync(Viewer viewer, OwnProposal[] taken, string? reason, CancellationToken cancel)
     {
-        var look = registers.Current.Look(clock.Today);
+        var look = referenceData.Current.Look(clock.Today);
         return acts.AddAsync(
             viewer,
             [

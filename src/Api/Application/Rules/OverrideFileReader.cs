@@ -16,14 +16,14 @@ internal static class OverrideFileReader
     public static ImmutableArray<OwnProposal>? Read(
         string name,
         string text,
-        ReferenceData register,
+        ReferenceData referenceData,
         DateOnly today,
         Func<OwnProposal, int, bool> isChosen
     )
     {
         try
         {
-            var alone = JudgedIn(register);
+            var alone = JudgedIn(referenceData);
             var together = alone;
             var accepted = new SortedSet<int>();
             for (var round = 0; round < MostRounds; round++)
@@ -34,7 +34,7 @@ internal static class OverrideFileReader
                 );
                 if (accepted.Count == before)
                     break;
-                together = JudgedIn(register.With(EntriesOf(accepted.Select(at => alone[at]), register.Own)));
+                together = JudgedIn(referenceData.With(EntriesOf(accepted.Select(at => alone[at]), referenceData.Own)));
             }
             return [.. alone.Zip(together, (line, judged) => line with { Fault = judged.Fault })];
         }

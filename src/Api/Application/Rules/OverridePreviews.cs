@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Rules;
 
 /// <summary>Says what an entry would do before it is made: what holds then and what after it, the open cases and deadlines that it reaches, and what the checks would find in the procedures that use it.</summary>
 public sealed class OverridePreviews(
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     OverrideCommands acts,
     OverrideUses uses,
@@ -32,14 +32,14 @@ public sealed class OverridePreviews(
         CancellationToken cancel = default
     )
     {
-        var register = await registers.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         if (OwnKinds.Find(kind) is not { } known)
             return (null, Refusals.NotFound);
         var (entry, refusal) = acts.Read(viewer, known, key, variant, request);
         if (entry is null)
             return (null, refusal);
 
-        var (look, after) = (register.Look(clock.Today), register.With(entry));
+        var (look, after) = (current.Look(clock.Today), current.With(entry));
         var (then, first) = (after.Look(clock.Today), entry.From > clock.Today ? entry.From : clock.Today);
         var thing = look.Find(known, entry.Key);
         var later = then.Find(known, entry.Key);
@@ -65,7 +65,7 @@ public sealed class OverridePreviews(
                 .ToArray()
             : [];
         var facts = (
-            Now: ReferenceDataCache.CheckFacts(register, first),
+            Now: ReferenceDataCache.CheckFacts(current, first),
             After: ReferenceDataCache.CheckFacts(after, first)
         );
         return (
@@ -83,7 +83,7 @@ public sealed class OverridePreviews(
                         one.Id.ToString(),
                         one.Number,
                         one.SubjectName,
-                        register.Directory.NameOf(one.Organisation, language == Language.English),
+                        current.Directory.NameOf(one.Organisation, language == Language.English),
                         NameOf(one.Procedure),
                         StepOf(one),
                         known.ChangeFor(one.Organisation, entry.Key, first, look, then)?.In(language)
@@ -132,7 +132,7 @@ public sealed class OverridePreviews(
                     ?.Label.In(language)
                 : null;
         string DeadlineOf(DeadlineMove move) =>
-            register.Definitions.Find(move.DefinitionVersion) is { } drawn
+            current.Definitions.Find(move.DefinitionVersion) is { } drawn
                 ? (
                     drawn.Nodes.GetValueOrDefault(move.Of)?.Label
                     ?? drawn.Spans.FirstOrDefault(span => span.Id == move.Of)?.Name

@@ -29,19 +29,19 @@ public sealed record OverrideFilter(
 }
 
 /// <summary>Shows what an office may write over: what holds, since when, by which document, who entered it, and where it is used.</summary>
-public sealed class OverrideQueries(ReferenceDataCache registers, OverrideUses uses, OverrideImpactStore reach)
+public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUses uses, OverrideImpactStore reach)
 {
     private const int Size = 50;
 
     public IReadOnlyList<OverrideKindView> Kinds(Language language)
     {
-        var register = registers.Current;
+        var current = referenceData.Current;
         return
         [
             .. OwnKinds.All.Select(kind => new OverrideKindView(
                 kind.Id,
                 kind.Name.In(language),
-                OwnThing.All(kind, register.Shipped, register.Own).Count(),
+                OwnThing.All(kind, current.Shipped, current.Own).Count(),
                 kind.New?.In(language),
                 [.. kind.Variants.Select(one => new OptionView(one.Id, one.Label.In(language)))]
             )),
@@ -51,7 +51,7 @@ public sealed class OverrideQueries(ReferenceDataCache registers, OverrideUses u
     /// <summary>The procedures by which a list may be narrowed, by name.</summary>
     public IReadOnlyList<(string Id, string Name)> Procedures(Language language) =>
         [
-            .. registers
+            .. referenceData
                 .Current.Definitions.Published.Select(one => (one.Id, one.Name.In(language)))
                 .OrderBy(one => one.Item2, StringComparer.InvariantCultureIgnoreCase),
         ];
@@ -64,7 +64,7 @@ public sealed class OverrideQueries(ReferenceDataCache registers, OverrideUses u
         CancellationToken cancel = default
     )
     {
-        var look = registers.Current.Look(viewer.Today);
+        var look = referenceData.Current.Look(viewer.Today);
         string[] words = Folded.Of(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var after = filter.Cursor?.Split('/', 2) is [var kindThere, var keyThere]
             ? (Kind: kindThere, Key: keyThere)
@@ -112,7 +112,7 @@ public sealed class OverrideQueries(ReferenceDataCache registers, OverrideUses u
         CancellationToken cancel = default
     )
     {
-        var look = registers.Current.Look(viewer.Today);
+        var look = referenceData.Current.Look(viewer.Today);
         if (OwnKinds.Find(kind) is not { } known || look.Find(known, key) is not { } thing)
             return null;
         return new(
@@ -133,7 +133,7 @@ public sealed class OverrideQueries(ReferenceDataCache registers, OverrideUses u
     /// <summary>What the office wrote and a later release has changed as well, with what came with the program then and now.</summary>
     public IReadOnlyList<OverrideChangedView> Changed(Viewer viewer, Language language)
     {
-        var look = registers.Current.Look(viewer.Today);
+        var look = referenceData.Current.Look(viewer.Today);
         return
         [
             .. OwnKinds
@@ -260,7 +260,7 @@ public sealed class OverrideQueries(ReferenceDataCache registers, OverrideUses u
         };
 
     /// <summary>A mail as it comes with the program; null when there is none of that name.</summary>
-    public MailTemplate? ShippedMail(string key) => registers.Current.Shipped.Mails.GetValueOrDefault(key);
+    public MailTemplate? ShippedMail(string key) => referenceData.Current.Shipped.Mails.GetValueOrDefault(key);
 }
 
 /// <summary>Something that both the office and a later release have changed.</summary>

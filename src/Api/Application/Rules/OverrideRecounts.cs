@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Rules;
 /// host goes on finds what is left, and a case that has been recounted gives the same day again.
 /// </summary>
 public sealed class OverrideRecounts(
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     OverrideImpactStore reach,
     SettingStore settings,
     CaseRunner runner,
@@ -65,11 +65,11 @@ public sealed class OverrideRecounts(
 
     private async Task<int> FollowAsync(CancellationToken cancel)
     {
-        var register = await registers.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         var done = int.TryParse(await settings.GetAsync(Followed, cancel), CultureInfo.InvariantCulture, out var number)
             ? number
             : 0;
-        var later = register
+        var later = current
             .Own.Entries.Where(entry => entry.Number > done)
             .Select(entry => (entry.From, Kind: OwnKinds.Find(entry.Kind), entry))
             .Select(one => (one.From, Rule: one.Kind?.CountsBy(one.entry.Key), one.Kind, one.entry))
@@ -80,10 +80,10 @@ public sealed class OverrideRecounts(
         foreach (var (from, rule, kind, entry) in later.Where(one => one.Rule is not null))
         {
             var words = entry.Content is { } content
-                ? kind!.Words(entry.Key, content, register.Look(clock.Today)).Vi
+                ? kind!.Words(entry.Key, content, current.Look(clock.Today)).Vi
                 : rule!;
             foreach (
-                var @case in (await reach.MovesAsync(register, [rule!], from, clock.Today, cancel))
+                var @case in (await reach.MovesAsync(current, [rule!], from, clock.Today, cancel))
                     .Select(move => move.Case)
                     .Distinct()
             )

@@ -16,7 +16,7 @@ public sealed record UsingProcedure(Drawing Drawing, ImmutableArray<UsedAt> Plac
 }
 
 /// <summary>Where the procedures in force, also those that wait for an order to be switched on, use what an office may write over. Read again when one of them, or the office's own layer, has changed.</summary>
-public sealed class OverrideUses(ReferenceDataCache registers, DefinitionVersionStore versions)
+public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVersionStore versions)
 {
     private sealed record Known(
         string Of,
@@ -48,13 +48,13 @@ public sealed class OverrideUses(ReferenceDataCache registers, DefinitionVersion
 
     private async Task<Known> KnownAsync(CancellationToken cancel)
     {
-        var register = registers.Current;
-        Definition[] drawn = [.. register.Definitions.Drawn];
-        var of = $"{register.Own.Last} {string.Join(' ', drawn.Select(one => one.VersionId))}";
+        var current = referenceData.Current;
+        Definition[] drawn = [.. current.Definitions.Drawn];
+        var of = $"{current.Own.Last} {string.Join(' ', drawn.Select(one => one.VersionId))}";
         if (known is { } same && same.Of == of)
             return same;
         var texts = await versions.JsonAsync(drawn.Select(one => one.VersionId), cancel);
-        var facts = ReferenceDataCache.CheckFacts(register, null);
+        var facts = ReferenceDataCache.CheckFacts(current, null);
         return known = new(
             of,
             [

@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Rules;
 /// </summary>
 public sealed class Recounts(
     CalendarStore store,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     CaseRunner runner,
     CaseClock clock,
     ILogger<Recounts> log
@@ -44,12 +44,12 @@ public sealed class Recounts(
         var tried = new HashSet<CaseId>();
         while (true)
         {
-            var register = await registers.RefreshAsync(cancel);
+            var current = await referenceData.RefreshAsync(cancel);
             var moves = await store.MovesAsync(
                 change.Organisation,
                 change.Day,
-                register.Calendars,
-                register.Directory,
+                current.Calendars,
+                current.Directory,
                 clock.Today,
                 cancel
             );

@@ -8,12 +8,12 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Search;
 
 /// <summary>The cases of a search. They are read as the list of cases reads them, through the gate.</summary>
-public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore inbox, ReferenceDataCache register)
+public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore inbox, ReferenceDataCache referenceData)
 {
     /// <summary>Without a prefix, the number is tried with all prefixes.</summary>
     internal string[] NumbersOf(TypedCaseNumber typed)
     {
-        string[] prefixes = [.. register.Current.Definitions.Drawn.Select(procedure => procedure.Prefix)];
+        string[] prefixes = [.. referenceData.Current.Definitions.Drawn.Select(procedure => procedure.Prefix)];
         var meant =
             typed.Prefix.Length == 0
                 ? prefixes
@@ -26,7 +26,7 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
     {
         if (when is null)
             return filters;
-        string[] procedures = [.. register.Current.Definitions.Drawn.Select(procedure => procedure.Id)];
+        string[] procedures = [.. referenceData.Current.Definitions.Drawn.Select(procedure => procedure.Id)];
         var ofPeriod = filters.Select(filter =>
             filter with
             {

@@ -9,7 +9,7 @@ using Procedures.Papers;
 namespace Procedures.Api.Application.Search;
 
 /// <summary>The papers of a search, the newest first.</summary>
-public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache register)
+public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache referenceData)
 {
     /// <param name="issuers">null: any</param>
     internal async Task<SearchHit[]> FindAsync(
@@ -49,7 +49,7 @@ public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache regist
             row.Lapsed || row.RevokedBy is not null ? context.Say(PaperStates.NameOf(PaperStates.Lapsed)) : null;
         if (paper.Procedure is { } id)
         {
-            var procedure = register.Current.Definitions.AllOf(id).MaxBy(version => version.Version)!;
+            var procedure = referenceData.Current.Definitions.AllOf(id).MaxBy(version => version.Version)!;
             return new(
                 title,
                 $"/cases/{row.CaseId}?tab=papers",

@@ -45,7 +45,7 @@ public sealed record ProcedureAssumptions(string Id, Text Name, RuleValue[] Assu
 /// <summary>Sets the first day of procedures.</summary>
 public sealed class FirstDayCommands(
     IDatabase database,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     FirstDayStore days,
     DailyOpenings openings,
@@ -72,7 +72,7 @@ public sealed class FirstDayCommands(
         FirstDayChoice? choice = null
     )
     {
-        if (register.Current.Definitions.Latest(procedure) is not { Start.OpensByItself: true } definition)
+        if (referenceData.Current.Definitions.Latest(procedure) is not { Start.OpensByItself: true } definition)
             return null;
         var stored = await RolloutAsync(procedure);
         var asSet = ChoiceOf(stored);
@@ -95,14 +95,14 @@ public sealed class FirstDayCommands(
     {
         if (await RolloutAsync(procedure) is { } stored)
             return ChoiceOf(stored);
-        var definition = register.Current.Definitions.Latest(procedure);
+        var definition = referenceData.Current.Definitions.Latest(procedure);
         return new(FromNextPeriod: definition is not null && HasPeriods(definition), Pilots: []);
     }
 
     /// <summary>The organisations directly below the province, and those that are chosen already.</summary>
     public IReadOnlyList<PilotOption> PilotOptions(IEnumerable<int> chosen, Language language)
     {
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         var english = language == Language.English;
         return
         [
@@ -118,7 +118,7 @@ public sealed class FirstDayCommands(
     {
         if (!by.Administrator)
             return Refusal.NotAllowed;
-        if (register.Current.Definitions.Latest(procedure) is not { Start.OpensByItself: true } definition)
+        if (referenceData.Current.Definitions.Latest(procedure) is not { Start.OpensByItself: true } definition)
             return Refusals.NotFound;
         if (day < clock.Today)
             return Refusal.At(
@@ -130,7 +130,7 @@ public sealed class FirstDayCommands(
         if (day is { } first)
         {
             rollout = RolloutOf(first, choice, await RolloutAsync(procedure));
-            if (rollout.Pilots.Any(pilot => register.Current.Directory.Find(pilot)?.Exists(first) != true))
+            if (rollout.Pilots.Any(pilot => referenceData.Current.Directory.Find(pilot)?.Exists(first) != true))
                 return UnknownPilot;
         }
         await database.RunAsync(
@@ -157,7 +157,7 @@ public sealed class FirstDayCommands(
 
     public async Task<IReadOnlyList<ProcedureAssumptions>> AssumptionsAsync(DateOnly today)
     {
-        var assumed = register
+        var assumed = referenceData
             .Current.Rules.All.Where(rule => rule.State == Confidence.Assumed && rule.CoversDay(today))
             .ToArray();
         var found = new List<ProcedureAssumptions>();
@@ -188,7 +188,7 @@ public sealed class FirstDayCommands(
             FromNextPeriod = choice.FromNextPeriod,
             Pilots = [.. choice.Pilots.Distinct().Select(id => new OrganisationId(id))],
         };
-        return chosen.After(before, register.Current.Directory, clock.Today);
+        return chosen.After(before, referenceData.Current.Directory, clock.Today);
     }
 
     /// <summary>What the audit log keeps beside the day; null: nothing was chosen.</summary>
@@ -199,7 +199,7 @@ public sealed class FirstDayCommands(
             parts.Add("từ kỳ tiếp theo");
         if (rollout is { Pilots.Count: > 0 })
         {
-            var names = rollout.Pilots.Select(pilot => register.Current.Directory.NameOf(pilot));
+            var names = rollout.Pilots.Select(pilot => referenceData.Current.Directory.NameOf(pilot));
             parts.Add($"thí điểm tại {string.Join(", ", names)}");
         }
         return parts.Count == 0 ? null : string.Join("; ", parts);

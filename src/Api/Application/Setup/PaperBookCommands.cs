@@ -19,7 +19,7 @@ namespace Procedures.Api.Application.Setup;
 public sealed record PaperBookView(string Series, string Papers, int Last, string Next);
 
 /// <summary>An office that begins in the middle of a term or a year says which numbers it has used already; its papers go on from there.</summary>
-public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache register, CaseClock clock)
+public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     private const int Most = 99_999;
 
@@ -29,7 +29,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache reg
     /// <summary>The series of an organisation's papers; null where there is none such.</summary>
     public async Task<IReadOnlyList<PaperBookView>?> ListAsync(OrganisationId issuer, Language language)
     {
-        if (register.Current.Directory.Find(issuer) is not { } organisation)
+        if (referenceData.Current.Directory.Find(issuer) is not { } organisation)
             return null;
         var books = new List<PaperBookView>();
         foreach (var series in SeriesOf(issuer))
@@ -58,7 +58,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache reg
     {
         if (!by.Administrator)
             return Refusal.NotAllowed;
-        if (register.Current.Directory.Find(issuer) is not { } organisation)
+        if (referenceData.Current.Directory.Find(issuer) is not { } organisation)
             return Refusals.NotFound;
         var known = SeriesOf(issuer).Select(series => series.Key).ToHashSet();
         return await database.RunAsync<Refusal?>(
@@ -141,9 +141,9 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache reg
     /// <summary>Papers of the procedures in force that a cell, or a committee, numbers.</summary>
     internal IEnumerable<IGrouping<string, Text>> SeriesOf(OrganisationId issuer)
     {
-        var cell = OrganisationTypes.IsCell(register.Current.Directory.TypeAt(issuer, clock.Today));
+        var cell = OrganisationTypes.IsCell(referenceData.Current.Directory.TypeAt(issuer, clock.Today));
         return (
-            from definition in register.Current.Definitions.Published
+            from definition in referenceData.Current.Definitions.Published
             from step in definition.Nodes.Values.OfType<HumanStep>()
             where step.Issues is { Series.Length: > 0 } document && document.Issuer == "cell" == cell
             group definition.Class.IsNeedToKnow() || step.Class.IsNeedToKnow()

@@ -28,7 +28,7 @@ public sealed record SetupStepView(
 /// <summary>Leads the first administrator through the first day, until all is done or he wants to go on later. What is done the register says, not a tick.</summary>
 public sealed class SetupQueries(
     SettingStore settings,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     MemberStore members,
     PostQueries posts,
     FirstDayStore firstDays,
@@ -50,7 +50,7 @@ public sealed class SetupQueries(
     public async Task<IReadOnlyList<SetupStepView>> LinesAsync(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
-        var (directory, today) = (register.Current.Directory, viewer.Today);
+        var (directory, today) = (referenceData.Current.Directory, viewer.Today);
         var root = directory.Get(directory.Root);
         var below = directory.All.Where(one => one.Id != directory.Root && one.Exists(today)).ToArray();
         var counted = await members.CountAsync(directory.Root);
@@ -152,7 +152,7 @@ public sealed class SetupQueries(
     private async Task<SetupStepView> ProceduresAsync(Viewer viewer, ViewContext context)
     {
         var days = await firstDays.AllAsync();
-        var daily = register.Current.Definitions.Published.Where(one => one.Start.OpensByItself).ToArray();
+        var daily = referenceData.Current.Definitions.Published.Where(one => one.Start.OpensByItself).ToArray();
         var missing = daily.Where(one => !days.ContainsKey(one.Id)).ToArray();
         var opened = (await cases.ListAsync(viewer.ForReads(), new CaseFilter(Size: 1))).Items.Length > 0;
         var state =

@@ -23,7 +23,7 @@ public sealed record ServiceAccountView(ServiceAccount Account, string Unit, boo
 public sealed class ServiceAccounts(
     ServiceAccountStore store,
     IDatabase database,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock
 )
 {
@@ -36,7 +36,7 @@ public sealed class ServiceAccounts(
     public async Task<IReadOnlyList<ServiceAccountView>> ListAsync(Viewer viewer)
     {
         var accounts = viewer.Administrator ? await store.AllAsync() : [];
-        var tree = register.Current.Directory;
+        var tree = referenceData.Current.Directory;
         return
         [
             .. accounts
@@ -51,7 +51,7 @@ public sealed class ServiceAccounts(
         if (await store.OwnerAsync(HashOf(token)) is not { } account || !Works(account))
             return null;
         // another host may have changed the tree
-        await register.RefreshAsync();
+        await referenceData.RefreshAsync();
         return account;
     }
 
@@ -101,7 +101,10 @@ public sealed class ServiceAccounts(
 
     private Refusal? WrongIn(ServiceAccountRequest request, IEnumerable<ServiceAccount> others)
     {
-        if (request.Organisation is not { } unit || register.Current.Directory.Find(new OrganisationId(unit)) is null)
+        if (
+            request.Organisation is not { } unit
+            || referenceData.Current.Directory.Find(new OrganisationId(unit)) is null
+        )
             return Invalid("organisation", "Đề nghị tìm và chọn tổ chức.", "Find and choose the organisation.");
         if (request.Name is not { Length: > 0 and <= LongestName } name || name.Any(char.IsControl))
             return Invalid(

@@ -15,7 +15,7 @@ public sealed class WebhookSender(
     WebhookOutbox outbox,
     Connections connections,
     CaseStore cases,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     TimeProvider time,
     ILogger<WebhookSender> log
 ) : IDisposable
@@ -37,7 +37,7 @@ public sealed class WebhookSender(
 
     private async Task SendDueAsync(string connection, CancellationToken cancel)
     {
-        await register.RefreshAsync(cancel);
+        await referenceData.RefreshAsync(cancel);
         while (!cancel.IsCancellationRequested && await outbox.ClaimAsync(connection) is { } message)
         {
             if (await SendAsync(message) is not { } fault)
@@ -80,7 +80,7 @@ public sealed class WebhookSender(
     /// <summary>The case may have run on several versions. What one of them restricts stays inside.</summary>
     private bool IsRestricted(CaseState @case, DataSent sent)
     {
-        var versions = (@case.RanOn ?? []).Add(@case.DefinitionVersion).Select(register.Current.Definitions.Find);
+        var versions = (@case.RanOn ?? []).Add(@case.DefinitionVersion).Select(referenceData.Current.Definitions.Find);
         return @case.Class.IsNeedToKnow()
             || versions.Any(version =>
                 version is null

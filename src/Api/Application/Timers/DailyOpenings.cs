@@ -21,7 +21,7 @@ namespace Procedures.Api.Application.Timers;
 public sealed class DailyOpenings(
     IDatabase database,
     CaseRunner runner,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     DueWorkStore reads,
     ScheduleStore schedules,
     FirstDayStore firstDays,
@@ -47,19 +47,19 @@ public sealed class DailyOpenings(
         var due = await NextAsync(cancel);
         if (due > now)
             return 0;
-        var register = await registers.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         var rollouts = await firstDays.RolloutsAsync(cancel);
         var begun = rollouts.Where(rollout => rollout.Value.EarliestDay() <= now.Day).ToDictionary();
         var opened = 0;
-        foreach (var definition in register.Definitions.Published.Where(one => begun.ContainsKey(one.Id)))
+        foreach (var definition in current.Definitions.Published.Where(one => begun.ContainsKey(one.Id)))
         {
             if (definition.Start.Daily is { } daily)
-                opened += await OpenAsync(definition, daily, begun[definition.Id], register, now.Day, cancel);
+                opened += await OpenAsync(definition, daily, begun[definition.Id], current, now.Day, cancel);
             if (definition.Start.Openings.Any(opening => opening.Suggest is null))
                 opened += await OpenPeriodsAsync(definition, begun[definition.Id], now, cancel);
         }
         if (LooksForSuggestions(now.Day, goal))
-            await SuggestAsync(register, now, cancel);
+            await SuggestAsync(current, now, cancel);
         if (opened >= Block)
             await database.MeasureAsync(cancel);
         // Only now: a host that dies before does it again, and the keys in the database keep it from opening anything twice.
@@ -80,9 +80,9 @@ public sealed class DailyOpenings(
         today.DayOfWeek == DayOfWeek.Monday || goal <= today.AddDays(7);
 
     /// <summary>Nobody is surprised by what he may leave undone, so suggestions need no first day.</summary>
-    private async Task SuggestAsync(ReferenceData register, Instant now, CancellationToken cancel)
+    private async Task SuggestAsync(ReferenceData current, Instant now, CancellationToken cancel)
     {
-        foreach (var definition in register.Definitions.Published)
+        foreach (var definition in current.Definitions.Published)
             if (definition.Start.Openings.Any(opening => opening.Suggest is not null))
                 await suggesting.RunAsync(definition, now, cancel);
     }
@@ -102,8 +102,8 @@ public sealed class DailyOpenings(
             : await periods.CountAsync(definition, rollout, day, cancel);
         if (definition.Start.Daily is not { } daily)
             return count;
-        var register = await registers.RefreshAsync(cancel);
-        await foreach (var _ in DueAsync(definition, daily, rollout, register, day, cancel))
+        var current = await referenceData.RefreshAsync(cancel);
+        await foreach (var _ in DueAsync(definition, daily, rollout, current, day, cancel))
             count++;
         return count;
     }
@@ -131,7 +131,7 @@ public sealed class DailyOpenings(
         Definition definition,
         DailyStart daily,
         Rollout rollout,
-        ReferenceData register,
+        ReferenceData current,
         DateOnly today,
         [EnumeratorCancellation] CancellationToken cancel
     )
@@ -140,8 +140,8 @@ public sealed class DailyOpenings(
             var record in reads.MembersWithoutOpenCaseAsync(definition.Id, StateAskedBy(daily.Members), today, cancel)
         )
         {
-            var takesPart = rollout.Opens(record.Cell, period: null, register.Directory, today);
-            if (takesPart && await IsDueAsync(definition, daily, record, register, today, cancel))
+            var takesPart = rollout.Opens(record.Cell, period: null, current.Directory, today);
+            if (takesPart && await IsDueAsync(definition, daily, record, current, today, cancel))
                 yield return record;
         }
     }
@@ -150,14 +150,14 @@ public sealed class DailyOpenings(
         Definition definition,
         DailyStart daily,
         Rollout rollout,
-        ReferenceData register,
+        ReferenceData current,
         DateOnly today,
         CancellationToken cancel
     )
     {
         var opened = 0;
         var block = new List<OpenCase>(Block);
-        await foreach (var record in DueAsync(definition, daily, rollout, register, today, cancel))
+        await foreach (var record in DueAsync(definition, daily, rollout, current, today, cancel))
         {
             block.Add(
                 new OpenCase(CaseIds.New(), record.Cell, SubjectValues.Of(record), NothingGiven) { By = Actor.Clock }
@@ -174,20 +174,20 @@ public sealed class DailyOpenings(
         Definition definition,
         DailyStart daily,
         MemberRecord record,
-        ReferenceData register,
+        ReferenceData current,
         DateOnly today,
         CancellationToken cancel
     )
     {
         var subject = SubjectValues.Of(record);
-        var values = new SubjectValues(subject, register, today);
+        var values = new SubjectValues(subject, current, today);
         if (!daily.Members.Holds(values) || daily.On.Of(values).Day is not { } day || day > today)
             return false;
         if (daily.Once.IsDefault)
             return true;
         var earlier = await reads.SubjectsOfAsync(definition.Id, record.Id, cancel);
         return !earlier.Any(past =>
-            daily.Once.All(path => Same(values.At(path), new SubjectValues(past, register, today).At(path)))
+            daily.Once.All(path => Same(values.At(path), new SubjectValues(past, current, today).At(path)))
         );
     }
 

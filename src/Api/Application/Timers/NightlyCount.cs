@@ -15,7 +15,7 @@ public sealed record Uncounted(PersonId Person, string Name, DateOnly Day);
 /// <summary>Looks every night whether each member is counted by exactly one cell on each day. Steps, acts by hand and imports refuse what would break it; administrators see what is found all the same.</summary>
 public sealed class NightlyCount(
     MemberHistoryStore histories,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     ScheduleStore schedules,
     SettingStore settings,
     ILogger<NightlyCount> log
@@ -57,7 +57,7 @@ public sealed class NightlyCount(
 
     internal async Task<ImmutableArray<Uncounted>> RunAsync(Instant now, CancellationToken cancel = default)
     {
-        var directory = (await registers.RefreshAsync(cancel)).Directory;
+        var directory = (await referenceData.RefreshAsync(cancel)).Directory;
         var found = ImmutableArray.CreateBuilder<Uncounted>();
         await histories.ForEachAsync(
             history =>

@@ -20,7 +20,7 @@ namespace Procedures.Api.Application.Timers;
 public sealed class PeriodOpenings(
     IDatabase database,
     CaseRunner runner,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     DueWorkStore members,
     OpeningStore reads,
     KeptRecordStore records,
@@ -76,17 +76,17 @@ public sealed class PeriodOpenings(
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        var register = await registers.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         var since = rollout.EarliestDay();
         var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), now);
         if (Own(definition).Any(opening => opening.OfOrganisations))
         {
-            var had = await HadAsync(definition, ofOrganisations: true, register, now, cancel);
-            Organisation[] asked = [.. register.Directory.All.Where(one => !had.All(one.Id.Value))];
+            var had = await HadAsync(definition, ofOrganisations: true, current, now, cancel);
+            Organisation[] asked = [.. current.Directory.All.Where(one => !had.All(one.Id.Value))];
             if (asked.Length > 0)
-                foreach (var (key, value) in await reads.NotedAsync(register.Directory, cancel))
+                foreach (var (key, value) in await reads.NotedAsync(current.Directory, cancel))
                     noted[key] = value;
-            var facts = Facts(register, noted);
+            var facts = Facts(current, noted);
             foreach (var one in asked)
             foreach (
                 var occasion in await OccasionsAsync(
@@ -109,13 +109,13 @@ public sealed class PeriodOpenings(
         }
         if (Own(definition).Any(opening => !opening.OfOrganisations))
         {
-            var had = await HadAsync(definition, ofOrganisations: false, register, now, cancel);
+            var had = await HadAsync(definition, ofOrganisations: false, current, now, cancel);
             var asked = Own(definition).All(opening => opening.Records is not null)
                 ? HoldersAsync(definition, now, cancel)
-                : AskedAsync(definition, register.Directory, had, loader, now.Day, cancel);
+                : AskedAsync(definition, current.Directory, had, loader, now.Day, cancel);
             await foreach (var record in asked)
             foreach (
-                var occasion in await OccasionsAsync(register.Facts(), SubjectValues.Of(record), record.Cell, period =>
+                var occasion in await OccasionsAsync(current.Facts(), SubjectValues.Of(record), record.Cell, period =>
                     had.Of(period, record.Id.Value)
                 )
             )
@@ -133,7 +133,7 @@ public sealed class PeriodOpenings(
             Func<string, bool> had
         )
         {
-            bool Opens(Period? period) => rollout.Opens(organisation, period, register.Directory, now.Day);
+            bool Opens(Period? period) => rollout.Opens(organisation, period, current.Directory, now.Day);
             if (!Opens(period: null))
                 return [];
             while (true)
@@ -150,12 +150,12 @@ public sealed class PeriodOpenings(
     private async Task<Had> HadAsync(
         Definition definition,
         bool ofOrganisations,
-        ReferenceData register,
+        ReferenceData current,
         Instant now,
         CancellationToken cancel
     )
     {
-        var (near, open) = Openings.Periods(definition, ofOrganisations, register.Facts(), now);
+        var (near, open) = Openings.Periods(definition, ofOrganisations, current.Facts(), now);
         var opened = new Dictionary<string, HashSet<int>>();
         foreach (var period in near)
             opened.Add(period, await reads.OpenedAsync(definition.Id, period, ofOrganisations, cancel));
@@ -259,9 +259,9 @@ public sealed class PeriodOpenings(
     private static IEnumerable<Opening> Own(Definition definition) =>
         definition.Start.Openings.Where(opening => opening.Suggest is null);
 
-    private static Facts Facts(ReferenceData register, Dictionary<FactKey, object?> noted)
+    private static Facts Facts(ReferenceData current, Dictionary<FactKey, object?> noted)
     {
-        var facts = register.Facts();
+        var facts = current.Facts();
         foreach (var (key, value) in noted)
             facts.Add(key, value);
         return facts;

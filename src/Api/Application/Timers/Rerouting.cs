@@ -16,7 +16,7 @@ namespace Procedures.Api.Application.Timers;
 /// </summary>
 public sealed class Rerouting(
     CaseRunner runner,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     ReroutingStore pending,
     ScheduleStore schedules,
     UnitPathStore paths,
@@ -51,7 +51,7 @@ public sealed class Rerouting(
             var next = now < today ? today : Instant.StartOf(now.Day.AddDays(1)) + Early;
             if (due is { } was)
             {
-                var directory = (await registers.RefreshAsync(cancel)).Directory;
+                var directory = (await referenceData.RefreshAsync(cancel)).Directory;
                 // work was last routed by the day before the one that is due: hosts may have been down since
                 await pending.AddDayAsync(
                     Schedule,
@@ -98,7 +98,7 @@ public sealed class Rerouting(
             var rerouted = 0;
             while (await pending.PendingAsync(Block, cancel) is { IsEmpty: false } changes)
             {
-                var directory = (await registers.RefreshAsync(cancel)).Directory;
+                var directory = (await referenceData.RefreshAsync(cancel)).Directory;
                 var reasons = new Dictionary<CaseId, List<string>>();
                 var moved = new HashSet<CaseId>();
                 foreach (var change in changes.Where(change => CommandOf(change.Change) is not null))

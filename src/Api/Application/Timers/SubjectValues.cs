@@ -9,7 +9,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Timers;
 
 /// <summary>What a daily opening's condition and day see: a member of the register before there is a case about him.</summary>
-internal sealed class SubjectValues(Subject subject, ReferenceData register, DateOnly today) : IValues
+internal sealed class SubjectValues(Subject subject, ReferenceData referenceData, DateOnly today) : IValues
 {
     public static Subject Of(MemberRecord record) =>
         new(Subject.Member, record.Id, null, record.Name) { Facts = SubjectFacts.Of(record) };
@@ -36,10 +36,10 @@ internal sealed class SubjectValues(Subject subject, ReferenceData register, Dat
         };
 
     private WorkingCalendar Calendar =>
-        subject.Facts.Cell is { } cell ? register.CalendarOf(cell, today) : register.Calendars.Province;
+        subject.Facts.Cell is { } cell ? referenceData.CalendarOf(cell, today) : referenceData.Calendars.Province;
 
     public Value Rule(string id) =>
-        register.Rules.At(id, today, register.Province) switch
+        referenceData.Rules.At(id, today, referenceData.Province) switch
         {
             { Content: CountRule count } => Value.Of(count.Count),
             { Content: DurationRule duration } => Value.Of(duration.Duration.Amount),

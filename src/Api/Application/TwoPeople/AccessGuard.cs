@@ -14,12 +14,12 @@ namespace Procedures.Api.Application.TwoPeople;
 internal sealed record Approval(AccessChange Change, Func<ITransaction, Task> RecordAsync);
 
 /// <summary>The rule of two people during one act. <see cref="TwoPersonRule.GuardAsync"/> makes it.</summary>
-internal sealed class AccessGuard(ActingUser by, bool applies, ReferenceData register, DateOnly today)
+internal sealed class AccessGuard(ActingUser by, bool applies, ReferenceData referenceData, DateOnly today)
 {
     public ActingUser By => by;
     public DateOnly Today => today;
-    public OrganisationDirectory Directory => register.Directory;
-    public GuardedPosts Posts => field ??= new(Directory.Roles, register.Definitions.All, register.Rules);
+    public OrganisationDirectory Directory => referenceData.Directory;
+    public GuardedPosts Posts => field ??= new(Directory.Roles, referenceData.Definitions.All, referenceData.Rules);
     public IEnumerable<Position> OwnPosts => by.Person is { } person ? Directory.PostsOf(person, today) : [];
 
     /// <summary>What has to wait. It becomes a request after the act has given up its transaction.</summary>

@@ -9,20 +9,20 @@ namespace Procedures.Api.Application.TwoPeople;
 internal static class OverrideAccess
 {
     /// <summary>Null when no entry widens anything.</summary>
-    public static AccessChange? ChangeOf(IReadOnlyList<OwnEntry> entries, ReferenceData register, DateOnly today)
+    public static AccessChange? ChangeOf(IReadOnlyList<OwnEntry> entries, ReferenceData referenceData, DateOnly today)
     {
-        var before = register.Look(today);
-        var after = register
-            .With(entries.Select((entry, at) => entry with { Number = register.Own.Last + 1 + at }))
+        var before = referenceData.Look(today);
+        var after = referenceData
+            .With(entries.Select((entry, at) => entry with { Number = referenceData.Own.Last + 1 + at }))
             .Look(today);
-        var overrides = new GuardedOverrides(before, after, [.. register.Definitions.All]);
+        var overrides = new GuardedOverrides(before, after, [.. referenceData.Definitions.All]);
         var lines = entries.Where(overrides.CanWiden).SelectMany(entry => Lines(entry, before, after)).ToArray();
         return lines.Length == 0
             ? null
             : new(
                 new("Sửa quy định về hồ sơ hạn chế", "Change rules for restricted cases"),
                 [.. lines],
-                register.Directory.Root,
+                referenceData.Directory.Root,
                 []
             );
     }

@@ -13,7 +13,7 @@ public sealed class RequestCommands(
     AccessRequestStore requests,
     AccountStore accounts,
     TwoPersonRule rule,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     IServiceProvider services
 )
@@ -115,7 +115,7 @@ public sealed class RequestCommands(
             account.Person,
             account.UserName,
             account.Name,
-            register.Current.Directory,
+            referenceData.Current.Directory,
             clock.Today
         );
         return asker with { Now = clock.Now };

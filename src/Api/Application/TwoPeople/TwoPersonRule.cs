@@ -20,7 +20,7 @@ public sealed class TwoPersonRule(
     AccessRequestStore requests,
     AccountStore accounts,
     Outbox outbox,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock
 )
 {
@@ -39,7 +39,7 @@ public sealed class TwoPersonRule(
     /// <summary>Until then one administrator sets the installation up alone. The rule never ends again.</summary>
     public async Task<bool> IsInForceAsync()
     {
-        var definitions = register.Current.Definitions;
+        var definitions = referenceData.Current.Definitions;
         var switchedOn = definitions.Switches.Keys.Where(procedure => !definitions.IsOff(procedure));
         return await requests.HasBegunAsync()
             || switchedOn.SelectMany(definitions.AllOf).Any(version => version.Class.IsNeedToKnow());
@@ -50,7 +50,7 @@ public sealed class TwoPersonRule(
     {
         // the server's command line has the database anyway
         var applies = by.Person is not null && await IsInForceAsync();
-        var guard = new AccessGuard(by, applies, register.Current, clock.Today);
+        var guard = new AccessGuard(by, applies, referenceData.Current, clock.Today);
         var result = await act(guard);
         if (guard.Held is var (held, change))
             await AskAsync(new(0, clock.Now, by.Person!.Value, by.Name, change), held.ToJson());
@@ -60,7 +60,7 @@ public sealed class TwoPersonRule(
     /// <summary>The posts whose holders may answer, the nearest first.</summary>
     internal IEnumerable<Position> Approvers(AccessRequest request)
     {
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         var place = directory.Find(request.Change.Place)?.Id ?? directory.Root;
         return directory
             .AncestorsAt(place, clock.Today)
@@ -77,7 +77,7 @@ public sealed class TwoPersonRule(
         foreach (var post in Approvers(request).DistinctBy(post => post.Person))
             if (
                 await accounts.OfAsync(post.Person) is { Enabled: true, OneTime: false }
-                && !register.Current.Directory.IsAbsent(post.Person, clock.Today)
+                && !referenceData.Current.Directory.IsAbsent(post.Person, clock.Today)
             )
                 able.Add(post);
         return [.. able.Where(post => post.Organisation == able[0].Organisation)];

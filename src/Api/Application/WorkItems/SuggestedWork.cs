@@ -24,7 +24,7 @@ public sealed record SuggestionView(
 public sealed class SuggestedWork(
     SuggestionStore suggestions,
     CaseRunner runner,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     Views views
 )
@@ -56,7 +56,7 @@ public sealed class SuggestedWork(
                 ? id
                 : 0;
         var found = await suggestions.OfAsync(viewer.Person, PostsOf(viewer), after, size + 1, cancel);
-        var definitions = registers.Current.Definitions;
+        var definitions = referenceData.Current.Definitions;
         return new(
             [
                 .. found

@@ -20,7 +20,7 @@ namespace Procedures.Api.Application.WorkItems;
 public sealed class Suggesting(
     IDatabase database,
     SuggestionStore suggestions,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     DueWorkStore members,
     OpeningStore reads,
     ILogger<Suggesting> log
@@ -36,13 +36,13 @@ public sealed class Suggesting(
     {
         try
         {
-            var register = await registers.RefreshAsync(cancel);
-            var periods = Openings.PeriodsToSuggest(definition, register.Facts(), now);
+            var current = await referenceData.RefreshAsync(cancel);
+            var periods = Openings.PeriodsToSuggest(definition, current.Facts(), now);
             var looksAtAbsences = LookedAt(definition)
                 .Any(path => path.StartsWith($"records.{RecordKinds.Absence}", StringComparison.Ordinal));
             var last = await suggestions.LastNotedAsync(looksAtAbsences, cancel);
             var state =
-                $"{definition.VersionId} {register.Version} {last.Record} {last.MemberRow} {now.Day:yyyy-MM} {periods}";
+                $"{definition.VersionId} {current.Version} {last.Record} {last.MemberRow} {now.Day:yyyy-MM} {periods}";
             var isSame =
                 mornings.TryGetValue(definition.Id, out var before) && before.State == state && periods is not null;
             if (isSame)
@@ -50,7 +50,7 @@ public sealed class Suggesting(
             var count =
                 isSame ? before.Count
                 : periods is "" ? 0
-                : await FindAsync(definition, register, now, cancel);
+                : await FindAsync(definition, current, now, cancel);
             mornings[definition.Id] = (state, now.Day, count);
             await suggestions.DropOldAsync(definition.Id, now.Day, cancel);
             return count;
@@ -83,9 +83,9 @@ public sealed class Suggesting(
         Instant now
     )
     {
-        var register = registers.Current;
+        var current = referenceData.Current;
         var loader = new FactLoader(queries => database.ReadAsync(default, queries), now);
-        var suggesting = register.Definitions.Published.Where(definition =>
+        var suggesting = current.Definitions.Published.Where(definition =>
             definition.Start.Openings.Any(opening => opening.Suggest is not null)
         );
         var groundless = new List<StoredSuggestion>();
@@ -102,7 +102,7 @@ public sealed class Suggesting(
             foreach (var (key, value) in noted.ToArray())
                 if (value is ImmutableArray<RegisterRecord> records)
                     noted[key] = records.RemoveAll(record => annulled.Contains(record.Id));
-            var found = await FoundAsync(definition, register, Subjects([member]), noted, now, default);
+            var found = await FoundAsync(definition, current, Subjects([member]), noted, now, default);
             groundless.AddRange(
                 standing
                     .Where(old => !found.Any(still => still.Key.SequenceEqual(old.Key)))
@@ -114,19 +114,19 @@ public sealed class Suggesting(
 
     private async Task<int> FindAsync(
         Definition definition,
-        ReferenceData register,
+        ReferenceData current,
         Instant now,
         CancellationToken cancel
     )
     {
         var (count, suggested) = (0, definition.Start.Openings.Where(opening => opening.Suggest is not null).ToArray());
         var places = suggested.Any(opening => opening.OfOrganisations)
-            ? await reads.NotedAsync(register.Directory, cancel)
+            ? await reads.NotedAsync(current.Directory, cancel)
             : [];
         if (suggested.Any(opening => opening.OfOrganisations))
             count += await KeepAsync(
                 [
-                    .. register
+                    .. current
                         .Directory.All.Where(one => one.Exists(now.Day))
                         .Select(one => (new Subject(Subject.OrganisationKind, null, one.Id, one.Name), one.Id)),
                 ],
@@ -160,7 +160,7 @@ public sealed class Suggesting(
             Dictionary<FactKey, object?> noted
         )
         {
-            var found = await FoundAsync(definition, register, subjects, noted, now, cancel);
+            var found = await FoundAsync(definition, current, subjects, noted, now, cancel);
             if (found.Count > 0)
                 await suggestions.PutAsync(
                     definition.Id,
@@ -174,7 +174,7 @@ public sealed class Suggesting(
 
     private async Task<List<FoundSuggestion>> FoundAsync(
         Definition definition,
-        ReferenceData register,
+        ReferenceData current,
         IEnumerable<(Subject Subject, OrganisationId Place)> subjects,
         Dictionary<FactKey, object?> noted,
         Instant now,
@@ -182,7 +182,7 @@ public sealed class Suggesting(
     )
     {
         var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), now);
-        var facts = register.Facts();
+        var facts = current.Facts();
         foreach (var (key, value) in noted)
             facts.Add(key, value);
         var found = new List<FoundSuggestion>();
@@ -193,7 +193,7 @@ public sealed class Suggesting(
                     suggestions.KeyOf(subject, suggestion.Occasion),
                     subject.Person,
                     place,
-                    PostOf(suggestion, subject, register.Directory, now.Day)
+                    PostOf(suggestion, subject, current.Directory, now.Day)
                 )
             );
         return found;

@@ -18,7 +18,7 @@ internal sealed class DemoHand(
     CaseCommands cases,
     WorkItemCommands items,
     Views views,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     ILogger<DemoHand> log
 )
@@ -27,7 +27,7 @@ internal sealed class DemoHand(
 
     public Viewer Viewer(PersonId person)
     {
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         return Procedures.Api.Application.Access.Viewer.Of(
             "",
             person,
@@ -41,7 +41,7 @@ internal sealed class DemoHand(
     /// <summary>Who holds a post at an organisation, or at the nearest one above it.</summary>
     public Viewer Holder(string role, OrganisationId organisation)
     {
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         var upwards = directory.AncestorsAt(organisation, clock.Today).Prepend(organisation);
         return Viewer(upwards.SelectMany(place => directory.Holders(role, place, clock.Today)).First().Person);
     }

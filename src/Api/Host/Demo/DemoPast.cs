@@ -16,7 +16,7 @@ internal sealed class DemoPast(
     IDatabase database,
     CaseClock clock,
     SettingStore settings,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     DemoOfficials officials,
     DueWork due,
     IEnumerable<IPassingDays> others,
@@ -63,7 +63,7 @@ internal sealed class DemoPast(
             clock.LiveAt(Instant.StartOf(day) + (begun && day == last ? Evening : Morning));
             await settings.SetAsync(Setting, day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture), cancel);
             await (withJobs ? RunJobsAsync(cancel) : due.PassDeadlinesAsync(clock.Now, cancel));
-            if (register.Current.Calendars.Province.IsWorkingDay(day))
+            if (referenceData.Current.Calendars.Province.IsWorkingDay(day))
                 await officials.WorkAsync(day, cancel);
             await outbox.SendDueAsync(cancel);
         }

@@ -11,7 +11,7 @@ namespace Procedures.Api.Host.Demo;
 /// <summary>Gives every committee of the demo a target for this year's admissions.</summary>
 internal sealed class DemoTargets(
     MemberBookCache members,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     IDatabase database,
     CaseClock clock,
     DemoMode demo
@@ -25,7 +25,7 @@ internal sealed class DemoTargets(
 
     public async Task SetAsync(CancellationToken cancel)
     {
-        var tree = register.Current.Directory;
+        var tree = referenceData.Current.Directory;
         var day = clock.FirstDay;
         var year = FigurePeriod.Year(day.Year);
         var secretary = tree.Holders(Roles.CommitteeSecretary, tree.Root, day)[0].Person;

@@ -32,12 +32,12 @@ internal static class InstanceEndpoints
                 Asking asking,
                 InstanceStore reads,
                 InstanceFinder look,
-                ReferenceDataCache register,
+                ReferenceDataCache referenceData,
                 int? page,
                 int? pageSize,
                 string? searchTerm,
                 string? definitionId
-            ) => List(new ListRequest(page, pageSize, searchTerm, definitionId), asking, reads, look, register)
+            ) => List(new ListRequest(page, pageSize, searchTerm, definitionId), asking, reads, look, referenceData)
         );
         elsa.MapGet("workflow-instances/{id}", (string id, InstanceFinder look, Asking asking, HttpContext http) =>
             With(look, asking, id, http, instance => instance.Whole())
@@ -166,7 +166,7 @@ internal static class InstanceEndpoints
         Asking asking,
         InstanceStore reads,
         InstanceFinder look,
-        ReferenceDataCache register
+        ReferenceDataCache referenceData
     )
     {
         string[] procedures =
@@ -204,7 +204,7 @@ internal static class InstanceEndpoints
         // of a case with secret steps the last entry may be one of which he is not told
         for (var at = 0; at < rows.Length; at++)
             if (
-                register.Current.Definitions.Find(rows[at].DefinitionVersion) is { } drawn
+                referenceData.Current.Definitions.Find(rows[at].DefinitionVersion) is { } drawn
                 && drawn.ForOutsiders() != drawn
                 && await look.FindAsync(rows[at].Id.ToString(), asking.Viewer.ForReads()) is { } seen
             )
@@ -218,7 +218,7 @@ internal static class InstanceEndpoints
                             row.Id,
                             row.Procedure,
                             row.DefinitionVersion,
-                            register.Current.Definitions.Find(row.DefinitionVersion)?.Version ?? 0,
+                            referenceData.Current.Definitions.Find(row.DefinitionVersion)?.Version ?? 0,
                             row.Status,
                             row.Number,
                             row.Faults,

@@ -41,7 +41,7 @@ internal sealed class InstanceHub(InstanceWatch watch, InstanceFinder look, Curr
 internal sealed class InstanceWatch(
     InstanceStore reads,
     InstanceFinder look,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     IHubContext<InstanceHub> hub,
     ILogger<InstanceWatch> log
@@ -105,7 +105,7 @@ internal sealed class InstanceWatch(
             return;
         told[id] = instance.Entries;
         // whose post has ended watches no longer
-        var directory = (await register.RefreshAsync(cancel)).Directory;
+        var directory = (await referenceData.RefreshAsync(cancel)).Directory;
         foreach (var (connection, one) in watching)
             if (
                 one.Case == id

@@ -9,7 +9,7 @@ namespace Procedures.Api.Host.Operation;
 /// <param name="scheduler">null with a movable clock, where nothing ticks</param>
 internal sealed class Readiness(
     IDatabase database,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     SettingStore settings,
     IConfiguration configuration,
     SchedulerWatch? scheduler = null
@@ -36,7 +36,7 @@ internal sealed class Readiness(
     {
         try
         {
-            await register.RefreshAsync();
+            await referenceData.RefreshAsync();
             if (database.FreeBytes is { } free && free >> 20 < configuration.GetValue(Room, LeastRoom))
                 return "disk full";
             await settings.SetAsync("ready", "");

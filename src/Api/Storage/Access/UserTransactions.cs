@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Running;
 namespace Procedures.Api.Storage.Access;
 
 /// <summary>Runs acts on accounts, posts and absences, one at a time over all hosts: each sees what the one before it wrote, so that two administrators cannot remove each other.</summary>
-public sealed class UserTransactions(IDatabase database, ReferenceDataCache register, CaseClock clock)
+public sealed class UserTransactions(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <summary>What the act does not commit was never there.</summary>
     /// <param name="first">writes what has to stand or fall with the act</param>
@@ -22,7 +22,7 @@ public sealed class UserTransactions(IDatabase database, ReferenceDataCache regi
                     new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0))
                 );
                 return await act(
-                    new UserChanges(session, (await register.AtAsync(version, session.ReadAsync)).Directory, clock)
+                    new UserChanges(session, (await referenceData.AtAsync(version, session.ReadAsync)).Directory, clock)
                 );
             },
             alone: true

@@ -41,7 +41,7 @@ public sealed record VerifyReport(
 /// </summary>
 public sealed class Verification(
     IDatabase database,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     AnchorStore anchors,
     SettingStore settings,
     CommandProgress progress
@@ -115,7 +115,7 @@ public sealed class Verification(
 
     public async Task<VerifyReport> RunAsync(TextWriter? log = null, CancellationToken cancel = default)
     {
-        await register.RefreshAsync(cancel);
+        await referenceData.RefreshAsync(cancel);
         var count = new Count();
         var last = new CaseId(Guid.Empty);
         progress.Begin("Số hồ sơ đã kiểm tra", "Cases verified");
@@ -331,7 +331,7 @@ public sealed class Verification(
                     before,
                     state,
                     entry,
-                    register.Current.Definitions.Find(state.DefinitionVersion),
+                    referenceData.Current.Definitions.Find(state.DefinitionVersion),
                     unitPath,
                     moved: before is null || before.Organisation != state.Organisation
                 )

@@ -12,7 +12,7 @@ namespace Procedures.Api.Storage.Campaigns;
 /// <summary>People or organisations of a scope who get their cases in one commit, and are counted in it.</summary>
 public sealed class PlannedBlock(
     CampaignStore campaigns,
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     StoredCampaign campaign,
     int opens,
@@ -91,7 +91,7 @@ public sealed class PlannedBlock(
     /// <summary>Where his case hangs: mostly where he was planned.</summary>
     private (string UnitPath, OrganisationId Grassroots) PlaceOf(PlannedRow row, OpenCase opening)
     {
-        var (directory, today) = (registers.Current.Directory, clock.Today);
+        var (directory, today) = (referenceData.Current.Directory, clock.Today);
         return directory.PathAt(opening.Organisation, today) is var path && path == row.UnitPath
             ? (path, row.Grassroots)
             : (path, SubCaseCalls.GrassrootsOf(opening.Organisation, directory, today));
@@ -99,7 +99,7 @@ public sealed class PlannedBlock(
 
     private async Task<string> OpenAlreadyAsync(PlannedRow row, CaseId other, Func<Query[], Task> read)
     {
-        var (number, name) = ("", registers.Current.Directory.NameOf(row.Organisation));
+        var (number, name) = ("", referenceData.Current.Directory.NameOf(row.Organisation));
         await read([new Query(ReadNumber.With(other), found => number = found.Text(0))]);
         if (row.Person is { } person)
             await read([new Query(ReadName.With(person), found => name = found.Text(0))]);

@@ -95,7 +95,7 @@ internal static class SubCaseCalls
         CaseState after,
         CaseEntry entry,
         Definition definition,
-        ReferenceData register,
+        ReferenceData referenceData,
         DateOnly today
     )
     {
@@ -109,7 +109,7 @@ internal static class SubCaseCalls
                         launched.Name,
                         after.DefinitionVersion,
                         after.Organisation,
-                        ClassOf(after, launched.Step, definition, register),
+                        ClassOf(after, launched.Step, definition, referenceData),
                         entry.At,
                         CaseJson.Write([launched])
                     );
@@ -145,8 +145,8 @@ internal static class SubCaseCalls
                                 change.Row,
                                 change.Organisation,
                                 change.Person,
-                                PathOf(change.Organisation, register.Directory, today),
-                                GrassrootsOf(change.Organisation, register.Directory, today)
+                                PathOf(change.Organisation, referenceData.Directory, today),
+                                GrassrootsOf(change.Organisation, referenceData.Directory, today)
                             )
                             : SubCaseStatements.Remove.With(after.Id, adjusted.Step, change.Row, change.Ground);
                         yield return SubCaseStatements.CountRows.With(row);
@@ -176,10 +176,10 @@ internal static class SubCaseCalls
         CaseState @case,
         string step,
         Definition definition,
-        ReferenceData register
+        ReferenceData referenceData
     ) =>
         (definition.Nodes[step].Campaign?.Opens ?? [])
-            .Select(opens => register.Definitions.Latest(opens.Procedure)?.Class ?? @case.Class)
+            .Select(opens => referenceData.Definitions.Latest(opens.Procedure)?.Class ?? @case.Class)
             .Append(Projection.ClassOf(step, @case.Class, definition))
             .Max();
 

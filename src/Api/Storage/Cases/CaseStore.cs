@@ -108,7 +108,7 @@ public sealed record CaseListing(ImmutableArray<CaseListRow> Items, string? Next
 public sealed record ChainReport(bool Whole, int Entries, int? BrokenAt);
 
 /// <summary>Cases through the gate.</summary>
-public sealed class CaseStore(IDatabase database, ReferenceDataCache register, DraftStore drafts, CaseClock clock)
+public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceData, DraftStore drafts, CaseClock clock)
 {
     private static readonly Statement ReadAny = new(
         $"select {StoredCases.Of("cases")}, unit_path from {CaseRows.ForSystem} where id = $1",
@@ -174,7 +174,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
                     state,
                     entries.ToImmutable(),
                     unitPath,
-                    new SeenDrawings(register.Current.Definitions, Whole: true, state.Disclosed)
+                    new SeenDrawings(referenceData.Current.Definitions, Whole: true, state.Disclosed)
                 ),
                 cancel
             );
@@ -184,7 +184,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
             state,
             entries.ToImmutable(),
             unitPath,
-            new SeenDrawings(register.Current.Definitions, knowsSecret, state.Disclosed)
+            new SeenDrawings(referenceData.Current.Definitions, knowsSecret, state.Disclosed)
         );
         return knowsSecret ? found : Redaction.Of(found, VersionsOf(state), scope.Person);
     }
@@ -205,7 +205,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
     /// <summary>A case around which a circle is drawn, for somebody in it: his look is written down before he sees anything.</summary>
     private async Task<FoundCase?> InCircleAsync(ReadScope scope, FoundCase found, CancellationToken cancel)
     {
-        if (Circles.StepsOf(found.State, scope, register.Current.Definitions) is not { } steps)
+        if (Circles.StepsOf(found.State, scope, referenceData.Current.Definitions) is not { } steps)
             return null;
         await AccessLog.WriteAsync(database, found.State.Id, scope, cancel);
         if (steps.Count == 0)
@@ -216,7 +216,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
                 State = found.State with { Class = Confidentiality.B },
                 Drawings = found.Drawings with { Whole = false, Only = steps },
             },
-            Circles.VersionsOf(found.State, steps, register.Current.Definitions),
+            Circles.VersionsOf(found.State, steps, referenceData.Current.Definitions),
             scope.Person
         );
         // a remark or an event may tell of any step
@@ -245,7 +245,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
             .Select(pair =>
                 (
                     pair.Key,
-                    State: Circles.Told(pair.Value, scope, register.Current.Definitions, known.Contains(pair.Key))
+                    State: Circles.Told(pair.Value, scope, referenceData.Current.Definitions, known.Contains(pair.Key))
                 )
             )
             .Where(one => one.State is not null)
@@ -274,7 +274,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
         );
     }
 
-    private Definition[] VersionsOf(CaseState state) => VersionsOf(state, register.Current.Definitions);
+    private Definition[] VersionsOf(CaseState state) => VersionsOf(state, referenceData.Current.Definitions);
 
     /// <summary>Every version on which the case has run, the one of today last.</summary>
     internal static Definition[] VersionsOf(CaseState state, DefinitionBook book) =>
@@ -292,20 +292,20 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
     internal static async Task<CaseState?> WithoutAsync(
         CaseState @case,
         Command command,
-        ReferenceData register,
+        ReferenceData current,
         Instant now,
         Func<Query[], Task> read
     )
     {
         if (command.By.Person is not { } person || !command.FitsIn(@case))
             return null;
-        ReadScope Scope() => ReadScope.Of(person, register.Directory, now.Day) with { Now = now };
+        ReadScope Scope() => ReadScope.Of(person, current.Directory, now.Day) with { Now = now };
         // of who stands outside a drawn circle the engine knows nothing but that
         if (@case.Circle is not null)
-            return Circles.Told(@case, Scope(), register.Definitions, whole: true) is { } part && !command.FitsIn(part)
+            return Circles.Told(@case, Scope(), current.Definitions, whole: true) is { } part && !command.FitsIn(part)
                 ? part
                 : null;
-        var seen = Redaction.Of(@case, VersionsOf(@case, register.Definitions), person);
+        var seen = Redaction.Of(@case, VersionsOf(@case, current.Definitions), person);
         if (command.FitsIn(seen))
             return null;
         var scope = Scope();
@@ -341,7 +341,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
         var rows = db.CasesVisibleTo(scope);
         var isOfWholeProvince =
             scope.SeesEverywhere
-            && (filter.Organisation is null || filter.Organisation == register.Current.Directory.Root)
+            && (filter.Organisation is null || filter.Organisation == referenceData.Current.Directory.Root)
             && !filter.Search.HasFewPlaces;
         rows = rows.OpenedWithin(filter.From, filter.To).Found(filter.Search, db, isOfWholeProvince);
         if (filter.Procedure is { } procedure)
@@ -488,7 +488,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache register, D
 
     private string? PathOf(OrganisationId organisation)
     {
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         return directory.Find(organisation) is null ? null : directory.ReachAt(organisation, clock.Today);
     }
 }

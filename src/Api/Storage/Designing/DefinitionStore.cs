@@ -12,7 +12,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Designing;
 
 /// <summary>The procedures of this installation, all versions.</summary>
-public sealed class DefinitionStore(IDatabase database, ReferenceDataCache register, TimeProvider time)
+public sealed class DefinitionStore(IDatabase database, ReferenceDataCache referenceData, TimeProvider time)
 {
     // a version behind one that is here already is not the one in force, nor is one of a procedure that the office has stopped using
     private static readonly Statement Insert = new(
@@ -43,16 +43,16 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
     );
 
     /// <summary>The latest published version of each procedure that can be begun.</summary>
-    public IReadOnlyList<Definition> Published => [.. register.Current.Definitions.Published];
+    public IReadOnlyList<Definition> Published => [.. referenceData.Current.Definitions.Published];
 
-    public Definition? Latest(string procedure) => register.Current.Definitions.Latest(procedure);
+    public Definition? Latest(string procedure) => referenceData.Current.Definitions.Latest(procedure);
 
     /// <summary>A version that was published once; null when there is none.</summary>
-    public Definition? Find(string versionId) => register.Current.Definitions.Find(versionId);
+    public Definition? Find(string versionId) => referenceData.Current.Definitions.Find(versionId);
 
     /// <summary>The version of a case; refuses one that is not here.</summary>
     public Definition Get(string procedure, string versionId) =>
-        register.Current.Definitions.Find(versionId)
+        referenceData.Current.Definitions.Find(versionId)
         ?? throw new KeyNotFoundException($"There is no version {versionId} of {procedure}.");
 
     /// <summary>The file as it was imported.</summary>
@@ -69,7 +69,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
     public async Task<bool> ImportAsync(string json, bool publish, CancellationToken cancel = default)
     {
         var document = WorkflowDocument.Parse(json);
-        if (publish && DefinitionChecks.Errors(document, register.CheckFacts()) is { IsEmpty: false } errors)
+        if (publish && DefinitionChecks.Errors(document, referenceData.CheckFacts()) is { IsEmpty: false } errors)
             throw new DefinitionRefusedException(errors);
         var touched = await database.WriteAsync(
             [.. Adding(document.ToDefinition(), json, publish), MoveVersion.With()],
@@ -77,7 +77,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
         );
         if (touched[0] == 0)
             return false;
-        await register.RefreshAsync(cancel);
+        await referenceData.RefreshAsync(cancel);
         return true;
     }
 
@@ -88,12 +88,18 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
         if (files.Count == 0)
             return;
         // one may open cases of another, so each is checked as if all were here
-        var definitions = register.Current.Definitions.With(files.Select(file => file.Definition));
-        var facts = ReferenceDataCache.CheckFacts(register.Current with { Definitions = definitions }, today: null);
+        var definitions = referenceData.Current.Definitions.With(files.Select(file => file.Definition));
+        var facts = ReferenceDataCache.CheckFacts(
+            referenceData.Current with
+            {
+                Definitions = definitions,
+            },
+            today: null
+        );
         // An office's rewording must not stop the start, so the shipped text of each template is checked in its place.
         var templates = facts.Templates!.ToDictionary();
-        foreach (var reworded in register.Current.Own.Keys(TemplateKind.Kind))
-            if (register.Current.Shipped.Templates.TryGetValue(reworded, out var shipped))
+        foreach (var reworded in referenceData.Current.Own.Keys(TemplateKind.Kind))
+            if (referenceData.Current.Shipped.Templates.TryGetValue(reworded, out var shipped))
                 templates[reworded] = PaperTemplate.Read(shipped);
         facts = facts with { Templates = templates };
         foreach (var file in files)
@@ -105,7 +111,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
             [.. files.SelectMany(file => Adding(file.Definition, file.Json, publish: true)), MoveVersion.With()],
             cancel
         );
-        await register.ReloadAsync(definitions, cancel);
+        await referenceData.ReloadAsync(definitions, cancel);
     }
 
     private sealed record ShippedFile(string Path, string Json, WorkflowDocument Document, Definition Definition);
@@ -120,7 +126,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache regis
         )
         {
             var json = await File.ReadAllTextAsync(path, cancel);
-            if (IdOf(json) is { } id && register.Current.Definitions.Has(id))
+            if (IdOf(json) is { } id && referenceData.Current.Definitions.Has(id))
                 continue;
             var document = WorkflowDocument.Parse(json);
             files.Add(new(path, json, document, document.ToDefinition()));

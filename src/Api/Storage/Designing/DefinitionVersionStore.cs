@@ -60,7 +60,7 @@ public sealed record DefinitionSaving(
 /// <summary>The versions of all procedures for those who draw them. Cases ask <see cref="DefinitionStore"/>, which knows those that were published.</summary>
 public sealed class DefinitionVersionStore(
     IDatabase database,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     TimeProvider time,
     CaseClock clock
 )
@@ -263,7 +263,7 @@ public sealed class DefinitionVersionStore(
             },
             alone: true
         );
-        await register.RefreshAsync();
+        await referenceData.RefreshAsync();
         return changed;
     }
 
@@ -281,7 +281,7 @@ public sealed class DefinitionVersionStore(
     private async Task<bool> MoveAsync(CancellationToken cancel, params Call[] calls)
     {
         var touched = await database.WriteAsync([.. calls, DefinitionStore.MoveVersion.With()], cancel);
-        await register.RefreshAsync(cancel);
+        await referenceData.RefreshAsync(cancel);
         return touched[..^1].Any(count => count > 0);
     }
 

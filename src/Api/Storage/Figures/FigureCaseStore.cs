@@ -24,7 +24,7 @@ public sealed class FigureCaseStore(
     IDatabase database,
     CampaignStore campaigns,
     LateWorkStore late,
-    ReferenceDataCache register
+    ReferenceDataCache referenceData
 )
 {
     private static readonly ManyStatement ReadNames = new(
@@ -113,7 +113,7 @@ public sealed class FigureCaseStore(
     {
         var found = new Dictionary<string, IReadOnlyList<FigureCase>>();
         var queries = new List<Query>();
-        var definitions = register.Current.Definitions;
+        var definitions = referenceData.Current.Definitions;
         object[] begun =
         [
             Instant.StartOf(period.First.AddYears(-YearsBack)),
@@ -182,7 +182,7 @@ public sealed class FigureCaseStore(
         CancellationToken cancel
     )
     {
-        var transfers = register.Current.Definitions.ProceduresFeeding(FigureFeed.Transfers);
+        var transfers = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.Transfers);
         return
         [
             .. (await late.WithinAsync(path, today, cancel))
@@ -202,7 +202,7 @@ public sealed class FigureCaseStore(
     {
         const int first = 7;
         if (
-            register.Current.Definitions.Find(row.Text(5))?.Nodes.GetValueOrDefault(row.Text(6))?.Campaign
+            referenceData.Current.Definitions.Find(row.Text(5))?.Nodes.GetValueOrDefault(row.Text(6))?.Campaign
             is not { } drawn
         )
             return;
@@ -281,12 +281,12 @@ public sealed class FigureCaseStore(
         CancellationToken cancel
     )
     {
-        var congresses = register.Current.Definitions.ProceduresFeeding(FigureFeed.Congresses);
+        var congresses = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.Congresses);
         var end = Instant.StartOf(period.Last.AddDays(1));
         foreach (var head in await campaigns.BeforeAsync(ReadScope.ForSystem, end, new CaseId(Guid.Empty), cancel))
         {
             if (
-                register.Current.Definitions.Find(head.Version)?.Nodes.GetValueOrDefault(head.Step)?.Campaign
+                referenceData.Current.Definitions.Find(head.Version)?.Nodes.GetValueOrDefault(head.Step)?.Campaign
                 is not { } drawn
             )
                 continue;

@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.Figures;
 public sealed record FigureLock(Instant At, PersonId By, IReadOnlyDictionary<string, FigureNumber> Figures);
 
 /// <summary>Reads what organisations have locked.</summary>
-public sealed class FigureLockStore(IDatabase database, ReferenceDataCache register)
+public sealed class FigureLockStore(IDatabase database, ReferenceDataCache referenceData)
 {
     private static readonly Statement ReadOne = new(
         "select at, \"by\", figures from figure_locks where first_day = $1 and last_day = $2 and organisation = $3 and undone_at is null order by id desc limit 1",
@@ -82,7 +82,7 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache regis
         CancellationToken cancel = default
     )
     {
-        var tree = register.Current.Directory;
+        var tree = referenceData.Current.Directory;
         var below = ReportingUnits.Below(organisation, tree, period.Last).ToHashSet();
         return below.Count == 0
             ? (0, 0)

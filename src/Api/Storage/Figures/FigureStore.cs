@@ -39,7 +39,7 @@ public sealed record SaidByOrganisations(
 );
 
 /// <summary>What cases and records say of a unit, counted by the database. Need-to-know cases are in no count.</summary>
-public sealed class FigureStore(IDatabase database, ReferenceDataCache register)
+public sealed class FigureStore(IDatabase database, ReferenceDataCache referenceData)
 {
     // out of the index of periods alone: a plain unit_path would have its own one read instead, with every case
     private const string Way = "(unit_path || '')";
@@ -114,8 +114,8 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache register)
         Period[] months = [.. PeriodsIn(period, 1, today)],
             quarters = [.. PeriodsIn(period, 3, today)];
         var withCases = new HashSet<string>();
-        var regular = register.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings);
-        var thematic = register.Current.Definitions.ProceduresFeeding(FigureFeed.ThematicMeetings);
+        var regular = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings);
+        var thematic = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.ThematicMeetings);
         IEnumerable<Query> Periods(string[] procedures, Period[] of) =>
             of.Length == 0
                 ? []
@@ -171,7 +171,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache register)
         };
 
         // its last day, and the days in which it may still be entered, have passed
-        bool IsOver(Period one) => MeetingPeriods.IsOver(one, register.Current, today);
+        bool IsOver(Period one) => MeetingPeriods.IsOver(one, referenceData.Current, today);
     }
 
     /// <summary>One for each cell and month that has a case. Of two cases the one that was held counts.</summary>
@@ -180,7 +180,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache register)
         var owed = new Dictionary<(string, string), OwedMeeting>();
         Query[] queries =
         [
-            .. from procedure in register.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings)
+            .. from procedure in referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings)
             from month in months
             select new Query(ReadMonth.With(procedure, month.Id, path, SubCaseStore.EndOf(path)), row =>
                 Add(new(row.Text(0), month, row.TextOrNull(1)))

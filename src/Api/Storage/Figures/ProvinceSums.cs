@@ -10,7 +10,12 @@ namespace Procedures.Api.Storage.Figures;
 /// A change of the tree, the rules or the register ends the minute at once. Work in cases shows after it.
 /// Nothing is kept in a small installation, and no command decides by a kept sum.
 /// </summary>
-public sealed class ProvinceSums(IDatabase database, ReferenceDataCache register, CaseClock clock, IMemoryCache cache)
+public sealed class ProvinceSums(
+    IDatabase database,
+    ReferenceDataCache referenceData,
+    CaseClock clock,
+    IMemoryCache cache
+)
 {
     internal const int LeastOrganisations = 1_000;
 
@@ -26,7 +31,7 @@ public sealed class ProvinceSums(IDatabase database, ReferenceDataCache register
     /// <param name="version">a sum of another version is replaced</param>
     public async Task<T> GetAsync<T>(object key, Func<Task<T>> count, object? version = null)
     {
-        var current = register.Current;
+        var current = referenceData.Current;
         if (current.Directory.All.Count() < LeastOrganisations)
             return await count();
         var lastRows = await database.SingleAsync(ReadLastRows.With(), row => (row.Long(0), row.Long(1)));
@@ -56,7 +61,7 @@ public sealed class ProvinceSums(IDatabase database, ReferenceDataCache register
 
     /// <summary>Keeps the sum of the province only. A commune is counted anew each time.</summary>
     public Task<T> OfUnitAsync<T>(OrganisationId unit, object key, Func<Task<T>> count) =>
-        unit == register.Current.Directory.Root ? GetAsync(key, count) : count();
+        unit == referenceData.Current.Directory.Root ? GetAsync(key, count) : count();
 
     /// <summary>For an act whose result must show at once.</summary>
     public void Forget<T>(object key) => cache.Remove((typeof(T), key));

@@ -37,7 +37,7 @@ public sealed record LateItem(
 }
 
 /// <summary>Defines late work for every figure, list and mail of leaders. Need-to-know cases and steps are never among it.</summary>
-public sealed class LateWorkStore(IDatabase database, ReferenceDataCache register)
+public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referenceData)
 {
     private const string CatchUpRule = "opening.catch-up";
 
@@ -93,7 +93,7 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache registe
     {
         if (arrivedOn <= item.Due)
             return false;
-        var current = register.Current;
+        var current = referenceData.Current;
         var time = current.Rules.At(CatchUpRule, today, current.Province).Duration.Duration;
         return today <= DeadlineArithmetic.Due(arrivedOn, time, current.CalendarOf(item.Case.Organisation, today));
     }
@@ -101,7 +101,7 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache registe
     private async Task<List<LateItem>> ReadAsync(Call call, DateOnly today, CancellationToken cancel)
     {
         // a span that only watches, or that runs out by itself, is nobody's work
-        var unattended = register
+        var unattended = referenceData
             .Current.Definitions.Published.SelectMany(definition => definition.Spans)
             .Where(span => span.ComesByItself)
             .Select(span => span.Id)

@@ -111,12 +111,12 @@ public sealed class DigestStore
     public async Task<List<OpenItem>> ItemsAsync(
         string path,
         DateOnly until,
-        ReferenceData register,
+        ReferenceData referenceData,
         DateOnly today,
         CancellationToken cancel = default
     )
     {
-        var gathering = new Gathering(register, today);
+        var gathering = new Gathering(referenceData, today);
         var end = string.Concat(path.AsSpan(0, path.Length - 1), "0");
         await database.ReadAsync(
             cancel,
@@ -130,15 +130,15 @@ public sealed class DigestStore
     public async Task<List<OpenItem>> ItemsOfLeaderAsync(
         OrganisationId unit,
         DateOnly until,
-        ReferenceData register,
+        ReferenceData referenceData,
         DateOnly today,
         CancellationToken cancel
     )
     {
-        var gathering = new Gathering(register, today);
-        var path = register.Directory.PathAt(unit, today);
+        var gathering = new Gathering(referenceData, today);
+        var path = referenceData.Directory.PathAt(unit, today);
         var call =
-            unit == register.Directory.Root
+            unit == referenceData.Directory.Root
                 ? ReadOfProvince.With(until, today, unit, path)
                 : ReadOfUnit.With(until, path, SubCaseStore.EndOf(path));
         await database.ReadAsync(cancel, new Query(call, gathering.Add));
@@ -146,10 +146,10 @@ public sealed class DigestStore
     }
 
     /// <summary>The parked cases of the whole province.</summary>
-    public async Task<List<OpenItem>> ParkedAsync(ReferenceData register, DateOnly today, CancellationToken cancel)
+    public async Task<List<OpenItem>> ParkedAsync(ReferenceData referenceData, DateOnly today, CancellationToken cancel)
     {
         const string Everywhere = OrganisationDirectory.Everywhere;
-        var gathering = new Gathering(register, today);
+        var gathering = new Gathering(referenceData, today);
         await database.ReadAsync(
             cancel,
             new Query(ReadParked.With(Everywhere, SubCaseStore.EndOf(Everywhere)), gathering.AddParked)
@@ -161,12 +161,12 @@ public sealed class DigestStore
     public async Task<List<OpenItem>> OwnItemsAsync(
         PersonId person,
         DateOnly until,
-        ReferenceData register,
+        ReferenceData referenceData,
         DateOnly today,
         CancellationToken cancel = default
     )
     {
-        var gathering = new Gathering(register, today);
+        var gathering = new Gathering(referenceData, today);
         await database.ReadAsync(cancel, new Query(ReadOwn.With(until, person), gathering.Add));
         return gathering.Found;
     }
@@ -246,7 +246,7 @@ public sealed class DigestStore
         };
 
     /// <summary>Puts the rows of a deadline, one for each who has the work, together into one item.</summary>
-    private sealed class Gathering(ReferenceData register, DateOnly today)
+    private sealed class Gathering(ReferenceData referenceData, DateOnly today)
     {
         private readonly Dictionary<(string, string), (bool Told, int Every)> drawn = [];
 
@@ -290,7 +290,7 @@ public sealed class DigestStore
                         row.Text(12),
                         place is { } at ? [at] : [head.Organisation],
                         person is { } one ? [one] : [],
-                        register.CalendarOf(head.Organisation, today),
+                        referenceData.CalendarOf(head.Organisation, today),
                         every
                     )
                     {
@@ -319,7 +319,7 @@ public sealed class DigestStore
                         row.Text(5),
                         [],
                         [],
-                        register.CalendarOf(head.Organisation, today),
+                        referenceData.CalendarOf(head.Organisation, today),
                         Every(null, today)
                     ),
                     head,
@@ -334,7 +334,7 @@ public sealed class DigestStore
         {
             if (drawn.TryGetValue((version, of), out var known))
                 return known;
-            var definition = register.Definitions.Find(version);
+            var definition = referenceData.Definitions.Find(version);
             var span = definition?.Spans.FirstOrDefault(one => one.Id == of);
             var ladder = span is not null
                 ? span.Ladder
@@ -344,10 +344,10 @@ public sealed class DigestStore
 
         private int Every(string? ladder, DateOnly on) =>
             ladder is not null
-            && register.Rules.TryAt(ladder, on, out var value, register.Province)
+            && referenceData.Rules.TryAt(ladder, on, out var value, referenceData.Province)
             && value.Ladder.Rungs.Select(rung => rung.Again).FirstOrDefault(again => again?.Channel == "digest")
                 is { } repeat
                 ? repeat.Every.Amount
-                : register.Rules.At("digest.repeat", on, register.Province).Duration.Duration.Amount;
+                : referenceData.Rules.At("digest.repeat", on, referenceData.Province).Duration.Duration.Amount;
     }
 }

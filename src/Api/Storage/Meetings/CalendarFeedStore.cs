@@ -14,7 +14,7 @@ namespace Procedures.Api.Storage.Meetings;
 public sealed record CalledMeeting(CaseId Case, Text Title, int Entry, MeetingCalled Called);
 
 /// <summary>The tokens of calendar feeds, and the meetings that a feed shows.</summary>
-public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache register)
+public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache referenceData)
 {
     private const string Working =
         "calendar_feeds f join accounts a on a.person = f.person and coalesce(a.stamp, '') = f.stamp and a.enabled";
@@ -66,7 +66,7 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache reg
             )
         )
         {
-            if (register.Current.Definitions.Find(version) is not { } drawing)
+            if (referenceData.Current.Definitions.Find(version) is not { } drawing)
                 continue;
             var entries = await database.ListAsync(StoredCases.ReadEntries.With(id, int.MaxValue), row =>
                 Entries.Read(row)

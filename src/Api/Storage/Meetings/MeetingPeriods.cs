@@ -20,9 +20,9 @@ public static class MeetingPeriods
         );
 
     /// <summary>Its last day, and the days in which it may still be entered, have passed.</summary>
-    public static bool IsOver(Period period, ReferenceData register, DateOnly today) =>
-        register.Calendars.Province.AddWorkingDays(
+    public static bool IsOver(Period period, ReferenceData referenceData, DateOnly today) =>
+        referenceData.Calendars.Province.AddWorkingDays(
             period.End,
-            register.Rules.At(Grace, period.End, register.Province).Duration.Duration.Amount
+            referenceData.Rules.At(Grace, period.End, referenceData.Province).Duration.Duration.Amount
         ) < today;
 }

@@ -46,7 +46,7 @@ public sealed record UnsummarisedPaper(
 );
 
 /// <summary>Registers of papers for lists, each by its numbers.</summary>
-public sealed class PaperLineStore(IDatabase database, ReferenceDataCache register)
+public sealed class PaperLineStore(IDatabase database, ReferenceDataCache referenceData)
 {
     private const int Block = 500;
 
@@ -285,7 +285,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache regist
                 if (row.CaseId is not { } id || !cases.TryGetValue(id, out var one))
                     return new BookLine(row, null, row.CaseId is not null);
                 var restricted = Projection
-                    .ClassOf(row.Step, one.Class, register.Current.Definitions.Find(one.DefinitionVersion))
+                    .ClassOf(row.Step, one.Class, referenceData.Current.Definitions.Find(one.DefinitionVersion))
                     .IsNeedToKnow();
                 return new BookLine(row, !restricted && seen.Contains(id) ? (id, one.Number) : null, restricted)
                 {

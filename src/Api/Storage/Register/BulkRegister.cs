@@ -31,7 +31,7 @@ public sealed record RegisterSeed(
 }
 
 /// <summary>Writes a whole register at once: one transaction, COPY on PostgreSQL.</summary>
-public sealed class BulkRegister(IDatabase database, ReferenceDataCache register)
+public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenceData)
 {
     private static readonly Statement AnyOrganisation = new("select 1 from organisations limit 1");
 
@@ -271,7 +271,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache register
         );
         await database.MeasureAsync(cancel);
         await database.WriteAsync([DefinitionStore.MoveVersion.With()], cancel);
-        await register.RefreshAsync(cancel);
+        await referenceData.RefreshAsync(cancel);
     }
 
     /// <summary>The last row of each person; a person's rows follow each other.</summary>

@@ -8,7 +8,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Register;
 
 /// <summary>After a reorganisation: the ways of cases, work and people follow the tree as it stands today. What was decided is left alone.</summary>
-public sealed class UnitPathStore(IDatabase database, ReferenceDataCache register)
+public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referenceData)
 {
     // a way ends with the organisation itself: only whose way does not lead there as it did has to be looked for
     private static readonly Statement OfCases = PathsIn(CaseRows.ForSystem);
@@ -53,7 +53,7 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache registe
     /// <returns>how many organisations lay elsewhere</returns>
     public async Task<int> RewriteAsync(DateOnly today, CancellationToken cancel = default)
     {
-        var directory = (await register.RefreshAsync(cancel)).Directory;
+        var directory = (await referenceData.RefreshAsync(cancel)).Directory;
         var (cases, persons) = (await MovedAsync(OfCases, OfCasesOn), await MovedAsync(OfPersons, OfPersonsOn));
         foreach (var moved in cases)
         {

@@ -139,14 +139,14 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
     /// <param name="rules">ids of the rules that have changed</param>
     /// <param name="from">the first day on which one of them says something else</param>
     public async Task<ImmutableArray<DeadlineMove>> MovesAsync(
-        ReferenceData register,
+        ReferenceData referenceData,
         IReadOnlyCollection<string> rules,
         DateOnly from,
         DateOnly today,
         CancellationToken cancel = default
     )
     {
-        var drawn = register
+        var drawn = referenceData
             .Definitions.All.SelectMany(definition =>
                 DeadlinesBy(definition, rules).Select(one => (Key: (definition.VersionId, one.Of), one.Rule))
             )
@@ -183,7 +183,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
         {
             if (
                 !drawn.TryGetValue((one.DefinitionVersion, one.row.Of), out var rule)
-                || !register.Rules.TryAt(rule, one.row.Start, out var value, register.Province)
+                || !referenceData.Rules.TryAt(rule, one.row.Start, out var value, referenceData.Province)
             )
                 continue;
             // a rule may be chosen by another day of the case than that from which it is counted
@@ -192,10 +192,10 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
                 && (await cases.FindAsync(ReadScope.ForSystem, one.row.CaseId, cancel))?.State.LatestDay(field)
                     is { } chosen
             )
-                register.Rules.TryAt(rule, chosen, out value, register.Province);
+                referenceData.Rules.TryAt(rule, chosen, out value, referenceData.Province);
             if (value?.Content is not DurationRule { Duration: var length })
                 continue;
-            var calendar = register.CalendarOf(one.Organisation, today);
+            var calendar = referenceData.CalendarOf(one.Organisation, today);
             var due = calendar.AddWorkingDays(
                 DeadlineArithmetic.Due(one.row.Start, length, calendar),
                 one.row.ExtendedBy

@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Running;
 internal sealed class BlockOpener(
     IDatabase database,
     OpeningPlanner planner,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     SettingStore settings,
     CaseClock clock
 )
@@ -58,7 +58,7 @@ internal sealed class BlockOpener(
     {
         // a case that names its period by itself has another key than the one that is asked for
         asks |=
-            register.Current.Definitions.Latest(procedure)?.Start.Every is not null
+            referenceData.Current.Definitions.Latest(procedure)?.Start.Every is not null
             && plan.Openings.Any(opening => opening.Occasion is null);
         var now = clock.Now;
         return Task.Run(() => DecideAsync(ReadAsync, FreeAsync, procedure, plan, now, before, asks), cancel);
@@ -104,7 +104,7 @@ internal sealed class BlockOpener(
                 {
                     // whoever takes numbers of the procedure holds the others back
                     Task<int> FreeAsync(string prefix, int year) => session.TakeNumbersAsync(prefix, year, 0);
-                    if ((await register.RefreshAsync(cancel)).Definitions.Latest(procedure) is { } definition)
+                    if ((await referenceData.RefreshAsync(cancel)).Definitions.Latest(procedure) is { } definition)
                         await FreeAsync(definition.Prefix, clock.Today.Year);
                     ahead = await DecideAsync(
                         session.ReadAsync,

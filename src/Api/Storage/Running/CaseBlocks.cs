@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Running;
 internal sealed class CaseBlocks(
     IDatabase database,
     EntryRows entryRows,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     SettingStore settings,
     CaseClock clock
 )
@@ -79,7 +79,7 @@ internal sealed class CaseBlocks(
                         version = row.Long(4);
                     })),
         ]);
-        var current = await register.AtAsync(version, session.ReadAsync);
+        var current = await referenceData.AtAsync(version, session.ReadAsync);
         var now = clock.Now;
         var known = new Dictionary<FactKey, object?>();
         var ahead = new FactsAhead(session.ReadAsync, now, known);

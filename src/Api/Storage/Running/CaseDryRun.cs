@@ -9,7 +9,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>Asks the engine what a command would do and what a form offers. Nothing is written.</summary>
-public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, CaseClock clock)
+public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <summary>So many rows are looked at by one thread faster than by several.</summary>
     private const int Few = 30;
@@ -21,7 +21,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
     /// <summary>What the command would do now.</summary>
     public async Task<Decision> TryAsync(CaseState @case, Command command, CancellationToken cancel = default)
     {
-        var current = await register.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         return await TryAsync(
             @case,
             command,
@@ -65,7 +65,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
         CancellationToken cancel = default
     )
     {
-        var current = await register.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         var definition = VersionOf(@case, current);
         return (
             (Offered)
@@ -86,7 +86,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
         CancellationToken cancel = default
     )
     {
-        var current = await register.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         var filled = await LookAsync(
             current,
             @case.Id,
@@ -104,7 +104,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
         CancellationToken cancel = default
     )
     {
-        var current = await register.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         var results = await LookManyAsync(
             current,
             [
@@ -133,7 +133,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
         CancellationToken cancel = default
     )
     {
-        var current = await register.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         var results = await LookManyAsync(
             current,
             [
@@ -157,7 +157,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
     /// <summary>For which body each of these votes waits.</summary>
     public async Task<IReadOnlyList<WaitingVote>> VotesAsync(IReadOnlyList<(CaseState Case, WorkItem Item)> votes)
     {
-        var current = await register.RefreshAsync(default);
+        var current = await referenceData.RefreshAsync(default);
         var facts = current.Facts();
         var found = new List<WaitingVote>(votes.Count);
         foreach (var (@case, item) in votes)
@@ -176,7 +176,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
         CancellationToken cancel = default
     )
     {
-        var current = await register.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         var results = await LookManyAsync(
             current,
             [
@@ -254,7 +254,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
     )
     {
         var (current, now, known) = (
-            await register.RefreshAsync(cancel),
+            await referenceData.RefreshAsync(cancel),
             clock.Now,
             new Dictionary<FactKey, object?>()
         );
@@ -287,7 +287,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
         CancellationToken cancel = default
     )
     {
-        var current = await register.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         var definition = VersionOf(@case, current);
         return (OfferedInterrupt)
             await LookAsync(
@@ -331,7 +331,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, 
         CancellationToken cancel = default
     )
     {
-        var current = await register.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         return current.Definitions.Latest(procedure) is { } definition
             ? (
                 (Offered)

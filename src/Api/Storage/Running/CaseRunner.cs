@@ -28,15 +28,15 @@ public sealed class CaseRunner
     private readonly CaseBlocks blocks;
     private readonly SingleOpener singleOpener;
 
-    public CaseRunner(IDatabase database, ReferenceDataCache register, SettingStore settings, CaseClock clock)
+    public CaseRunner(IDatabase database, ReferenceDataCache referenceData, SettingStore settings, CaseClock clock)
     {
         var entryRows = new EntryRows(database, settings, clock);
         this.database = database;
-        openings = new(entryRows, register, settings, clock);
-        steps = new(entryRows, openings, register, settings, clock);
-        blocks = new(database, entryRows, register, settings, clock);
-        singleOpener = new(database, openings, register, settings, clock);
-        BlockOpener = new(database, openings, register, settings, clock);
+        openings = new(entryRows, referenceData, settings, clock);
+        steps = new(entryRows, openings, referenceData, settings, clock);
+        blocks = new(database, entryRows, referenceData, settings, clock);
+        singleOpener = new(database, openings, referenceData, settings, clock);
+        BlockOpener = new(database, openings, referenceData, settings, clock);
     }
 
     internal BlockOpener BlockOpener { get; }

@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Running;
 /// <summary>Decides about a new case and collects its rows. Nobody gets two cases of one procedure at once.</summary>
 internal sealed class OpeningPlanner(
     EntryRows entryRows,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     SettingStore settings,
     CaseClock clock
 )
@@ -43,7 +43,7 @@ internal sealed class OpeningPlanner(
                     other = other == command.Id ? other : row.Case(0)
                 ),
             ]);
-        var current = await register.AtAsync(version, read);
+        var current = await referenceData.AtAsync(version, read);
         if (current.Definitions.Latest(procedure) is not { } definition)
             return (new RunResult.NotFound(), null);
         // The case of this very command: its answer was lost on the way.

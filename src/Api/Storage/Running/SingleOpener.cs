@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.Running;
 internal sealed class SingleOpener(
     IDatabase database,
     OpeningPlanner planner,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     SettingStore settings,
     CaseClock clock
 )
@@ -76,7 +76,7 @@ internal sealed class SingleOpener(
     )
     {
         // a case that recurs, or that may be open twice, needs checks that a block does not make
-        if (register.Current.Definitions.Latest(procedure) is not { Start: { Single: true, Every: null } })
+        if (referenceData.Current.Definitions.Latest(procedure) is not { Start: { Single: true, Every: null } })
             return await alone();
 
         var batcher = openings.GetOrAdd(procedure, _ => new(longestWait: TimeSpan.FromMilliseconds(50)));

@@ -15,7 +15,7 @@ internal sealed record PlannedStep(RunResult Result, StepRows? Rows = null, Refe
 internal sealed class StepPlanner(
     EntryRows entryRows,
     OpeningPlanner openings,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     SettingStore settings,
     CaseClock clock
 )
@@ -37,7 +37,7 @@ internal sealed class StepPlanner(
             return new(new RunResult.NotFound());
 
         var now = clock.Now;
-        var current = given ?? await register.AtAsync(stored.ReferenceVersion, transaction.ReadAsync);
+        var current = given ?? await referenceData.AtAsync(stored.ReferenceVersion, transaction.ReadAsync);
         var definition = Deciding.DefinitionFor(command, stored.State, current.Definitions);
         var loader = new FactLoader(transaction.ReadAsync, now) { Case = id };
         var step = new Step(transaction, stored, definition, current, loader, now);

@@ -12,7 +12,7 @@ namespace Procedures.Api.Storage.Search;
 public sealed record NumberedPaper(PaperRow Row, string? Procedure, string? SubjectName);
 
 /// <summary>Finds papers by their number. A need-to-know paper is found by nobody: its circle opens the case.</summary>
-public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache register)
+public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>The papers of the cases that the reader sees, and those noted in the registers that he keeps.</summary>
     public async Task<List<NumberedPaper>> FindAsync(ReadScope scope, int serial, OrganisationId[] keptRegisters)
@@ -39,7 +39,7 @@ public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache regi
 
     /// <summary>What one version of the procedure made secret stays so.</summary>
     private bool IsSecret(NumberedPaper paper) =>
-        register
+        referenceData
             .Current.Definitions.AllOf(paper.Procedure!)
             .Any(version =>
                 (version.Nodes.GetValueOrDefault(paper.Row.Step) is HumanStep step && step.Class.IsNeedToKnow())

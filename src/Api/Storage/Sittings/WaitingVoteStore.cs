@@ -8,7 +8,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Sittings;
 
 /// <summary>Finds the cases that a sitting may deal with. It gives ids only; their states are read through the gate.</summary>
-public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache register)
+public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>Running cases with an open vote of a committee, the oldest first.</summary>
     /// <param name="committee">of votes on shared sheets only those of this committee are found, and no more than an agenda takes</param>
@@ -50,5 +50,6 @@ public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache regi
     }
 
     private IEnumerable<string> VotesIn(string version) =>
-        register.Current.Definitions.Find(version)?.Nodes.Values.Where(WaitingVote.IsAt).Select(step => step.Id) ?? [];
+        referenceData.Current.Definitions.Find(version)?.Nodes.Values.Where(WaitingVote.IsAt).Select(step => step.Id)
+        ?? [];
 }

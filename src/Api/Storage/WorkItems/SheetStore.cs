@@ -31,7 +31,7 @@ public sealed record SheetTypist(PersonId Person, string Name, Instant At);
 public sealed record SheetProgress(SheetKey Sheet, int All, int Open, Instant Since);
 
 /// <summary>Shared sheets, read as a whole: a committee's list has thousands of rows.</summary>
-public sealed class SheetStore(IDatabase database, ReferenceDataCache register)
+public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>So many states are read by one thread faster than by several.</summary>
     private const int Few = 60;
@@ -158,7 +158,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache register)
                     );
             })
         );
-        var book = register.Current.Definitions;
+        var book = referenceData.Current.Definitions;
         return found.Count <= Few ? [.. found.Select(Open)] : [.. found.AsParallel().Select(Open)];
 
         SheetWork Open((int Item, byte[] State, Draft? Draft, bool Knows) row)

@@ -10,14 +10,14 @@ using Procedures.Papers;
 namespace Procedures.Api.Application.Designing.Bundles;
 
 /// <summary>Collects what a drawing needs in another installation. Shipped content is there already.</summary>
-public sealed class BundleExport(ReferenceDataCache registers, ScenarioStore scenarios, CaseClock clock)
+public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore scenarios, CaseClock clock)
 {
     public async Task<ProcedureBundle> OfAsync(WorkflowDocument document, CancellationToken cancel)
     {
-        var register = await registers.RefreshAsync(cancel);
-        var drawing = new Drawing(document, ReferenceDataCache.CheckFacts(register, null));
-        var entries = NeededBy(drawing, register.Look(clock.Today)).SelectMany(thing => thing.Standing);
-        var office = register.Directory.NameOf(register.Directory.Root);
+        var current = await referenceData.RefreshAsync(cancel);
+        var drawing = new Drawing(document, ReferenceDataCache.CheckFacts(current, null));
+        var entries = NeededBy(drawing, current.Look(clock.Today)).SelectMany(thing => thing.Standing);
+        var office = current.Directory.NameOf(current.Directory.Root);
         var saved = (await scenarios.OfAsync(drawing.Definition.Id, cancel)).Where(file => !file.IsShipped);
         return new(
             ProcedureBundle.Format,

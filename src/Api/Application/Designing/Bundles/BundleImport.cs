@@ -11,7 +11,7 @@ namespace Procedures.Api.Application.Designing.Bundles;
 
 /// <summary>Imports a drawing with the items of its bundle that the administrator has seen and chosen.</summary>
 public sealed class BundleImport(
-    ReferenceDataCache registers,
+    ReferenceDataCache referenceData,
     OverrideExchange overrides,
     ScenarioStore scenarios,
     DefinitionWork definitions,
@@ -110,17 +110,17 @@ public sealed class BundleImport(
     {
         if (Parse(json) is not { } bundle)
             return null;
-        var register = await registers.RefreshAsync(cancel);
+        var current = await referenceData.RefreshAsync(cancel);
         var read = OverrideFileReader.Read(
             "bundle.json",
             bundle.Overrides.GetRawText(),
-            register,
+            current,
             clock.Today,
             (line, _) => isChosen(BundledOverride.IdOf(line))
         );
         if (read is not { } lines)
             return null;
-        var look = register.Look(clock.Today);
+        var look = current.Look(clock.Today);
         var items = lines.OrderBy(line => line.From).GroupBy(BundledOverride.IdOf);
         var here = (await scenarios.OfAsync(procedure, cancel)).ToDictionary(file => file.Name);
         return new(

@@ -220,7 +220,7 @@ public sealed class SimulationViews(
     /// <summary>Each receiver's mail as the outbox would write it that day.</summary>
     private IEnumerable<SimulatedMailView> Mails(SimulatedMail mail)
     {
-        var register = new ReferenceData(
+        var referenceData = new ReferenceData(
             0,
             Told.Organisations,
             Calendars.Of(Told.Calendar),
@@ -241,7 +241,7 @@ public sealed class SimulationViews(
                 var about = new MailSubject(
                     mail.State,
                     mail.Case.Definition,
-                    register,
+                    referenceData,
                     @class,
                     to.Person,
                     to.Name,

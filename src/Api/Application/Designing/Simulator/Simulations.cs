@@ -11,7 +11,7 @@ using Procedures.Simulation;
 namespace Procedures.Api.Application.Designing.Simulator;
 
 /// <summary>Tells stories of a procedure on the built-in scene or in a real cell: the real tree, people, calendar and rules. Nothing is written.</summary>
-public sealed class Simulations(ReferenceDataCache register, PersonStore people)
+public sealed class Simulations(ReferenceDataCache referenceData, PersonStore people)
 {
     public static readonly Refusal TooLong = new(
         "simulation-too-long",
@@ -62,7 +62,7 @@ public sealed class Simulations(ReferenceDataCache register, PersonStore people)
     {
         if (variant.Steps.Length > MostSteps)
             return (null, TooLong);
-        var current = register.Current;
+        var current = referenceData.Current;
         Definition[] definitions = [.. current.Definitions.Drawn.Where(each => each.Id != tried.Id), tried];
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         limit.CancelAfter(Longest);

@@ -12,7 +12,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Figures.Forms;
 
 /// <summary>Gives out the forms as a workbook, and notes who took them.</summary>
-public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDataCache register, CaseClock clock)
+public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <returns>the name of the file, or why there is none</returns>
     public async Task<(string? Name, Refusal? Refusal)> WriteAsync(
@@ -26,7 +26,7 @@ public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDa
         // they are sent as they stand, whatever language the viewer reads
         if (await forms.OfAsync(viewer, unit, period, Language.Vietnamese, cancel) is not { } found)
             return (null, Refusals.NotFound);
-        var (tree, now) = (register.Current.Directory, clock.Now);
+        var (tree, now) = (referenceData.Current.Directory, clock.Now);
         FormWorkbook.Write(to, found, HeadingOf(unit, tree, now));
         await database.RunAsync(
             async session =>

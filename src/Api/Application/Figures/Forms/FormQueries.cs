@@ -13,7 +13,12 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Figures.Forms;
 
 /// <summary>Shows the forms of the level above to whoever sees the organisation. How many were expelled is told only where so few cannot be somebody.</summary>
-public sealed class FormQueries(FormReports reports, FigureLockStore locks, ReferenceDataCache register, Views views)
+public sealed class FormQueries(
+    FormReports reports,
+    FigureLockStore locks,
+    ReferenceDataCache referenceData,
+    Views views
+)
 {
     private const string SmallGroup = GuardedOverrides.SmallGroup;
 
@@ -23,7 +28,7 @@ public sealed class FormQueries(FormReports reports, FigureLockStore locks, Refe
             .Posts.OrderBy(post => post.Path.Length)
             .ThenBy(post => post.Organisation.Value)
             .Select(post => post.Organisation)
-            .Where(unit => ReportingUnits.Reports(unit, register.Current.Directory, period.Last))
+            .Where(unit => ReportingUnits.Reports(unit, referenceData.Current.Directory, period.Last))
             .Select(unit => (OrganisationId?)unit)
             .FirstOrDefault();
 
@@ -88,11 +93,11 @@ public sealed class FormQueries(FormReports reports, FigureLockStore locks, Refe
     {
         var (figures, then) = (now.Of(unit), before.Of(unit));
         var look = new FormLook(
-            FormBands.On(context.Rules, period.Last, register.Current.Province),
-            FormReports.Grades(register.Current, period),
+            FormBands.On(context.Rules, period.Last, referenceData.Current.Province),
+            FormReports.Grades(referenceData.Current, period),
             figures.Concat(then).Where(one => one.Value.N is not (null or 0)).Select(one => one.Key).ToHashSet()
         );
-        var least = context.Rules.At(SmallGroup, context.Today, register.Current.Province).Count;
+        var least = context.Rules.At(SmallGroup, context.Today, referenceData.Current.Province).Count;
         var told =
             SanctionRights.Of(unit, context.Viewer.Person, context.Organisations, context.Today)
             != SanctionsTold.Nothing;

@@ -15,7 +15,7 @@ public sealed class FormReports(
     MemberBookCache members,
     FigureLockStore locks,
     FormFactStore noted,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseClock clock,
     ProvinceSums sums
 )
@@ -30,7 +30,7 @@ public sealed class FormReports(
 
     private async Task<PeriodBook> CountAsync(FigurePeriod period, CancellationToken cancel)
     {
-        var (book, current) = (await members.CurrentAsync(cancel), register.Current);
+        var (book, current) = (await members.CurrentAsync(cancel), referenceData.Current);
         var on = period.Until(clock.Today).Last;
         var facts = new PeriodFacts(
             period,

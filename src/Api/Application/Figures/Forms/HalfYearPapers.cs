@@ -11,7 +11,12 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Figures.Forms;
 
 /// <summary>“Số liệu 6 tháng”: the board as a report that leaves one field to type, printed by a template like every paper.</summary>
-public sealed class HalfYearPapers(BoardFigures board, PaperPress press, ReferenceDataCache register, CaseClock clock)
+public sealed class HalfYearPapers(
+    BoardFigures board,
+    PaperPress press,
+    ReferenceDataCache referenceData,
+    CaseClock clock
+)
 {
     internal const string Template = "half-year-figures";
     private const string SmallGroup = GuardedOverrides.SmallGroup;
@@ -24,7 +29,7 @@ public sealed class HalfYearPapers(BoardFigures board, PaperPress press, Referen
         CancellationToken cancel = default
     )
     {
-        var (current, now) = (register.Current, clock.Now);
+        var (current, now) = (referenceData.Current, clock.Now);
         var tree = current.Directory;
         if (tree.Find(unit) is null || !viewer.Sees(tree.PathAt(unit, now.Day)))
             return null;

@@ -13,7 +13,12 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Figures.Locks;
 
 /// <summary>Locks the figures of a period, and opens them again while nobody above has built on them. One act at a time over all hosts; each leaves an entry in the protocol.</summary>
-public sealed class LockCommands(IDatabase database, ReferenceDataCache register, CaseClock clock, FormReports reports)
+public sealed class LockCommands(
+    IDatabase database,
+    ReferenceDataCache referenceData,
+    CaseClock clock,
+    FormReports reports
+)
 {
     public const string Locked = "figures-locked",
         Reopened = "figures-reopened";
@@ -72,7 +77,11 @@ public sealed class LockCommands(IDatabase database, ReferenceDataCache register
         return await database.RunAsync(
             async session =>
             {
-                var (number, now, tree) = (await AuditLog.NextAsync(session), clock.Now, register.Current.Directory);
+                var (number, now, tree) = (
+                    await AuditLog.NextAsync(session),
+                    clock.Now,
+                    referenceData.Current.Directory
+                );
                 var (locked, answered) = (await FigureLockStore.WhoAsync(period, session.ReadAsync), false);
                 if (idempotency is not null)
                     await session.ReadAsync(AuditLog.Answered(idempotency, (_, _, _) => answered = true));
@@ -94,7 +103,7 @@ public sealed class LockCommands(IDatabase database, ReferenceDataCache register
 
     private Refusal? RefusalOf(Viewer by, OrganisationId unit)
     {
-        var tree = register.Current.Directory;
+        var tree = referenceData.Current.Directory;
         return tree.Find(unit) is null || !by.Sees(tree.PathAt(unit, by.Today)) ? Refusals.NotFound
             : ReportingUnits.MayKeep(unit, by.Person, tree, by.Today) ? null
             : Refusal.NotAllowed;
@@ -165,7 +174,7 @@ public sealed class LockCommands(IDatabase database, ReferenceDataCache register
             by.Name,
             act,
             new(
-                PersonName: register.Current.Directory.NameOf(unit),
+                PersonName: referenceData.Current.Directory.NameOf(unit),
                 Organisation: unit,
                 First: period.First,
                 Last: period.Last,

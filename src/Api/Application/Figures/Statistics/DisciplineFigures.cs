@@ -25,7 +25,7 @@ public sealed record DisciplineFigure(string Form, string Members);
 /// What everybody may know of discipline: decisions that took effect, over the whole province and by half-years that are over. While one runs, a figure that grows by one
 /// would tell of somebody.
 /// </summary>
-public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCache register, Views views)
+public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCache referenceData, Views views)
 {
     private const int Shown = 4;
     private static readonly string[] Grades =
@@ -53,8 +53,8 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
             .AggregateBy(day => (HalfOf(day.On), day.Grade), 0, (sum, day) => sum + day.Count)
             .ToDictionary();
         var struckOff = (await discipline.StruckOffAsync(begin, end, cancel)).CountBy(HalfOf).ToDictionary();
-        var least = register
-            .Current.Rules.At(GuardedOverrides.SmallGroup, context.Today, register.Current.Province)
+        var least = referenceData
+            .Current.Rules.At(GuardedOverrides.SmallGroup, context.Today, referenceData.Current.Province)
             .Count;
         var told = new List<DisciplineHalfYear>();
         for (var half = 1; half <= Shown; half++)

@@ -60,7 +60,7 @@ public sealed class StepStatistics(
     DefinitionVersionStore versions,
     DefinitionStore definitions,
     StepTimeStore times,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     Views views
 )
 {
@@ -79,7 +79,7 @@ public sealed class StepStatistics(
         var procedure = query.Procedure;
         var isOfAllVersions = query.Version == StatisticsQuery.AllVersions;
         var version = isOfAllVersions ? null : query.Version;
-        if (register.Current.Definitions.IsOff(procedure))
+        if (referenceData.Current.Definitions.IsOff(procedure))
             return null;
         var known = (await versions.OfAsync(procedure, cancel)).Where(each => !each.IsDraft).ToArray();
         var asked = version is null

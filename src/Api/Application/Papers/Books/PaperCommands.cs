@@ -23,7 +23,7 @@ namespace Procedures.Api.Application.Papers.Books;
 /// </summary>
 public sealed partial class PaperCommands(
     IDatabase database,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     CaseCommands cases,
     PaperSummaries summaries,
     PaperRegisterQueries queries,
@@ -49,7 +49,7 @@ public sealed partial class PaperCommands(
         Idempotency? idempotency = null
     )
     {
-        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory))
+        if (!viewer.KeepsPapersOf(place.Issuer, referenceData.Current.Directory))
             return (null, Refusals.NotFound);
         // a series begins with its first paper; one that is there is not begun again in small letters
         if (
@@ -137,7 +137,7 @@ public sealed partial class PaperCommands(
                 return Task.FromResult<Refusal?>(ReasonMissing);
             if (book.Ledger.Shut is { } shut)
                 return Task.FromResult<Refusal?>(shut);
-            var (now, number) = (register.Current, new BookNumber(book.Ledger.Next));
+            var (now, number) = (referenceData.Current, new BookNumber(book.Ledger.Next));
             var until = DeadlineArithmetic.Due(
                 book.Today,
                 ((DurationRule)now.Rules.At(HoldRule, book.Today, now.Province).Content).Duration,
@@ -175,7 +175,7 @@ public sealed partial class PaperCommands(
         Idempotency? idempotency = null
     )
     {
-        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory))
+        if (!viewer.KeepsPapersOf(place.Issuer, referenceData.Current.Directory))
             return (null, Refusals.NotFound);
         if (Remarks.TooLong(reason) is { } tooLong)
             return (null, tooLong);
@@ -430,7 +430,7 @@ public sealed partial class PaperCommands(
         Func<PaperBookKeeping, Task<Refusal?>> act
     )
     {
-        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory))
+        if (!viewer.KeepsPapersOf(place.Issuer, referenceData.Current.Directory))
             return (null, Refusals.NotFound);
         // whoever asks for a number that is taken hears by which paper
         if (number is not null)
@@ -475,7 +475,7 @@ public sealed partial class PaperCommands(
         var book = await PaperBookKeeping.ReadAsync(
             session,
             place,
-            register.Current.Directory.Find(place.Issuer)?.Term?.From,
+            referenceData.Current.Directory.Find(place.Issuer)?.Term?.From,
             clock.Today,
             entry
         );

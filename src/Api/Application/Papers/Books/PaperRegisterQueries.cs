@@ -30,7 +30,7 @@ public sealed record PaperQuery(
 /// <summary>Registers of papers as those read them who keep them.</summary>
 public sealed class PaperRegisterQueries(
     IDatabase database,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     PaperLineStore lines,
     PaperSummaries summaries,
     PaperBookCommands begun,
@@ -47,7 +47,7 @@ public sealed class PaperRegisterQueries(
         CancellationToken cancel = default
     )
     {
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         var own = viewer.OwnIssuers();
         var cells = viewer.CellsOf(directory).Except(own).ToArray();
         var numbered = cells.Length == 0 ? [] : await lines.IssuersAsync(cells, cancel);
@@ -235,7 +235,7 @@ public sealed class PaperRegisterQueries(
                 : (OrganisationId?)null
             )
                 is not { } issuer
-            || !viewer.KeepsPapersOf(issuer, register.Current.Directory)
+            || !viewer.KeepsPapersOf(issuer, referenceData.Current.Directory)
         )
             return null;
         if (query.Series is { Length: > 0 } series)
@@ -243,7 +243,7 @@ public sealed class PaperRegisterQueries(
         if (await BooksAsync(issuer, Language.Vietnamese, cancel) is [var first, ..])
             return new(issuer, first.Series, first.Begins);
         // an office whose procedures number nothing begins with its decisions
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         return await OpenAsync(
             issuer,
             $"QĐ/{directory.Get(issuer).Symbol ?? (OrganisationTypes.IsCell(directory.TypeAt(issuer, viewer.Today)) ? "CB" : "ĐU")}",
@@ -258,7 +258,7 @@ public sealed class PaperRegisterQueries(
                 issuer,
                 series,
                 clock.Today,
-                register.Current.Directory.Find(issuer)?.Term?.From
+                referenceData.Current.Directory.Find(issuer)?.Term?.From
             )
         ).Book;
 
@@ -269,15 +269,15 @@ public sealed class PaperRegisterQueries(
         new(
             id.Value,
             language == Language.English
-                ? register.Current.Directory.NameOf(id, english: true)
-                : CommitteeNames.Of(register.Current.Directory.NameOf(id))
+                ? referenceData.Current.Directory.NameOf(id, english: true)
+                : CommitteeNames.Of(referenceData.Current.Directory.NameOf(id))
         );
 
     /// <summary>The names of the issuer's former terms and of its present one, by <see cref="PaperBook.Begins"/>.</summary>
     private async Task<Dictionary<int, string>> TermsAsync(OrganisationId issuer, CancellationToken cancel = default)
     {
         var terms = await lines.TermsAsync(issuer, cancel);
-        if (register.Current.Directory.Get(issuer).Term is { } term)
+        if (referenceData.Current.Directory.Get(issuer).Term is { } term)
             terms[PaperBook.Of(term.From)] = term.Name;
         return terms;
     }

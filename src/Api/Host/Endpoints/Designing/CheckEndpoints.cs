@@ -44,7 +44,7 @@ internal static class CheckEndpoints
 
     private static Results<Ok<CheckAnswer>, ProblemHttpResult> Run(
         CheckRequest request,
-        ReferenceDataCache register,
+        ReferenceDataCache referenceData,
         Connections connections,
         CaseClock clock,
         HttpContext http
@@ -52,7 +52,7 @@ internal static class CheckEndpoints
     {
         if (Read(request.Definition, out var document) is { } refused)
             return Problems.Of(refused, http);
-        var facts = register.CheckFacts(clock.Today) with { Connections = connections.Ids };
+        var facts = referenceData.CheckFacts(clock.Today) with { Connections = connections.Ids };
         return TypedResults.Ok(new CheckAnswer([.. DefinitionChecks.Run(document!, facts).Select(CheckView.Of)]));
     }
 

@@ -52,18 +52,18 @@ internal static class DesignerEndpoints
         refusal is null ? TypedResults.NoContent() : Problems.Of(refusal, http);
 
     private static IResult Words(
-        ReferenceDataCache register,
+        ReferenceDataCache referenceData,
         Connections connections,
         CaseClock clock,
         HttpContext http
     )
     {
         var vocabulary = Vocabulary.Of(
-            register.Current.Directory.Known,
-            register.Current.Rules,
-            register.Current.Competence,
-            register.Current.Definitions.Drawn,
-            TemplateTrials.Named(register.Current, clock.Today),
+            referenceData.Current.Directory.Known,
+            referenceData.Current.Rules,
+            referenceData.Current.Competence,
+            referenceData.Current.Definitions.Drawn,
+            TemplateTrials.Named(referenceData.Current, clock.Today),
             clock.Today
         );
         var systems = connections.Ids.Select(id => new WordView(id, new(connections.NameOf(id))));

@@ -98,13 +98,13 @@ internal static class EditingEndpoints
     /// <summary>Units by words of their names, marks left out; without words all, in the order of the tree.</summary>
     private static Ok<Page<UnitView>> Units(
         Asking asking,
-        ReferenceDataCache register,
+        ReferenceDataCache referenceData,
         Views views,
         string? q,
         string? cursor
     )
     {
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         var context = views.Context(asking.Viewer, asking.Language);
         var words = Folded.Of(q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var found = directory
@@ -132,7 +132,7 @@ internal static class EditingEndpoints
 
     private static Results<Ok<PostsView>, ProblemHttpResult> Posts(
         Asking asking,
-        ReferenceDataCache register,
+        ReferenceDataCache referenceData,
         Views views,
         HttpContext http,
         string? role,
@@ -141,7 +141,7 @@ internal static class EditingEndpoints
         string? matter
     )
     {
-        var current = register.Current;
+        var current = referenceData.Current;
         var directory = current.Directory;
         var context = views.Context(asking.Viewer, asking.Language);
         if (role is null || !directory.Roles.IsKnown(role))
@@ -210,12 +210,12 @@ internal static class EditingEndpoints
     /// <summary>When a deadline would fall, and whom it would remind when.</summary>
     private static Results<Ok<DeadlinePreview>, ProblemHttpResult> Preview(
         DeadlineRequest request,
-        ReferenceDataCache register,
+        ReferenceDataCache referenceData,
         CaseClock clock,
         HttpContext http
     )
     {
-        var current = register.Current;
+        var current = referenceData.Current;
         var (tried, refusal) = TriedDeadline.Of(
             JsonSerializer.SerializeToElement(request, JsonSerializerOptions.Web),
             request.Start ?? clock.Today,

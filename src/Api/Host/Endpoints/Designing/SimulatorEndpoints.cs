@@ -346,7 +346,7 @@ internal static class SimulatorEndpoints
 internal sealed class SimulatorDesk(
     Simulations simulations,
     DefinitionStore definitions,
-    ReferenceDataCache register,
+    ReferenceDataCache referenceData,
     MailAddresses addresses,
     PaperPress press
 )
@@ -370,7 +370,7 @@ internal sealed class SimulatorDesk(
         if (drawn is { ValueKind: JsonValueKind.Object })
             return CheckEndpoints.Read(drawn, out var document) is { } refused ? (null, refused) : Read(document!);
         if (version is null)
-            return register.Current.Definitions.LatestDrawn(procedure) is { } latest
+            return referenceData.Current.Definitions.LatestDrawn(procedure) is { } latest
                 ? (new(latest, []), null)
                 : (null, Refusals.NotFound);
         return await definitions.JsonAsync(version, cancel) is { } json
@@ -411,7 +411,7 @@ internal sealed class SimulatorDesk(
             asking.Viewer,
             asking.Language,
             addresses,
-            register.Current,
+            referenceData.Current,
             press
         ).Show(tried.Problems);
 }
