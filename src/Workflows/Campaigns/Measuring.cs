@@ -26,7 +26,7 @@ internal static class Measuring
         [
             .. campaign.Milestones.Select(milestone =>
                 !Campaign.IsOf(milestone.Of, @case.Procedure)
-                || !secret.IsEmpty && (milestone.Reached.Any(IsSecret) || Tells(milestone.Due?.References ?? []))
+                || !secret.IsEmpty && (milestone.Reached.Any(IsSecret) || ReadsSecret(milestone.Due?.References ?? []))
                 || milestone.When is { } when && !Holds(when)
                 || milestone.Unless is { } unless && Holds(unless)
                     ? default
@@ -47,7 +47,7 @@ internal static class Measuring
         {
             Structure = done
                 ? StructureMark.Of(campaign.Structure, Holds, people =>
-                    Tells(people.References) ? 0 : people.Of(values).Whole ?? 0
+                    ReadsSecret(people.References) ? 0 : people.Of(values).Whole ?? 0
                 )
                 : 0,
             UndoneBy =
@@ -63,7 +63,8 @@ internal static class Measuring
                 ),
         };
 
-        string? Group() => campaign.Group is { } group && !Tells(group.References) ? group.Of(values).Print() : null;
+        string? Group() =>
+            campaign.Group is { } group && !ReadsSecret(group.References) ? group.Of(values).Print() : null;
 
         bool IsSecret(string path) =>
             !secret.IsEmpty
@@ -72,8 +73,8 @@ internal static class Measuring
                     path.StartsWith(Milestone.Opened, StringComparison.Ordinal) ? path[Milestone.Opened.Length..] : path
                 ).Split('.')[0]
             );
-        bool Tells(IEnumerable<Reference> references) => references.Any(reference => IsSecret(reference.Name));
-        bool Holds(Condition asked) => (secret.IsEmpty || !Tells(asked.References)) && asked.Holds(values);
+        bool ReadsSecret(IEnumerable<Reference> references) => references.Any(reference => IsSecret(reference.Name));
+        bool Holds(Condition asked) => (secret.IsEmpty || !ReadsSecret(asked.References)) && asked.Holds(values);
     }
 
     private static JsonElement? Shown(ImmutableArray<UnitColumn> columns, Func<string, Value> at)

@@ -64,7 +64,7 @@ internal static class Mentions
                 .Select(one => new Mention(
                     one.Node.Id,
                     one.Use.Path,
-                    [.. drawing.Facts.Rule(((RuleUse)one.Use).Id)?.Content.Looks ?? []],
+                    [.. drawing.Facts.Rule(((RuleUse)one.Use).Id)?.Content.References ?? []],
                     one.Node is HumanStep step ? step.Fields : []
                 ))
                 .Where(mention => !mention.References.IsEmpty),

@@ -14,7 +14,7 @@ public static class NeedToKnow
     /// <summary>From this class on. Tables hold classes as numbers: a query compares with it.</summary>
     public const Confidentiality From = Confidentiality.C;
 
-    private static readonly ConditionalWeakTable<Definition, Definition> Told = [];
+    private static readonly ConditionalWeakTable<Definition, Definition> ForOutsidersByDrawing = [];
     private static readonly ConditionalWeakTable<Definition, ImmutableHashSet<string>> Secret = [];
     private static readonly ConditionalWeakTable<Definition, ConcurrentDictionary<string, Definition>> Opened = [],
         Shown = [];
@@ -107,7 +107,8 @@ public static class NeedToKnow
     /// The drawing as those outside every circle know it: without the steps, outcomes and papers that are need-to-know, and without the ways that only lead
     /// there. For reading; cases run on the whole drawing.
     /// </summary>
-    public static Definition ForOutsiders(this Definition definition) => Told.GetValue(definition, Without);
+    public static Definition ForOutsiders(this Definition definition) =>
+        ForOutsidersByDrawing.GetValue(definition, Without);
 
     private static Definition Without(Definition whole)
     {

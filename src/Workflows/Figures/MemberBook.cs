@@ -78,8 +78,8 @@ public sealed class MemberBook
     public ImmutableArray<MemberMove> Moves(FigurePeriod period)
     {
         var moves = ImmutableArray.CreateBuilder<MemberMove>();
-        Look(settled, changed, period, moves);
-        Look(newer, [], period, moves);
+        AddMoves(settled, changed, period, moves);
+        AddMoves(newer, [], period, moves);
         return moves.ToImmutable();
     }
 
@@ -119,7 +119,7 @@ public sealed class MemberBook
         return first.ToFrozenDictionary();
     }
 
-    private void Look(
+    private void AddMoves(
         ImmutableArray<CountedMember> stretches,
         ImmutableHashSet<PersonId> without,
         FigurePeriod period,
@@ -133,12 +133,12 @@ public sealed class MemberBook
             while (end < all.Length && all[end].Person == all[at].Person)
                 end++;
             if (without.IsEmpty || !without.Contains(all[at].Person))
-                LookAt(all[at..end], period, moves);
+                AddMovesOf(all[at..end], period, moves);
             at = end;
         }
     }
 
-    private void LookAt(
+    private void AddMovesOf(
         ReadOnlySpan<CountedMember> history,
         FigurePeriod period,
         ImmutableArray<MemberMove>.Builder moves

@@ -47,7 +47,7 @@ public sealed class SmallGroups
         )
             throw new ArgumentException("A table has rows of equal length and no figure below 0.", nameof(counted));
         var table = new SmallGroups(counted, least);
-        return table.Protect() ? table.Told() : table.TotalAlone();
+        return table.Protect() ? table.Visible() : table.TotalAlone();
     }
 
     private bool IsSmall(int figure) => figure > 0 && figure < least;
@@ -73,7 +73,7 @@ public sealed class SmallGroups
         return true;
     }
 
-    private ToldFigures Told() =>
+    private ToldFigures Visible() =>
         new([
             .. figures.Select(
                 (row, at) =>

@@ -41,13 +41,13 @@ public sealed class GuardedOverrides(OwnLook before, OwnLook after, IReadOnlyCol
             .Rules.All.Where(value => value.Id == rule)
             .Any(value =>
                 value.Content is RecordRule { EndedBy: RecordKinds.Sanction }
-                || GuardedRecords.AreIn(value.Content.Looks, after.Rules)
+                || GuardedRecords.AreIn(value.Content.References, after.Rules)
             );
 
     private bool RuleReadsSecret(string rule)
     {
         var secrets = SecretsOf(drawings);
-        return after.Rules.All.Any(value => value.Id == rule && secrets.AreIn(value.Content.Looks));
+        return after.Rules.All.Any(value => value.Id == rule && secrets.AreIn(value.Content.References));
     }
 
     private static bool RoutesSecretsByCompetence(Definition drawing) =>

@@ -95,7 +95,7 @@ public sealed partial class TemplateKind : OwnKind
         var text = Lines(Value.At(typed, Html).Print());
         var faults = Faults(key, text, look);
         if (!faults.IsEmpty)
-            return new(null, [.. faults.Take(MostTold).Select(fault => new FieldError(Html, fault.Sentence))]);
+            return new(null, [.. faults.Take(MostFaultsShown).Select(fault => new FieldError(Html, fault.Sentence))]);
         return OwnContent.Of(
             JsonNode.Parse(
                 Content(text, (now is { } known ? Named(known) : null) ?? new(Value.At(typed, "vi").Print()))
@@ -105,7 +105,7 @@ public sealed partial class TemplateKind : OwnKind
     }
 
     /// <summary>More than these are told when they are mended.</summary>
-    private const int MostTold = 10;
+    private const int MostFaultsShown = 10;
 
     public override Text? Fault(string key, JsonElement content, OwnLook look) =>
         Faults(key, TextOf(content), look) is [var first, ..] ? first.Sentence : null;

@@ -38,7 +38,7 @@ public static class DefinitionChanges
     )
     {
         /// <summary>Shown by sentences of their own, or no matter of the procedure.</summary>
-        private static readonly HashSet<string> Told =
+        private static readonly HashSet<string> Ignored =
         [
             "who",
             "fields",
@@ -236,7 +236,7 @@ public static class DefinitionChanges
             var kind = StepKinds.Of(TypeOf(afterFile, node.Id));
             foreach (var input in kind?.Inputs ?? [])
                 if (
-                    !Told.Contains(input.Property)
+                    !Ignored.Contains(input.Property)
                     && (Raw(beforeFile, node.Id)[input.Property], Raw(afterFile, node.Id)[input.Property])
                         is var (old, now)
                     && !Same(old, now)

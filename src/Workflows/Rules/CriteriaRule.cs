@@ -16,7 +16,7 @@ public sealed record CriteriaRule(ImmutableArray<Criterion> Criteria, ImmutableA
     public ImmutableArray<CriteriaGroup> Groups { get; init; } = Groups.IsDefault ? [] : Groups;
 
     internal override RuleForm Form => RuleForms.Criteria;
-    internal override IEnumerable<Reference> Looks =>
+    internal override IEnumerable<Reference> References =>
         Criteria.SelectMany(criterion =>
             (IEnumerable<Reference>)
                 [

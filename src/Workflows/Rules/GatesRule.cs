@@ -11,7 +11,7 @@ public sealed record GatesRule(ImmutableArray<Gate> Gates) : RuleContent
     public ImmutableArray<Gate> Gates { get; init; } = Distinct(Gates, gate => gate.Id);
 
     internal override RuleForm Form => RuleForms.Gates;
-    internal override IEnumerable<Reference> Looks =>
+    internal override IEnumerable<Reference> References =>
         Gates.SelectMany(gate => gate.Unless.References.Concat(Merge.References(gate.Words)));
 }
 

@@ -34,7 +34,7 @@ public abstract record RuleContent
     internal virtual IEnumerable<string> Names => [];
 
     /// <summary>What of a case it looks at.</summary>
-    internal virtual IEnumerable<Reference> Looks => [];
+    internal virtual IEnumerable<Reference> References => [];
 
     /// <summary>What a list names, once each. Refuses a list of nothing, and one that names something twice.</summary>
     private protected static ImmutableArray<T> Distinct<T>(ImmutableArray<T> items, Func<T, string> id) =>

@@ -103,7 +103,7 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
     /// <summary>The next number of the series of the step's paper, as the clerk would write it.</summary>
     internal string? NextNumber(string? step) =>
         step is not null && definition.Nodes.GetValueOrDefault(step) is HumanStep { Issues: { } paper } human
-            ? paper.NumberAfter(new Look(this, human), Today)
+            ? paper.NumberAfter(new StepContext(this, human), Today)
             : null;
 
     /// <summary>The day the step happened on paper: its event date field, else today.</summary>

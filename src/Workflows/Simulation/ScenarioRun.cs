@@ -113,7 +113,7 @@ public sealed partial class ScenarioRun
         {
             cancel.ThrowIfCancellationRequested();
             run.number++;
-            var goesOn = run.Tell(step);
+            var goesOn = run.Play(step);
             run.moments.Add(ScenarioMoment.Of(run.number, run));
             if (!goesOn)
                 return run.waitedInVain
@@ -135,7 +135,7 @@ public sealed partial class ScenarioRun
         return run;
     }
 
-    private bool Tell(ScenarioStep step)
+    private bool Play(ScenarioStep step)
     {
         var before = failures.Count;
         (decision, moved, waitedInVain) = (null, [], false);

@@ -99,14 +99,14 @@ public sealed partial class SimulatedProvince
                 .. cases
                     .Where(one =>
                         one.State.Procedure == tally.Procedure
-                        && IsToldOf(one.State, tally.Within)
+                        && IsVisibleWithin(one.State, tally.Within)
                         && one.State.Outcome != PeriodEnds.OutOfScope
                         && IsSince(one.State, tally.Since)
                     )
                     .Select(one => (one.State.Outcome, MeetingOf(one))),
             ]),
             OverdueFact overdue => cases
-                .Where(one => IsToldOf(one.State, overdue.Within))
+                .Where(one => IsVisibleWithin(one.State, overdue.Within))
                 .Sum(one =>
                     one.State.Deadlines.Values.Count(deadline =>
                         deadline is { WorkItem: not null, Reminder: null } && deadline.Due < overdue.On
@@ -130,7 +130,7 @@ public sealed partial class SimulatedProvince
             _ => throw new InvalidOperationException($"Nobody answers {key.GetType().Name}."),
         };
 
-    private bool IsToldOf(CaseState state, string within) =>
+    private bool IsVisibleWithin(CaseState state, string within) =>
         !state.Class.IsNeedToKnow()
         && Organisations.PathAt(state.Organisation, Today).StartsWith(within, StringComparison.Ordinal);
 

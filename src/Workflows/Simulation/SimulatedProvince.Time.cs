@@ -143,7 +143,7 @@ public sealed partial class SimulatedProvince
     /// <summary>What a procedure would suggest today about somebody, or an organisation.</summary>
     public ImmutableArray<Suggestion> SuggestedAbout(string procedure, Subject subject, OrganisationId organisation) =>
         Ask(null, facts =>
-            new OpeningLook(definitions[procedure], facts, subject, organisation, Now)
+            new OpeningCheck(definitions[procedure], facts, subject, organisation, Now)
                 .Suggested(start.Day)
                 .ToImmutableArray()
         );
@@ -152,7 +152,7 @@ public sealed partial class SimulatedProvince
     {
         foreach (
             var occasion in Ask(null, facts =>
-                new OpeningLook(definition, facts, subject, organisation, Now).Due(start.Day, _ => false).ToArray()
+                new OpeningCheck(definition, facts, subject, organisation, Now).Due(start.Day, _ => false).ToArray()
             )
         )
             Open(definition.Id, organisation, subject, Actor.Clock, occasion: occasion);

@@ -11,17 +11,19 @@ public sealed record Approval(string Id, Text Label) : HumanStep(Id, Label)
     public Quota? Quota { get; init; }
     public override IEnumerable<Use> Uses => Quota?.Uses(Fields) ?? [];
 
-    internal override OfferedSheet? Offer(Look look) =>
-        Quota is null ? null : new() { Quota = Look.Try(() => QuotaOf(look), out var trouble), Trouble = trouble };
+    internal override OfferedSheet? Offer(StepContext context) =>
+        Quota is null
+            ? null
+            : new() { Quota = StepContext.Try(() => QuotaOf(context), out var trouble), Trouble = trouble };
 
     /// <summary>The grade is the one that stands beside the points.</summary>
-    internal override OfferedQuota? QuotaOf(Look look) =>
+    internal override OfferedQuota? QuotaOf(StepContext context) =>
         Quota?.Offer(
-            look,
+            context,
             Fields
                 .Select(field => field.Scores?.Chosen)
                 .OfType<string>()
-                .Select(choice => Value.TextAt(look.Typed, choice))
+                .Select(choice => Value.TextAt(context.Typed, choice))
                 .FirstOrDefault(grade => grade is not null),
             refuses: false
         );

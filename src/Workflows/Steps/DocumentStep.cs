@@ -32,27 +32,28 @@ public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
             new("paper.date", RecordPath.Date, new($"Ngày {Document.Name.Vi}", $"Date of {Document.Name.En}")),
         ];
 
-    internal override JsonElement Fill(Look look) => look.Chosen?.Id == Issued ? Document.Numbered(look) : look.Typed;
+    internal override JsonElement Fill(StepContext context) =>
+        context.Chosen?.Id == Issued ? Document.Numbered(context) : context.Typed;
 
-    internal override Settled? Settle(Look look, JsonElement data, Errors errors)
+    internal override Settled? Settle(StepContext context, JsonElement data, Errors errors)
     {
-        if (look.Chosen is not { } chosen)
+        if (context.Chosen is not { } chosen)
             return null;
-        Document.Check(look, data, errors);
+        Document.Check(context, data, errors);
         if (Competent)
-            CheckCompetence(look, errors);
+            CheckCompetence(context, errors);
         return new Settled(chosen.Id)
         {
-            Brings = errors.IsEmpty && chosen.Id == Issued ? Document.Issue(look, data) : [],
+            Brings = errors.IsEmpty && chosen.Id == Issued ? Document.Issue(context, data) : [],
         };
     }
 
     /// <summary>Only the competent body signs: refused on a date on which the table names another one than the body that decided.</summary>
-    private void CheckCompetence(Look look, Errors errors)
+    private void CheckCompetence(StepContext context, Errors errors)
     {
-        var (decided, signs) = (look.CompetenceBefore, look.Competence);
+        var (decided, signs) = (context.CompetenceBefore, context.Competence);
         if ((decided.Decider, decided.DeciderBody) != (signs.Decider, signs.DeciderBody))
-            errors.Add(Document.DateField ?? "", signs.InWords(look.On, look.Facts.Organisations));
+            errors.Add(Document.DateField ?? "", signs.InWords(context.On, context.Facts.Organisations));
     }
 }
 

@@ -21,54 +21,54 @@ public abstract partial record HumanStep
     internal virtual ImmutableArray<Part> OwnParts => [];
 
     /// <summary>The part with which it begins when the case comes to it.</summary>
-    internal virtual Part? First(Look look) => Parts.FirstOrDefault();
+    internal virtual Part? First(StepContext context) => Parts.FirstOrDefault();
 
     /// <summary>The day on which what is due now is done by itself, as it stands; null: it waits for somebody.</summary>
-    internal virtual DateOnly? DoneByItselfOn(Look look) =>
-        Outcomes.Select(outcome => outcome.ByItself?.Of(Untouched(look)).Day).Min();
+    internal virtual DateOnly? DoneByItselfOn(StepContext context) =>
+        Outcomes.Select(outcome => outcome.ByItself?.Of(Untouched(context)).Day).Min();
 
     /// <summary>The case as it stands while nobody has typed anything: what was given with the opening is in the form.</summary>
-    internal static Definitions.IValues Untouched(Look look) =>
-        look.Item?.Prefill is { } given ? (look with { Typed = given }).Values : look.Standing;
+    internal static Definitions.IValues Untouched(StepContext context) =>
+        context.Item?.Prefill is { } given ? (context with { Typed = given }).Values : context.Standing;
 
     /// <summary>The fields as they are asked now: those of the part now due.</summary>
-    internal virtual ImmutableArray<Field> Sheet(Look look) => look.Step.Fields;
+    internal virtual ImmutableArray<Field> Sheet(StepContext context) => context.Step.Fields;
 
     /// <summary>The day whose people and organisations the form offers.</summary>
-    internal virtual DateOnly DayOfEvent(Look look) => look.On;
+    internal virtual DateOnly DayOfEvent(StepContext context) => context.On;
 
     /// <summary>What has to be told when its open work ends without being done.</summary>
-    internal virtual ImmutableArray<CaseEvent> Abandon(Look look, string reason) => [];
+    internal virtual ImmutableArray<CaseEvent> Abandon(StepContext context, string reason) => [];
 
     /// <summary>What has to be told when the members of the case's organisation have changed while its work is open.</summary>
-    internal virtual ImmutableArray<CaseEvent> FollowRoll(Look look) => [];
+    internal virtual ImmutableArray<CaseEvent> FollowRoll(StepContext context) => [];
 
     /// <summary>Values to start with, over those that are drawn.</summary>
-    internal virtual JsonObject Prefill(Look look) => [];
+    internal virtual JsonObject Prefill(StepContext context) => [];
 
     /// <summary>The same for a row of a list with thousands of them, as far as the case itself says it.</summary>
-    internal virtual JsonObject PrefillOfRow(Look look) => Prefill(look);
+    internal virtual JsonObject PrefillOfRow(StepContext context) => Prefill(context);
 
     /// <summary>Over the usual example of each field, so that the whole of the form passes; null takes a field out.</summary>
-    internal virtual JsonObject Example(Look look) => [];
+    internal virtual JsonObject Example(StepContext context) => [];
 
     /// <summary>What was typed, with what the kind puts into fields that were left empty: the next number of a register.</summary>
-    internal virtual JsonElement Fill(Look look) => look.Typed;
+    internal virtual JsonElement Fill(StepContext context) => context.Typed;
 
     /// <summary>What stands beside the form: numbers, rows, the result so far. Null: nothing.</summary>
-    internal virtual OfferedSheet? Offer(Look look) => null;
+    internal virtual OfferedSheet? Offer(StepContext context) => null;
 
     /// <summary>
     /// What the step comes to. Adds what is wrong with the form as a whole to <paramref name="errors"/>, by the path of the field; null when nothing can be found then.
     /// Asked once every field is right by itself, again when a second person confirms, and by pages that only try: it changes nothing.
     /// </summary>
     /// <param name="data">the form, each value by its type; fields that are not asked for are left out</param>
-    internal virtual Settled? Settle(Look look, JsonElement data, Errors errors) =>
-        look.Chosen is { } chosen ? new Settled(chosen.Id) : null;
+    internal virtual Settled? Settle(StepContext context, JsonElement data, Errors errors) =>
+        context.Chosen is { } chosen ? new Settled(chosen.Id) : null;
 
     /// <summary>What the form lacks as a whole, said while single fields are still wrong: nobody corrects a form twice.</summary>
     /// <param name="data">as far as it could be read</param>
-    internal virtual void Miss(Look look, JsonElement data, Errors errors) { }
+    internal virtual void Miss(StepContext context, JsonElement data, Errors errors) { }
 
     /// <summary>Nobody may choose an outcome: the step finds it. See <see cref="Steps.Outcome.Computed"/> for a step of which only some are found.</summary>
     public bool IsComputed => !Outcomes.IsEmpty && Outcomes.All(outcome => outcome.Computed);
@@ -83,7 +83,7 @@ public abstract partial record HumanStep
     internal virtual bool ListsEverybody => false;
 
     /// <summary>How many of the case's group may have a grade; null: nobody counts them here.</summary>
-    internal virtual OfferedQuota? QuotaOf(Look look) => null;
+    internal virtual OfferedQuota? QuotaOf(StepContext context) => null;
 
     /// <summary>Each time it is done stands by itself: a new meeting, a new paper. Else a new visit corrects what the last one wrote, and begins with it.</summary>
     public virtual bool StandsAlone => false;
@@ -94,14 +94,14 @@ public abstract partial record HumanStep
     /// <summary>Name of the shared sheet whose open work is discussed here; null: none is.</summary>
     public virtual string? Agenda => null;
 
-    /// <summary>The body that acts here on <see cref="Look.On"/>; null: persons act by their posts.</summary>
-    internal virtual Seat? Seat(Look look) => null;
+    /// <summary>The body that acts here on <see cref="StepContext.On"/>; null: persons act by their posts.</summary>
+    internal virtual Seat? Seat(StepContext context) => null;
 
     /// <summary>The body that votes here on this case alone; null: the step is no such vote.</summary>
     internal virtual VotingBody? Voters => null;
 
     /// <summary>Who of <see cref="Voters"/> counts when the case has a ballot of its own.</summary>
-    internal virtual Votes.VoteBase BaseOfOwnBallot(Look look) => look.Base(Voters!);
+    internal virtual Votes.VoteBase BaseOfOwnBallot(StepContext context) => context.Base(Voters!);
 
     /// <summary>Fields that other cases have taken over, and that no correction may change.</summary>
     internal virtual ImmutableArray<string> Uncorrectable => [];
@@ -122,7 +122,7 @@ public abstract partial record HumanStep
     internal virtual LastBallot? Voted(Visit visit) => null;
 
     /// <summary>Why an outcome cannot be had by asking for it; null: the usual answer to whoever chooses what is computed.</summary>
-    internal virtual Refusal? NotByChoice(Look look, string outcome) => null;
+    internal virtual Refusal? NotByChoice(StepContext context, string outcome) => null;
 
     /// <summary>The paper that is issued here with a number.</summary>
     public virtual IssuedDocument? Issues => null;

@@ -65,28 +65,28 @@ public sealed record IssuedDocument(
                     : Array.Empty<Field>(),
             ];
 
-    private PaperBook BookOf(Look look, DateOnly on) =>
-        look.Facts.BookOn(
-            (Issuer == Handler ? look.By.Organisation : look.Place(Issuer)) ?? look.Case.Organisation,
+    private PaperBook BookOf(StepContext context, DateOnly on) =>
+        context.Facts.BookOn(
+            (Issuer == Handler ? context.By.Organisation : context.Place(Issuer)) ?? context.Case.Organisation,
             Series,
             on
         );
 
     /// <summary>The next number of the paper's book as it is written: 05-QĐ/ĐU.</summary>
-    internal string NumberAfter(Look look, DateOnly on)
+    internal string NumberAfter(StepContext context, DateOnly on)
     {
-        var book = BookOf(look, on);
-        return PaperNumbers.Written(look.Facts.NextPaperNumber(book), book.Series);
+        var book = BookOf(context, on);
+        return PaperNumbers.Written(context.Facts.NextPaperNumber(book), book.Series);
     }
 
     /// <summary>A number that was left empty is the next one of its book: two papers of one form, or of two officers, never get the same.</summary>
-    internal JsonElement Numbered(Look look)
+    internal JsonElement Numbered(StepContext context)
     {
-        var data = look.Typed;
+        var data = context.Typed;
         if (NumberField is not { } field || data.ValueKind != JsonValueKind.Object)
             return data;
         if (Rows is not { } rows)
-            return HasNumber(data) ? data : With(data, field, JsonValue.Create(NumberAfter(look, look.On)));
+            return HasNumber(data) ? data : With(data, field, JsonValue.Create(NumberAfter(context, context.On)));
         if (
             !data.TryGetProperty(rows, out var list)
             || list.ValueKind != JsonValueKind.Array
@@ -97,8 +97,8 @@ public sealed record IssuedDocument(
         var numbered = new JsonArray();
         foreach (var row in list.EnumerateArray())
         {
-            var book = BookOf(look, DateOf(row) ?? look.On);
-            var before = last.TryGetValue(book, out var given) ? given : look.Facts.NextPaperNumber(book) - 1;
+            var book = BookOf(context, DateOf(row) ?? context.On);
+            var before = last.TryGetValue(book, out var given) ? given : context.Facts.NextPaperNumber(book) - 1;
             var paper = HasNumber(row)
                 ? row
                 : With(row, field, JsonValue.Create(PaperNumbers.Written(before + 1, book.Series)));
@@ -116,16 +116,16 @@ public sealed record IssuedDocument(
     }
 
     /// <summary>Numbers that are already given, in the register or higher up in the form.</summary>
-    internal void Check(Look look, JsonElement data, Errors errors)
+    internal void Check(StepContext context, JsonElement data, Errors errors)
     {
         var papers = PapersIn(data).ToArray();
         foreach (var ((path, number, date), at) in papers.Select((paper, at) => (paper, at)))
         {
-            var book = BookOf(look, date ?? look.On);
+            var book = BookOf(context, date ?? context.On);
             if (
-                (date ?? look.On) < look.Today
-                && book != BookOf(look, look.Today)
-                && look.Facts.ClosedOn(book) is { } closed
+                (date ?? context.On) < context.Today
+                && book != BookOf(context, context.Today)
+                && context.Facts.ClosedOn(book) is { } closed
             )
                 errors.Add(
                     path,
@@ -137,7 +137,7 @@ public sealed record IssuedDocument(
             else if (
                 papers[..at]
                     .Any(before =>
-                        BookOf(look, before.Date ?? look.On) == book
+                        BookOf(context, before.Date ?? context.On) == book
                         && PaperNumbers.AreSame(before.Number, number, book.Series)
                     )
             )
@@ -149,10 +149,11 @@ public sealed record IssuedDocument(
                     )
                 );
             else if (
-                Stands(look, book, number, NumberStanding.Taken) && !IsSamePaper(look, book, number, date ?? look.On)
+                Stands(context, book, number, NumberStanding.Taken)
+                && !IsSamePaper(context, book, number, date ?? context.On)
             )
             {
-                var next = PaperNumbers.Written(look.Facts.NextPaperNumber(book), book.Series);
+                var next = PaperNumbers.Written(context.Facts.NextPaperNumber(book), book.Series);
                 errors.Add(
                     path,
                     new(
@@ -164,19 +165,19 @@ public sealed record IssuedDocument(
         }
     }
 
-    internal ImmutableArray<CaseEvent> Issue(Look look, JsonElement data) =>
+    internal ImmutableArray<CaseEvent> Issue(StepContext context, JsonElement data) =>
         NumberField is null
-            ? [Issue(look, NumberAfter(look, look.On), look.On)]
-            : [.. PapersIn(data).Select(paper => Issue(look, paper.Number, paper.Date ?? look.On))];
+            ? [Issue(context, NumberAfter(context, context.On), context.On)]
+            : [.. PapersIn(data).Select(paper => Issue(context, paper.Number, paper.Date ?? context.On))];
 
-    private PaperIssued Issue(Look look, string number, DateOnly on)
+    private PaperIssued Issue(StepContext context, string number, DateOnly on)
     {
-        var book = BookOf(look, on);
-        return new PaperIssued(new IssuedPaper(Code, number, on, book.Issuer, look.Step.Id), book.Series, on.Year)
+        var book = BookOf(context, on);
+        return new PaperIssued(new IssuedPaper(Code, number, on, book.Issuer, context.Step.Id), book.Series, on.Year)
         {
             Term = book.IsOfTerm ? book.Begins : 0,
-            Again = IsSamePaper(look, book, number, on),
-            Held = NumberField is not null && Stands(look, book, number, NumberStanding.Held),
+            Again = IsSamePaper(context, book, number, on),
+            Held = NumberField is not null && Stands(context, book, number, NumberStanding.Held),
         };
     }
 
@@ -184,13 +185,13 @@ public sealed record IssuedDocument(
     /// Whether the register has the number like this. Where it was given while this very step looked, the next number was read before that, and is none of the numbers that stand there:
     /// then the store finds two papers with one number, and the step is decided again.
     /// </summary>
-    private static bool Stands(Look look, PaperBook book, string number, NumberStanding standing) =>
-        look.Facts.StandingOf(book, number) == standing
-        && PaperNumbers.SerialOf(number) < look.Facts.NextPaperNumber(book);
+    private static bool Stands(StepContext context, PaperBook book, string number, NumberStanding standing) =>
+        context.Facts.StandingOf(book, number) == standing
+        && PaperNumbers.SerialOf(number) < context.Facts.NextPaperNumber(book);
 
     /// <summary>Whether another case of the list has issued this very paper already.</summary>
-    private bool IsSamePaper(Look look, PaperBook book, string number, DateOnly on) =>
-        List && look.Facts.IsPaper(new(book, number, Code, on));
+    private bool IsSamePaper(StepContext context, PaperBook book, string number, DateOnly on) =>
+        List && context.Facts.IsPaper(new(book, number, Code, on));
 
     /// <summary>The papers a form stands for: one, or one for each row.</summary>
     private IEnumerable<(string Path, string Number, DateOnly? Date)> PapersIn(JsonElement data)

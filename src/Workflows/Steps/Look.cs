@@ -13,12 +13,12 @@ namespace Procedures.Steps;
 /// What a step sees when it is asked about itself: the case, the register and the rules of the day, who asks, and what stands in the form. Nothing can be changed
 /// through it. A fact that is not loaded yet ends the question, which is then asked again: whoever answers keeps nothing.
 /// </summary>
-internal sealed record Look
+internal sealed record StepContext
 {
     private readonly Run run;
     private readonly DateOnly? on;
 
-    internal Look(Run run, HumanStep step, WorkItem? item = null)
+    internal StepContext(Run run, HumanStep step, WorkItem? item = null)
     {
         (this.run, Item) = (run, item);
         Part = step.Part(item?.Part);

@@ -291,7 +291,7 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
         var (before, there) = (await members.CountAsync(from), await members.CountAsync(into));
 
         var act = new EndOrganisation(from, DemoProvince.Start.AddDays(-1), into);
-        (await acts.LookAsync(officer, act))
+        (await acts.PreviewAsync(officer, act))
             .Touches[0]
             .Vi.ShouldStartWith($"{before} đảng viên, 1 hồ sơ đang mở chuyển theo");
         (await acts.DoAsync(officer, act)).Refusal.ShouldBeNull();

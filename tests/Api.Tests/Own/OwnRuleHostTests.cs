@@ -154,7 +154,7 @@ public abstract class OwnRuleHostTests
 
         await using var commune = await StartAsync();
         var exchange = commune.Get<OverrideExchange>();
-        (await exchange.LookAsync(keeper, "quy-dinh.json", file, Language.Vietnamese))
+        (await exchange.PreviewAsync(keeper, "quy-dinh.json", file, Language.Vietnamese))
             .Lines!.ShouldHaveSingleItem()
             .Known.ShouldBeFalse();
         (await exchange.TakeAsync(keeper, "quy-dinh.json", file, null, null)).ShouldBe((1, null));

@@ -51,24 +51,24 @@ public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
             },
         ];
 
-    internal override Seat? Seat(Look look) => look.Seat(Cell);
+    internal override Seat? Seat(StepContext look) => look.Seat(Cell);
 
     public override ImmutableArray<RecordPath> Paths =>
         [new("needed", RecordPath.Number, new("Số người cần có", "Listeners needed"))];
     public override IEnumerable<Use> Uses => Use.Rule<ThresholdRule>("quorum", Quorum);
 
-    internal override JsonObject Prefill(Look look) =>
+    internal override JsonObject Prefill(StepContext look) =>
         look.Part!.Id == Announce ? [] : new() { ["readOn"] = look.Values.At($"{Id}.plannedOn").ToJson() };
 
-    internal override JsonObject Example(Look look) =>
+    internal override JsonObject Example(StepContext look) =>
         look.Part!.Id == Announce ? [] : new() { ["listeners"] = look.Base(Cell).Size };
 
-    internal override OfferedSheet? Offer(Look look) =>
+    internal override OfferedSheet? Offer(StepContext look) =>
         look.Part!.Id == Announce
             ? null
             : new() { Numbers = [new("needed", new("Cần có mặt", "Must be present"), Needed(look))] };
 
-    internal override Settled? Settle(Look look, JsonElement data, Errors errors)
+    internal override Settled? Settle(StepContext look, JsonElement data, Errors errors)
     {
         if (look.Part!.Id == Announce)
             return Settled.Then(Read);
@@ -84,7 +84,7 @@ public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
             : null;
     }
 
-    private int Needed(Look look) => look.Rule(Quorum).Threshold.Threshold.VotesNeeded(look.Base(Cell).Size);
+    private int Needed(StepContext look) => look.Rule(Quorum).Threshold.Threshold.VotesNeeded(look.Base(Cell).Size);
 }
 
 internal static class ReadingKind

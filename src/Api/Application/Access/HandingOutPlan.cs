@@ -71,7 +71,7 @@ internal sealed class HandingOutPlan(
             return fault;
         Given.Add((row, name));
         await changes.GiveAsync(row.Person, name, row.Role, row.Organisation, today);
-        changes.Tell(
+        changes.Log(
             PostGiven,
             new(
                 row.Person,
@@ -125,7 +125,7 @@ internal sealed class HandingOutPlan(
                 way == Ways.Mail ? email : null
             )
         );
-        changes.Tell(HandedOut, new(row.Person, name, account?.UserName, row.Role, row.Organisation, Other: way));
+        changes.Log(HandedOut, new(row.Person, name, account?.UserName, row.Role, row.Organisation, Other: way));
     }
 
     /// <summary>Open work finds its people again once, however many there are.</summary>

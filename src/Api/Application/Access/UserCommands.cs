@@ -30,7 +30,7 @@ public sealed class UserCommands(
 )
 {
     /// <summary>What would come of an act: the refusal, or what to know before. Changes nothing.</summary>
-    public Task<UserActResult> LookAsync(ActingUser by, UserAct act) =>
+    public Task<UserActResult> PreviewAsync(ActingUser by, UserAct act) =>
         rule.GuardAsync(by, guard => RunAsync(guard, act, null, write: false));
 
     /// <summary>Does it. The same request with the same key does it once.</summary>
@@ -91,7 +91,7 @@ public sealed class UserCommands(
             changes.Put(made);
             changes.Set(SetupQueries.Setting, SetupQueries.Open);
             await changes.GiveAsync(person, name, Roles.Administrator, directory.Root, clock.Today);
-            changes.Tell(
+            changes.Log(
                 "administrator-created",
                 new(person, name, wanted, Roles.Administrator, directory.Root, clock.Today)
             );
@@ -179,7 +179,7 @@ public sealed class UserCommands(
                     );
                 if (guard.Check(new GuardedAct.OnUser(act), change) is { } held)
                     return UserActResult.No(held);
-                changes.Tell(
+                changes.Log(
                     act.Name,
                     desk.Entry with
                     {
@@ -194,7 +194,7 @@ public sealed class UserCommands(
             guard.BeginAsync
         );
         if (result.Refusal == Refusal.SpeakFirst)
-            await runner.TellOfAttemptAsync(act.Person);
+            await runner.NotifyOfAttemptAsync(act.Person);
         return result;
     }
 }

@@ -69,7 +69,7 @@ internal sealed class UserDesk(
                 "Xác thực hai bước của tài khoản này cũng bị tắt.",
                 "The second factor of this account is removed too."
             );
-            changes.Tell(SignInActs.FactorRemoved, new(person, name, of.UserName));
+            changes.Log(SignInActs.FactorRemoved, new(person, name, of.UserName));
         }
         return Put(of.WithOneTime(hash, oneTimeEnd));
     }

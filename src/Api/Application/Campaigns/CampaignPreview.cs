@@ -38,7 +38,7 @@ public sealed record PreviewListView(int Count, IReadOnlyList<string> First);
 public sealed class CampaignPreview(
     OpenCaseStore openCases,
     CaseStore cases,
-    CaseDryRun looks,
+    CaseDryRun dryRuns,
     ScopeFinder scopes,
     ReferenceDataCache referenceData,
     Views views
@@ -54,7 +54,7 @@ public sealed class CampaignPreview(
         if (campaign is null || open.Item.Part != SubCases.Launching || command is not CompleteWorkItem)
             return null;
         if (
-            await looks.TryAsync(open.State, command) is not Accepted accepted
+            await dryRuns.TryAsync(open.State, command) is not Accepted accepted
             || accepted.Events.Only<CampaignLaunched>() is not [var launched]
         )
             return null;
@@ -96,7 +96,7 @@ public sealed class CampaignPreview(
         {
             By = CaseCommands.Actor(viewer, found.State.Organisation, context),
         };
-        return await looks.TryAsync(found.State, launch, cancel) switch
+        return await dryRuns.TryAsync(found.State, launch, cancel) switch
         {
             Refused refused => new(
                 0,

@@ -505,7 +505,7 @@ public sealed class CampaignQueries(
             return await sums.GetAsync(
                 (stored.Id, stored.Step, opens),
                 async () => WithQuotas(await campaigns.TalliesAsync(stored, context.Today, opens, cancel)),
-                version: (stored.State, stored.Told, await campaigns.CountsVersionAsync(stored))
+                version: (stored.State, stored.NotifiedMoves, await campaigns.CountsVersionAsync(stored))
             );
         var own = await campaigns.TalliesAtAsync(stored, OwnOrganisations(context), context.Today, opens, cancel);
         return await OwnAsync(WithQuotas(own), seen.Knows, viewer, context, path =>

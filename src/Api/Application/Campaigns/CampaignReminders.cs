@@ -109,7 +109,8 @@ public sealed class CampaignReminders(
                 { } drawn
             )
                 queued +=
-                    await ClimbAsync(campaign, drawn, now.Day, cancel) + await weeks.TellAsync(campaign, drawn, cancel);
+                    await ClimbAsync(campaign, drawn, now.Day, cancel)
+                    + await weeks.NotifyAsync(campaign, drawn, cancel);
             reminded[(campaign.Id, campaign.Step)] = now.Day;
         }
         return queued;
@@ -169,7 +170,7 @@ public sealed class CampaignReminders(
         var directory = referenceData.Current.Directory;
         var letters = new List<CampaignLetter>();
         // a cell is reminded of what is its own to do, and of nothing that lies with a committee
-        bool IsTold(Milestone milestone, OrganisationId unit) =>
+        bool IsConcerned(Milestone milestone, OrganisationId unit) =>
             milestone.IsOfCell || !OrganisationTypes.IsCell(directory.TypeAt(unit, today));
         foreach (
             var unit in units
@@ -183,7 +184,7 @@ public sealed class CampaignReminders(
             [
                 .. seen
                     .Drawn.Milestones.Index()
-                    .Where(one => tally.Missed[one.Index] > 0 && IsTold(one.Item, unit))
+                    .Where(one => tally.Missed[one.Index] > 0 && IsConcerned(one.Item, unit))
                     .Select(one => new CampaignLetter.Line(
                         one.Index,
                         one.Item,

@@ -29,7 +29,7 @@ public sealed class CampaignWeeks(
     }
 
     /// <summary>How many mails were queued.</summary>
-    public async Task<int> TellAsync(StoredCampaign campaign, Campaign drawn, CancellationToken cancel)
+    public async Task<int> NotifyAsync(StoredCampaign campaign, Campaign drawn, CancellationToken cancel)
     {
         var (today, current) = (clock.Today, referenceData.Current);
         if (

@@ -77,8 +77,8 @@ public sealed class Launching(
             is not { } drawn
         )
             throw new KeyNotFoundException($"{campaign.Version} opens nothing at {campaign.Step}.");
-        if (campaign.Moves > campaign.Told)
-            await moves.TellAsync(campaign, drawn, Block, cancel);
+        if (campaign.Moves > campaign.NotifiedMoves)
+            await moves.NotifyAsync(campaign, drawn, Block, cancel);
         if (campaign.State == CampaignStates.Preparing)
             await LayAsync(campaign, drawn, current, cancel);
         var opened = 0;

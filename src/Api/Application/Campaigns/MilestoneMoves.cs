@@ -17,7 +17,7 @@ public sealed class MilestoneMoves(
 )
 {
     /// <summary>Begun anew as often as needed: a case that knows it already gets no entry, a unit that was written to no other mail.</summary>
-    public async Task TellAsync(StoredCampaign campaign, Campaign drawn, int block, CancellationToken cancel)
+    public async Task NotifyAsync(StoredCampaign campaign, Campaign drawn, int block, CancellationToken cancel)
     {
         var moves = await campaigns.MovesAsync(campaign, cancel);
         var change = new ChangeCampaign(
@@ -34,9 +34,9 @@ public sealed class MilestoneMoves(
             await runner.HandleManyAsync([.. cases.Select(one => (one.Case, (Command)change))], cancel);
             after = cases[^1].Row;
         }
-        foreach (var (number, move) in moves.Index().Skip(campaign.Told))
+        foreach (var (number, move) in moves.Index().Skip(campaign.NotifiedMoves))
             await WriteAsync(campaign, drawn, move, number, cancel);
-        await campaigns.ToldAsync(campaign, cancel);
+        await campaigns.MarkNotifiedAsync(campaign, cancel);
     }
 
     /// <summary>Whoever answers for a unit that has not reached the milestone learns of its new day.</summary>

@@ -45,7 +45,7 @@ public sealed record OpenCaseRequest(
 /// <summary>Acts on cases for pages and the API alike. Whether the case exists for the viewer is asked before anything else.</summary>
 public sealed class CaseCommands(
     CaseRunner runner,
-    CaseDryRun looks,
+    CaseDryRun dryRuns,
     CaseStore cases,
     DefinitionStore definitions,
     Views views
@@ -136,7 +136,7 @@ public sealed class CaseCommands(
         Func<CaseActsView, bool> may
     ) =>
         await AllowedAsync(viewer, id, may) is var (found, by, refusal) && refusal is null
-            ? await looks.RefusalOfAsync(found!.State, command(by!))
+            ? await dryRuns.RefusalOfAsync(found!.State, command(by!))
             : refusal;
 
     /// <summary>Whose open work the command would end, as far as the viewer may know of it.</summary>
@@ -149,7 +149,7 @@ public sealed class CaseCommands(
     ) =>
         await AllowedAsync(viewer, id, may) is var (found, by, refusal) && refusal is null
             ? EndedWorkView.Of(
-                await looks.TryAsync(found!.State, command(by!)),
+                await dryRuns.TryAsync(found!.State, command(by!)),
                 found.State,
                 null,
                 found.Drawing,
@@ -169,7 +169,7 @@ public sealed class CaseCommands(
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
         var context = views.Context(viewer, language);
-        var offered = await looks.OfferInterruptAsync(
+        var offered = await dryRuns.OfferInterruptAsync(
             found.State,
             command(Actor(viewer, found.State.Organisation, context))
         );

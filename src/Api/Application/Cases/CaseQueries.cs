@@ -157,7 +157,7 @@ public sealed class CaseQueries(
                 By: entry.PersonName,
                 Role: entry.Role,
                 Organisation: entry.Organisation?.Value,
-                Sentences: [.. sentences.Tell(entry)],
+                Sentences: [.. sentences.Describe(entry)],
                 Events: JsonSerializer.SerializeToElement(visible.ToImmutableArray(), CaseJson.Options)
             );
         }

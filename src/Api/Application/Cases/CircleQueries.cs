@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Cases;
 public sealed class CircleQueries(
     CaseStore cases,
     CircleStore circles,
-    CaseDryRun looks,
+    CaseDryRun dryRuns,
     CaseRunner runner,
     Views views
 )
@@ -34,7 +34,7 @@ public sealed class CircleQueries(
         var context = views.Context(viewer, language);
         var mayAsk =
             found is null
-            && (await looks.RefusalOfAsync(state, Asking(viewer, state, null, context)))?.Code
+            && (await dryRuns.RefusalOfAsync(state, Asking(viewer, state, null, context)))?.Code
                 == Refusal.ReasonMissing.Code;
         var isInvolved = state.Circle?.Values.Any(row => row.As == Knower.Involved && row.Person == viewer.Person);
         var headedAtItsEnd = heads && state.IsClosed && isInvolved == false;

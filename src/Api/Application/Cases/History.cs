@@ -18,7 +18,7 @@ internal static class History
         var sentences = new HistorySentences(latest, versions, context);
         foreach (var (at, entry) in entries.Index())
         {
-            var lines = sentences.Tell(entry).OrderBy(line => Rank(line.Kind)).ToImmutableArray();
+            var lines = sentences.Describe(entry).OrderBy(line => Rank(line.Kind)).ToImmutableArray();
             if (lines.IsEmpty)
                 continue;
             var system = entry.Person is null;

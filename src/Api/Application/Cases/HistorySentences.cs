@@ -18,7 +18,7 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
     private Definition definition = latest;
 
     /// <summary>The sentences of one accepted act. Papers found right together are told in one.</summary>
-    public IEnumerable<HistoryLineView> Tell(CaseEntry entry)
+    public IEnumerable<HistoryLineView> Describe(CaseEntry entry)
     {
         var ticks = entry.Events.OfType<DossierTicked>().ToLookup(ticked => (ticked.Line.State, ticked.Line.PaperDate));
         foreach (var @event in entry.Events)
@@ -31,14 +31,14 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
                 if (together[0] == one)
                     yield return Ticked(together);
             }
-            else if (Tell(@event, entry) is { } line)
+            else if (Describe(@event, entry) is { } line)
             {
                 yield return line;
             }
         }
     }
 
-    private HistoryLineView? Tell(CaseEvent @event, CaseEntry entry)
+    private HistoryLineView? Describe(CaseEvent @event, CaseEntry entry)
     {
         if (@event is WorkItemOpened { Item: var item })
             stepOf[item.Id] = item.Step;

@@ -11,7 +11,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>Reads the published procedures: what they are, who may start one and with which form.</summary>
-public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun looks, Views views, DemoMode demo)
+public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dryRuns, Views views, DemoMode demo)
 {
     public IReadOnlyList<ProcedureRowView> List(Viewer viewer, Language language)
     {
@@ -108,7 +108,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun loo
         if (definition.SubjectKind == Subject.Member)
             return FieldViews.Of(intake.Fields, FormSources.None, context);
         if (
-            await looks.OfferAtStartAsync(definition.Id, place, subject, CaseCommands.Actor(viewer, place, context))
+            await dryRuns.OfferAtStartAsync(definition.Id, place, subject, CaseCommands.Actor(viewer, place, context))
             is not { } offer
         )
             return [];

@@ -64,7 +64,7 @@ public sealed class PublishingWork(
     ReferenceDataCache referenceData,
     Connections connections,
     CaseRunner runner,
-    CaseDryRun looks,
+    CaseDryRun dryRuns,
     CaseClock clock,
     VersionInForce inForce,
     ScenarioReview scenarios,
@@ -213,7 +213,7 @@ public sealed class PublishingWork(
             if (work.Errors(latest.Json) is { IsEmpty: false } errors)
                 return (null, DefinitionRefusals.Of(errors));
             var document = WorkflowDocument.Parse(latest.Json);
-            var (total, vanished) = await LookAheadAsync(procedure, move, mapping, document.ToDefinition(), viewer);
+            var (total, vanished) = await CountMovingAsync(procedure, move, mapping, document.ToDefinition(), viewer);
             if (vanished is not null)
                 return (null, vanished);
             var previous = referenceData.Current.Definitions.LatestDrawn(procedure)?.VersionId;
@@ -381,7 +381,7 @@ public sealed class PublishingWork(
     }
 
     /// <summary>How many cases would move, and whether every step that vanished for them has another in its place.</summary>
-    private async Task<(int Total, Refusal? Refusal)> LookAheadAsync(
+    private async Task<(int Total, Refusal? Refusal)> CountMovingAsync(
         string procedure,
         ImmutableArray<CaseGroup> move,
         ImmutableSortedDictionary<string, string> mapping,
@@ -471,7 +471,7 @@ public sealed class PublishingWork(
     {
         try
         {
-            return await looks.TryAsync(
+            return await dryRuns.TryAsync(
                     state,
                     new MigrateCase(from, next.VersionId, mapping, "preview") { By = ActorOf(viewer) },
                     current,

@@ -154,11 +154,11 @@ public sealed class FigureQueries(
             or Figure.Tasks
             or Figure.TasksInTime
             or Figure.LateTransfers => line.Now.IsKnown || line.Before.IsKnown,
-            Figure.Disciplined => unit == context.Organisations.Root || IsToldOfSanctions(unit, context),
+            Figure.Disciplined => unit == context.Organisations.Root || MaySeeSanctions(unit, context),
             _ => true,
         };
 
-    private static bool IsToldOfSanctions(OrganisationId unit, ViewContext context) =>
+    private static bool MaySeeSanctions(OrganisationId unit, ViewContext context) =>
         SanctionRights.Of(unit, context.Viewer.Person, context.Organisations, context.Today) != SanctionsTold.Nothing;
 
     private static FigureLineView View(FigureLine line, OrganisationId unit, FigurePeriod period, ViewContext context)
@@ -182,11 +182,11 @@ public sealed class FigureQueries(
             N = line.Now.N,
             Of = line.Now.Of,
         };
-        if (figure.Id != Figure.Disciplined || IsToldOfSanctions(unit, context))
+        if (figure.Id != Figure.Disciplined || MaySeeSanctions(unit, context))
             return view;
         // what is published of the province says no small number, and none that would give one away
         var least = context.Rules.At(SmallGroup, context.Today).Count;
-        string Told(FigureNumber number) =>
+        string InWords(FigureNumber number) =>
             number.N is { } n
                 ? context.Say(
                     SmallGroups
@@ -204,9 +204,9 @@ public sealed class FigureQueries(
             ? view
             : view with
             {
-                Number = Told(line.Now),
+                Number = InWords(line.Now),
                 N = IsSaid(line.Now) ? line.Now.N : null,
-                Before = line.Before.IsKnown ? Told(line.Before) : null,
+                Before = line.Before.IsKnown ? InWords(line.Before) : null,
                 Change = null,
             };
     }

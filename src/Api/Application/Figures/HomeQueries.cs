@@ -52,7 +52,7 @@ public sealed class HomeQueries(
 
     private const int MostWork = 5,
         MostUnits = 10,
-        Looked = 100;
+        MostScanned = 100;
 
     /// <summary>Whether it is his first page: he answers for an organisation that has others below it.</summary>
     public static bool IsFor(Viewer viewer, OrganisationDirectory tree) =>
@@ -66,7 +66,7 @@ public sealed class HomeQueries(
             return null;
         var work = await inbox.InboxAsync(
             viewer,
-            new InboxQuery(InboxQueries.Mine, Size: Looked) { WithQueue = true },
+            new InboxQuery(InboxQueries.Mine, Size: MostScanned) { WithQueue = true },
             language,
             people: false
         );

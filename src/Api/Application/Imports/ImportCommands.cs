@@ -378,13 +378,19 @@ public sealed class ImportCommands(
                         new PersonId(await ImportLineStore.ReservePersonIdsAsync(database, 1, default))
                     );
                 // what was asked stays beside it, so that one can choose again
-                var told = staged.Told is { } words ? ImportJson.Read<LineRemarks>(words) : LineRemarks.Nothing;
+                var told = staged.RemarksJson is { } words ? ImportJson.Read<LineRemarks>(words) : LineRemarks.Nothing;
                 calls.Add(
                     (
                         staged with
                         {
                             Line = ImportJson.Write(row.Line),
-                            Told = ImportJson.Write(told with { Reason = row.Told.Reason, Choices = row.Told.Choices }),
+                            RemarksJson = ImportJson.Write(
+                                told with
+                                {
+                                    Reason = row.Told.Reason,
+                                    Choices = row.Told.Choices,
+                                }
+                            ),
                         }
                     ).Replacing(import.Number)
                 );

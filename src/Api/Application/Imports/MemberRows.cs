@@ -138,7 +138,7 @@ internal sealed class MemberRows(
             staged with
             {
                 State = state,
-                Told = Told(line, [], reason, choices),
+                RemarksJson = Describe(line, [], reason, choices),
             };
 
         if (line.Skipped is not null)
@@ -212,7 +212,7 @@ internal sealed class MemberRows(
             Record = record,
             UnitPath = Path(cell),
             Email = listed.Email,
-            Told = Told(line, [], null, []),
+            RemarksJson = Describe(line, [], null, []),
             ValidFrom = HistoryBegins(record),
             Card = listed.CardNumber is null && line.Personal == 0 ? null : RegisterPeople.CardOf(listed.CardNumber),
         };
@@ -266,16 +266,22 @@ internal sealed class MemberRows(
         );
         var (record, told) = (
             compared.Followed,
-            Told(line, compared.Changes, compared.Reason, compared.Choices.IsDefault ? [] : compared.Choices)
+            Describe(line, compared.Changes, compared.Reason, compared.Choices.IsDefault ? [] : compared.Choices)
         );
-        staged = staged with { State = compared.State, Seen = known.Seen, Organisation = record.Cell, Told = told };
+        staged = staged with
+        {
+            State = compared.State,
+            Seen = known.Seen,
+            Organisation = record.Cell,
+            RemarksJson = told,
+        };
         if (compared.State is RowState.Same or RowState.Conflict)
             return staged with { Line = compared.State == RowState.Same ? null : staged.Line };
         if (compared.State == RowState.Changed && !IsWithin(record.Cell))
             return staged with
             {
                 State = RowState.Error,
-                Told = Told(
+                RemarksJson = Describe(
                     line,
                     [],
                     new("Chi bộ này không thuộc phạm vi của đồng chí.", "This cell is not within your reach."),
@@ -357,7 +363,7 @@ internal sealed class MemberRows(
         return path;
     }
 
-    private static string? Told(
+    private static string? Describe(
         TakenLine line,
         ImmutableArray<FieldChange> changes,
         Text? reason,

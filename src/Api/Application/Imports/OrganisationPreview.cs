@@ -65,9 +65,9 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
     {
         var staged = new StagedLine(number, line.At, RowState.Error, line.Name);
         if (line.Skipped is { } why)
-            return staged with { State = RowState.Skipped, Told = Told([], Skips.Words(why)) };
+            return staged with { State = RowState.Skipped, RemarksJson = Describe([], Skips.Words(why)) };
         if (matched is null)
-            return staged with { Told = Told([], line.Faults[0].Words) };
+            return staged with { RemarksJson = Describe([], line.Faults[0].Words) };
         if (
             matched.State is RowState.New or RowState.Changed
             && reach != directory.Root
@@ -75,7 +75,7 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
         )
             return staged with
             {
-                Told = Told(
+                RemarksJson = Describe(
                     [],
                     new(
                         "Đồng chí chỉ thêm, sửa được chi bộ trực thuộc tổ chức của mình.",
@@ -88,7 +88,8 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
             State = matched.State,
             Organisation = matched.Organisation?.Id,
             Line = ImportJson.Write(Of(line)),
-            Told = matched.Changes.IsEmpty && matched.Reason is null ? null : Told(matched.Changes, matched.Reason),
+            RemarksJson =
+                matched.Changes.IsEmpty && matched.Reason is null ? null : Describe(matched.Changes, matched.Reason),
         };
     }
 
@@ -99,6 +100,6 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
         && directory.IsWithin(above, reach, one.Parents[^1].From)
         && (directory.Find(one.Id) is null || directory.IsWithin(one.Id, reach, one.Parents[^1].From));
 
-    private static string Told(ImmutableArray<FieldChange> changes, Text? reason) =>
+    private static string Describe(ImmutableArray<FieldChange> changes, Text? reason) =>
         ImportJson.Write(new LineRemarks(changes, reason));
 }

@@ -69,7 +69,7 @@ internal sealed class BriefWriter(Overview overview, IReadOnlyList<RunningCampai
             from campaign in campaigns
             from delay in campaign.Delays.Take(1)
             let note = context.Say($"Đã xong {campaign.Done.Number}", $"{campaign.Done.Number} done")
-            select new BriefLine(campaign.Name, note, delay.Words, Look, delay.Address!, IsPressing: true);
+            select new BriefLine(campaign.Name, note, delay.Words, OpenLabel, delay.Address!, IsPressing: true);
         return units.Take(1).Concat(delayed).Concat(units.Skip(1));
     }
 
@@ -112,7 +112,7 @@ internal sealed class BriefWriter(Overview overview, IReadOnlyList<RunningCampai
                 context.Say(figure.Name),
                 note?.In(context.Language) ?? "",
                 state,
-                Look,
+                OpenLabel,
                 figure.Address ?? $"/units/{overview.Unit}",
                 IsPressing: change * figure.Direction < 0
             );
@@ -128,7 +128,7 @@ internal sealed class BriefWriter(Overview overview, IReadOnlyList<RunningCampai
             context.Organisation(child.Unit).Name,
             "",
             context.Say("Đã hết việc quá hạn", "Nothing is late any more"),
-            Look,
+            OpenLabel,
             $"/units/{child.Unit}",
             IsPressing: false
         );
@@ -144,7 +144,7 @@ internal sealed class BriefWriter(Overview overview, IReadOnlyList<RunningCampai
         return overview.Figures.Concat(done).Where(figure => figure.Number.IsKnown);
     }
 
-    private string Look => context.Say("Xem", "Look");
+    private string OpenLabel => context.Say("Xem", "Look");
 
     private long? Earlier(string key) =>
         before is not null && before.Numbers.TryGetValue(key, out var number) ? number : null;

@@ -45,7 +45,7 @@ public sealed class DigestQueries(DigestStore store, ReferenceDataCache referenc
     public async Task<DigestView> ViewAsync(Viewer viewer, Language language, CancellationToken cancel = default)
     {
         var (current, today) = (referenceData.Current, clock.Today);
-        var (told, off, queued) = await store.ToldAsync(
+        var (told, off, queued) = await store.MailedLinesAsync(
             viewer.Person,
             MorningMails.KeyOf(viewer.Person, today),
             cancel

@@ -90,7 +90,7 @@ public sealed class MorningMails(
         var items = (await deadlines.ItemsAsync("/", Until(current, today, soon), current, today, cancel))
             .Select(one => one.Item)
             .ToArray();
-        var (told, off) = await deadlines.ToldAsync(cancel);
+        var (told, off) = await deadlines.MailedLinesAsync(cancel);
         var board = new DigestBoard(items, current.Directory, today);
         var people = leaders
             .Keys.Concat(items.SelectMany(item => item.Handlers))
@@ -99,7 +99,7 @@ public sealed class MorningMails(
             .Concat(unsent.Select(one => one.Key))
             .Distinct();
         var chosen = await choices.AllAsync(cancel);
-        MorningReader[] toTell =
+        MorningReader[] toNotify =
         [
             .. people
                 .Select(ReaderOf)
@@ -108,7 +108,7 @@ public sealed class MorningMails(
         ];
 
         var lateWork = await late.ReadAsync(current.Directory.Root, today);
-        var briefUnits = toTell
+        var briefUnits = toNotify
             .Where(reader => reader.IsBriefDue)
             .Select(reader => reader.BriefUnit!.Value)
             .ToHashSet();
@@ -119,7 +119,7 @@ public sealed class MorningMails(
         };
         var written = 0;
         await Parallel.ForEachAsync(
-            toTell,
+            toNotify,
             new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
             async (reader, stop) =>
             {

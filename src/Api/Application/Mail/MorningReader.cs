@@ -81,7 +81,7 @@ internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Toda
         };
 
     /// <summary>A mail tells all that is late, so all of it is repeated together a week later.</summary>
-    public IEnumerable<ToldLine> Tells() =>
+    public IEnumerable<ToldLine> MailedLines() =>
         from line in Lines
         where !line.Item.Secret && (line.Consequence != Consequence.DueSoon || IsOwn(line))
         select new ToldLine(line.Item.Case, line.Item.Deadline, line.Consequence, line.Item.Due, Today);

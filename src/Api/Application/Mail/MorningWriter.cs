@@ -57,15 +57,15 @@ public sealed class MorningWriter(
             );
 
         // what is not told now waits for the next mail, unless the reader wants urgent mails only
-        var isTold = reader.Waiting.ToLookup(
+        var isInThisMail = reader.Waiting.ToLookup(
             row => row.Mail.Class.IsNeedToKnow() ? tellsRestricted : tellsOrdinary,
             row => row.Mail.Id
         );
-        long[] gathered = [.. isTold[true]];
+        long[] gathered = [.. isInThisMail[true]];
         long[] outdated =
         [
             .. reader.Unsent.Select(mail => mail.Id),
-            .. reader.Rhythm == MailChoice.UrgentOnly ? isTold[false] : [],
+            .. reader.Rhythm == MailChoice.UrgentOnly ? isInThisMail[false] : [],
         ];
         if (mails.Count + gathered.Length + outdated.Length == 0)
             return false;
@@ -78,7 +78,7 @@ public sealed class MorningWriter(
             reader.Leader.Name,
             reader.Today,
             mails,
-            Lines: tellsOrdinary ? [.. reader.Tells()] : [],
+            Lines: tellsOrdinary ? [.. reader.MailedLines()] : [],
             gathered,
             outdated,
             addresses.MessageId(key)

@@ -105,13 +105,13 @@ public sealed class FrozenPapers(
     /// <summary>Whether somebody outside the circle of the case would print the same.</summary>
     private async Task<bool> IsOpenAsync(PaperContent content, string key, FoundCase whole, Viewer anybody)
     {
-        if (cases.ForOutsiders(whole) is not { } told)
+        if (cases.ForOutsiders(whole) is not { } redacted)
             return false;
-        if (ReferenceEquals(told.State, whole.State))
+        if (ReferenceEquals(redacted.State, whole.State))
             return true;
-        if (PapersOf(told).FirstOrDefault(paper => KeyOf(paper) == key) is not { } known)
+        if (PapersOf(redacted).FirstOrDefault(paper => KeyOf(paper) == key) is not { } known)
             return false;
-        var extract = await printer.PrintAsync(known, told, anybody, content);
+        var extract = await printer.PrintAsync(known, redacted, anybody, content);
         return extract.Html == content.Html
             && extract.Grounds.SequenceEqual(content.Grounds)
             && extract.Assumed.SequenceEqual(content.Assumed);

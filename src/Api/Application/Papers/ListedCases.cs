@@ -19,7 +19,7 @@ namespace Procedures.Api.Application.Papers;
 public sealed record ListedCase(CaseState State, Definition Drawing, string Step);
 
 /// <summary>Finds which cases stand on a paper: those of the same campaign below who issues it, for which the same paper came about. Who may not know of a case finds no row of it.</summary>
-public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryRun looks)
+public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryRun dryRuns)
 {
     /// <summary>Who below gets no case of the campaign, with the reason. Only for who sees all of the unit.</summary>
     public async Task<IReadOnlyList<(string Name, string Reason)>> WithoutAsync(
@@ -111,7 +111,7 @@ public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryR
             .ToArray();
         OfferedQuota[] found =
         [
-            .. (await looks.DecidedAsync(counted, CaseCommands.Actor(viewer, of.Organisation, vietnamese)))
+            .. (await dryRuns.DecidedAsync(counted, CaseCommands.Actor(viewer, of.Organisation, vietnamese)))
                 .Select(row => row.Quota)
                 .OfType<OfferedQuota>(),
         ];

@@ -38,10 +38,10 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
             return known;
         if (told.Count > MostKept)
             told.Clear();
-        return told[key] = await TellAsync(definition, paper, today, cancel);
+        return told[key] = await SimulateAsync(definition, paper, today, cancel);
     }
 
-    private async Task<Dictionary<string, object?>?> TellAsync(
+    private async Task<Dictionary<string, object?>?> SimulateAsync(
         Definition definition,
         PrintedPaper paper,
         DateOnly today,
@@ -51,10 +51,10 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
         foreach (var step in paper.Of.Where(definition.Nodes.ContainsKey))
         {
             var scenario = Story(definition, definition.Step(step), paper, today);
-            var (told, _) = await simulations.TellAsync(scenario, scenario.Cases[0], definition, cancel);
+            var (simulation, _) = await simulations.RunAsync(scenario, scenario.Cases[0], definition, cancel);
             if (
-                told is not null
-                && Of(told.Run.Province, press.Citations)
+                simulation is not null
+                && Of(simulation.Run.Province, press.Citations)
                     .Where(one =>
                         one.Procedure == definition.Id && one.Paper.Drawn.Code == paper.Code && one.Paper.Step == step
                     )

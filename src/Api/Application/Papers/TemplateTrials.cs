@@ -62,7 +62,10 @@ public sealed class TemplateTrials(
         CancellationToken cancel = default
     )
     {
-        var (look, now) = (referenceData.Current.Look(clock.Today), press.On(referenceData.Current.Own, clock.Today));
+        var (look, now) = (
+            referenceData.Current.ContextOn(clock.Today),
+            press.On(referenceData.Current.Own, clock.Today)
+        );
         var name = key ?? "";
         text ??= now.Texts[name] ?? "";
         var tried = now.Texts.With(name, text);
@@ -130,7 +133,7 @@ public sealed class TemplateTrials(
 
     private static IEnumerable<(string Key, Text Name)> Called(ReferenceData current, DateOnly today) =>
         current
-            .Look(today)
+            .ContextOn(today)
             .All(Templates)
             .Select(thing => (thing.Key, Templates.NameOf(thing.Key, thing.Shown(today).Content)));
 
@@ -152,7 +155,7 @@ public sealed class TemplateTrials(
             .. TemplateKind.UsesOf(
                 key,
                 press.On(referenceData.Current.Own, clock.Today).Texts,
-                referenceData.Current.Look(clock.Today).Drawn
+                referenceData.Current.ContextOn(clock.Today).Drawn
             ),
         ];
 

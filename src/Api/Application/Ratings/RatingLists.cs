@@ -14,7 +14,7 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
     private const int Size = 50;
 
     // so many are looked at for one page: few of them may be due
-    private const int Looked = 500;
+    private const int MostScanned = 500;
 
     // ratings of one place; of more, those that a page needs are read alone
     private const int Large = 1000;
@@ -73,13 +73,13 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
         if (await PlacesAsync(viewer, query, YearsRunning.Best, false, context, cancel) is not { } places)
             return null;
         var needed = context.Rules.At(Run, new DateOnly(query.Year, 12, 31)).Count;
-        var looked = await ReadAsync(places.Places, query, YearsRunning.Best, false, cursor, Looked + 1, cancel);
+        var looked = await ReadAsync(places.Places, query, YearsRunning.Best, false, cursor, MostScanned + 1, cancel);
         var years = await reads.YearsAsync(
-            looked.Take(Looked).Select(one => one.Rating.Person).OfType<PersonId>(),
+            looked.Take(MostScanned).Select(one => one.Rating.Person).OfType<PersonId>(),
             cancel
         );
         var due = new List<DueAwardView>();
-        for (var at = 0; at < Math.Min(looked.Count, Looked); at++)
+        for (var at = 0; at < Math.Min(looked.Count, MostScanned); at++)
         {
             if (looked[at].Rating is not { Person: { } person } rating)
                 continue;
@@ -101,7 +101,7 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
             if (due.Count == Size && at + 1 < looked.Count)
                 return new(due, CursorOf(looked[at]));
         }
-        return new(due, looked.Count > Looked ? CursorOf(looked[Looked - 1]) : null);
+        return new(due, looked.Count > MostScanned ? CursorOf(looked[MostScanned - 1]) : null);
     }
 
     private static string WordsOf(YearsRunning running, ViewContext context) =>

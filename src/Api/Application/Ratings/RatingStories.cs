@@ -48,7 +48,7 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
                     row.Year == noted[0].Year && IsDecided(row, before)
                         ? await VotesAsync(viewer, page, row, language)
                         : [];
-                told.AddRange(Tell(row, before, all.Length == 1, votes, context));
+                told.AddRange(Describe(row, before, all.Length == 1, votes, context));
                 before = row;
             }
             years.Add(
@@ -84,7 +84,7 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
             && (row.Grade, row.DecisionNo) == (before.Grade, before.DecisionNo)
         );
 
-    private static IEnumerable<string> Tell(
+    private static IEnumerable<string> Describe(
         NotedRating row,
         NotedRating? before,
         bool alone,

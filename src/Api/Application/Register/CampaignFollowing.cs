@@ -15,13 +15,13 @@ namespace Procedures.Api.Application.Register;
 public sealed class CampaignFollowing(
     OpenCaseStore openCases,
     CaseRunner runner,
-    CaseDryRun looks,
+    CaseDryRun dryRuns,
     ReferenceDataCache referenceData,
     CaseClock clock,
     ILogger<CampaignFollowing> log
 )
 {
-    public async Task TellAsync(
+    public async Task NotifyAsync(
         Viewer viewer,
         MemberRecord before,
         MemberRecord after,
@@ -44,7 +44,7 @@ public sealed class CampaignFollowing(
         foreach (var (id, state) in await openCases.StatesAsync(cases, cancel))
         foreach (var command in CommandsFor(state, ground, after, by))
             if (
-                (await looks.OfferInterruptAsync(state, command, cancel)).Interrupt is not null
+                (await dryRuns.OfferInterruptAsync(state, command, cancel)).Interrupt is not null
                 && await runner.HandleAsync(id, command, cancel: cancel) is RunResult.Refused refused
             )
                 log.LogWarning("Case {Case} could not follow the register: {Reason}", id, refused.Refusal.Sentence.En);

@@ -86,9 +86,9 @@ public sealed class MemberQueries(
         var context = views.Context(viewer, language);
         await reads.NoteAsync(viewer, id.Value);
         var about = await cases.ListAsync(viewer, new CaseQuery(Subject: id.Value), language);
-        var told = ToldOf(found.Record.Cell, context);
+        var visibility = VisibilityOfSanctions(found.Record.Cell, context);
         var restricted =
-            told == SanctionsTold.Nothing ? await members.RestrictedAsync(viewer.ForReads(), found.History) : [];
+            visibility == SanctionsTold.Nothing ? await members.RestrictedAsync(viewer.ForReads(), found.History) : [];
         var acts = found.History.Select(row => RegisterRows.ActOf(row.Cause)).OfType<int>().Distinct().ToArray();
         var byHand =
             acts.Length == 0
@@ -110,7 +110,7 @@ public sealed class MemberQueries(
                         restricted.Contains(row.Cause) ? ""
                             : RegisterRows.ActOf(row.Cause) is { } act && byHand.TryGetValue(act, out var words) ? words
                             : Cause(row.Cause, about.Items, context.English),
-                        MemberStates.NameOf(MemberStates.ToldAs(row.Record.State, told), context.English),
+                        MemberStates.NameOf(MemberStates.ToldAs(row.Record.State, visibility), context.English),
                         context.Organisations.NameOf(row.Cell, context.English)
                     )),
             ],
@@ -119,7 +119,7 @@ public sealed class MemberQueries(
     }
 
     /// <summary>How much of the sanctions of a cell's members he is told.</summary>
-    private static SanctionsTold ToldOf(OrganisationId cell, ViewContext context) =>
+    private static SanctionsTold VisibilityOfSanctions(OrganisationId cell, ViewContext context) =>
         SanctionRights.Of(cell, context.Viewer.Person, context.Organisations, context.Today);
 
     /// <summary>Of the rows that one step wrote over the same days only the last one stands.</summary>
@@ -144,7 +144,7 @@ public sealed class MemberQueries(
     }
 
     private static string StateOf(string state, OrganisationId cell, ViewContext context) =>
-        state == MemberStates.Expelled ? MemberStates.ToldAs(state, ToldOf(cell, context)) : state;
+        state == MemberStates.Expelled ? MemberStates.ToldAs(state, VisibilityOfSanctions(cell, context)) : state;
 
     private static MemberView Row(MemberListRow row, ViewContext context) =>
         new(

@@ -35,13 +35,13 @@ public sealed class MemberSanctions(SanctionStore reads, Views views)
         var context = views.Context(viewer, language);
         // read for everybody: nobody learns from the time it takes
         var noted = await reads.OfPersonAsync(new PersonId(page.Member.Id), cancel);
-        var told = SanctionRights.Of(
+        var visibility = SanctionRights.Of(
             new OrganisationId(page.Member.Cell.Id),
             viewer.Person,
             context.Organisations,
             context.Today
         );
-        return told == SanctionsTold.Nothing
+        return visibility == SanctionsTold.Nothing
             ? page
             : page with
             {
@@ -51,7 +51,7 @@ public sealed class MemberSanctions(SanctionStore reads, Views views)
                         .Select(one =>
                             (one.Record, After: noted.FirstOrDefault(later => later.Replaces == one.Record.Id)?.Record)
                         )
-                        .Where(one => IsShown(one.Record, one.After, told, context.Today))
+                        .Where(one => IsShown(one.Record, one.After, visibility, context.Today))
                         .Reverse()
                         .Select(one => View(one.Record, one.After, context)),
                 ],
@@ -59,10 +59,15 @@ public sealed class MemberSanctions(SanctionStore reads, Views views)
     }
 
     /// <summary>A row that only notes when it was announced says nothing new of its own.</summary>
-    private static bool IsShown(RegisterRecord sanction, RegisterRecord? after, SanctionsTold told, DateOnly today) =>
+    private static bool IsShown(
+        RegisterRecord sanction,
+        RegisterRecord? after,
+        SanctionsTold visibility,
+        DateOnly today
+    ) =>
         after is null
-            ? told.MayRead(sanction, today)
-            : told == SanctionsTold.All && Sanctions.GradeOf(after) != Sanctions.GradeOf(sanction);
+            ? visibility.MayRead(sanction, today)
+            : visibility == SanctionsTold.All && Sanctions.GradeOf(after) != Sanctions.GradeOf(sanction);
 
     private static SanctionView View(RegisterRecord sanction, RegisterRecord? after, ViewContext context)
     {

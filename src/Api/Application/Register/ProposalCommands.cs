@@ -49,7 +49,7 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
 
     public async Task<RegisterActResult> ProposeAsync(Viewer by, MemberAct act)
     {
-        var looked = await acts.LookAsync(by, act, proposes: true);
+        var looked = await acts.PreviewAsync(by, act, proposes: true);
         if (looked.Refusal is not null)
             return looked;
         var words = act.Since is { } day ? $"{looked.Detail.Vi}, ngày {Written.Date(day)}" : looked.Detail.Vi;

@@ -46,7 +46,7 @@ public sealed class RegisterCommands(
     IDatabase database,
     ReferenceDataCache referenceData,
     CaseClock clock,
-    CaseDryRun looks,
+    CaseDryRun dryRuns,
     Rerouting rerouting,
     CampaignFollowing following,
     CaseRunner runner,
@@ -58,7 +58,7 @@ public sealed class RegisterCommands(
 
     /// <summary>What would come of it: the refusal, or what changes and whom it touches. Changes nothing.</summary>
     /// <param name="proposes">he would only propose it to those who may do it</param>
-    public async Task<RegisterActResult> LookAsync(Viewer by, RegisterAct act, bool proposes = false)
+    public async Task<RegisterActResult> PreviewAsync(Viewer by, RegisterAct act, bool proposes = false)
     {
         var (result, after) = await RunAsync(by, act, null, write: false, proposes: proposes);
         if (
@@ -90,7 +90,7 @@ public sealed class RegisterCommands(
             await rerouting.SoonAsync();
         }
         if (result is { Refusal: null, Repeated: false, Changed: var (before, now) })
-            await following.TellAsync(by, before, now);
+            await following.NotifyAsync(by, before, now);
         return result;
     }
 
@@ -107,7 +107,7 @@ public sealed class RegisterCommands(
             DecideAsync(by, guard, act, idempotency, write, proposal, proposes)
         );
         if (done.Result.Refusal == Refusal.SpeakFirst && act is MemberAct { Person: var person })
-            await runner.TellOfAttemptAsync(person);
+            await runner.NotifyOfAttemptAsync(person);
         return done;
     }
 
@@ -521,7 +521,7 @@ public sealed class RegisterCommands(
         foreach (var state in (await openCases.StatesAsync(cases)).Values)
             if (
                 current.Definitions.Find(state.DefinitionVersion) is { } definition
-                && await looks.TryAsync(
+                && await dryRuns.TryAsync(
                     state,
                     new RerouteWork("–") { By = Actor.Clock },
                     current with

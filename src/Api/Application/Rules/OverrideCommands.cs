@@ -54,7 +54,7 @@ public sealed class OverrideCommands(
         DateOnly from
     )
     {
-        var look = referenceData.Current.Look(clock.Today);
+        var look = referenceData.Current.ContextOn(clock.Today);
         if (key is null)
             return kind.New is null ? null : (kind.Form(variant, null, look), null);
         if (look.Find(kind, key) is not { } thing)
@@ -75,7 +75,7 @@ public sealed class OverrideCommands(
     {
         if (!viewer.KeepsRules())
             return (null, Refusal.NotAllowed);
-        var look = referenceData.Current.Look(clock.Today);
+        var look = referenceData.Current.ContextOn(clock.Today);
         var thing = key is null ? null : look.Find(kind, key);
         if (key is null ? kind.New is null : thing is null)
             return (null, Refusals.NotFound);
@@ -207,7 +207,7 @@ public sealed class OverrideCommands(
         if (!viewer.KeepsRules())
             return Refusal.NotAllowed;
         await referenceData.RefreshAsync(cancel);
-        var look = referenceData.Current.Look(clock.Today);
+        var look = referenceData.Current.ContextOn(clock.Today);
         if (
             OwnKinds.Find(kind) is not { } known
             || look.Find(known, key) is not { } thing
@@ -283,7 +283,7 @@ public sealed class OverrideCommands(
                                     viewer.Person,
                                     viewer.Name,
                                     ActOf(entry),
-                                    Told(entry)
+                                    AuditEntryOf(entry)
                                 ),
                             }
                     ),
@@ -303,9 +303,9 @@ public sealed class OverrideCommands(
 
     private static string ActOf(OwnEntry entry) => entry.Content is null ? BackToShipped : Entered;
 
-    private AuditLogEntry Told(OwnEntry entry)
+    private AuditLogEntry AuditEntryOf(OwnEntry entry)
     {
-        var (kind, look) = (OwnKinds.Find(entry.Kind)!, referenceData.Current.Look(clock.Today));
+        var (kind, look) = (OwnKinds.Find(entry.Kind)!, referenceData.Current.ContextOn(clock.Today));
         var content = entry.Content ?? look.Find(kind, entry.Key)?.Shown(entry.From).Content;
         return new(
             First: entry.From,

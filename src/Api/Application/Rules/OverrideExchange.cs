@@ -57,7 +57,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
     }
 
     /// <summary>What a file would bring; nothing is written.</summary>
-    public async Task<(IReadOnlyList<OverrideLineView>? Lines, Refusal? Refusal)> LookAsync(
+    public async Task<(IReadOnlyList<OverrideLineView>? Lines, Refusal? Refusal)> PreviewAsync(
         Viewer viewer,
         string name,
         string text,
@@ -68,7 +68,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         if (!viewer.KeepsRules())
             return (null, Refusal.NotAllowed);
         var current = await referenceData.RefreshAsync(cancel);
-        var look = current.Look(clock.Today);
+        var look = current.ContextOn(clock.Today);
         return OverrideFileReader.Read(name, text, current, clock.Today, (_, _) => true) is { } lines
             ? ([.. lines.Select((line, at) => View(line, at, look, language))], null)
             : (null, Unreadable);
@@ -108,7 +108,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
     /// <summary>Enters lines that have no fault, all of them or none.</summary>
     internal Task<Refusal?> EnterAsync(Viewer viewer, OwnProposal[] taken, string? reason, CancellationToken cancel)
     {
-        var look = referenceData.Current.Look(clock.Today);
+        var look = referenceData.Current.ContextOn(clock.Today);
         return acts.AddAsync(
             viewer,
             [

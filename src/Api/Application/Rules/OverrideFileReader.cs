@@ -45,7 +45,7 @@ internal static class OverrideFileReader
         }
 
         ImmutableArray<OwnProposal> JudgedIn(ReferenceData data) =>
-            OwnFile.Read(name, text, TemplateEngine.Compiling(data.Look(today)));
+            OwnFile.Read(name, text, TemplateEngine.Compiling(data.ContextOn(today)));
     }
 
     /// <summary>The lines as the next entries of a layer.</summary>

@@ -39,8 +39,8 @@ public sealed class OverridePreviews(
         if (entry is null)
             return (null, refusal);
 
-        var (look, after) = (current.Look(clock.Today), current.With(entry));
-        var (then, first) = (after.Look(clock.Today), entry.From > clock.Today ? entry.From : clock.Today);
+        var (look, after) = (current.ContextOn(clock.Today), current.With(entry));
+        var (then, first) = (after.ContextOn(clock.Today), entry.From > clock.Today ? entry.From : clock.Today);
         var thing = look.Find(known, entry.Key);
         var later = then.Find(known, entry.Key);
         var follows = entry.To is { } last

@@ -64,7 +64,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         CancellationToken cancel = default
     )
     {
-        var look = referenceData.Current.Look(viewer.Today);
+        var look = referenceData.Current.ContextOn(viewer.Today);
         string[] words = Folded.Of(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var after = filter.Cursor?.Split('/', 2) is [var kindThere, var keyThere]
             ? (Kind: kindThere, Key: keyThere)
@@ -112,7 +112,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         CancellationToken cancel = default
     )
     {
-        var look = referenceData.Current.Look(viewer.Today);
+        var look = referenceData.Current.ContextOn(viewer.Today);
         if (OwnKinds.Find(kind) is not { } known || look.Find(known, key) is not { } thing)
             return null;
         return new(
@@ -133,7 +133,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     /// <summary>What the office wrote and a later release has changed as well, with what came with the program then and now.</summary>
     public IReadOnlyList<OverrideChangedView> Changed(Viewer viewer, Language language)
     {
-        var look = referenceData.Current.Look(viewer.Today);
+        var look = referenceData.Current.ContextOn(viewer.Today);
         return
         [
             .. OwnKinds

@@ -80,7 +80,7 @@ public sealed class OverrideRecounts(
         foreach (var (from, rule, kind, entry) in later.Where(one => one.Rule is not null))
         {
             var words = entry.Content is { } content
-                ? kind!.Words(entry.Key, content, current.Look(clock.Today)).Vi
+                ? kind!.Words(entry.Key, content, current.ContextOn(clock.Today)).Vi
                 : rule!;
             foreach (
                 var @case in (await reach.MovesAsync(current, [rule!], from, clock.Today, cancel))

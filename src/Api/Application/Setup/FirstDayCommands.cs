@@ -65,7 +65,7 @@ public sealed class FirstDayCommands(
     /// <summary>Null for a procedure that is not in force or opens nothing by itself.</summary>
     /// <param name="on">without it: its first day, else tomorrow</param>
     /// <param name="choice">with which the cases of that morning are counted; without it: as it is set</param>
-    public async Task<FirstDayView?> LookAsync(
+    public async Task<FirstDayView?> PreviewAsync(
         string procedure,
         DateOnly? on,
         Language language,

@@ -102,7 +102,7 @@ public sealed class Rerouting(
                 var reasons = new Dictionary<CaseId, List<string>>();
                 var moved = new HashSet<CaseId>();
                 foreach (var change in changes.Where(change => CommandOf(change.Change) is not null))
-                    rerouted += await TellCasesAboutAsync(change.Change, directory, cancel);
+                    rerouted += await NotifyCasesAsync(change.Change, directory, cancel);
                 foreach (var change in changes.Where(change => CommandOf(change.Change) is null))
                 foreach (var id in await pending.CasesAsync(change.Change, directory, clock.Today, cancel))
                 {
@@ -155,7 +155,7 @@ public sealed class Rerouting(
     }
 
     /// <summary>Each case gets a commit of its own: it may change the register, or open again.</summary>
-    private async Task<int> TellCasesAboutAsync(
+    private async Task<int> NotifyCasesAsync(
         RoutingChange change,
         OrganisationDirectory directory,
         CancellationToken cancel

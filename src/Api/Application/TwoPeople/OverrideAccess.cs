@@ -11,10 +11,10 @@ internal static class OverrideAccess
     /// <summary>Null when no entry widens anything.</summary>
     public static AccessChange? ChangeOf(IReadOnlyList<OwnEntry> entries, ReferenceData referenceData, DateOnly today)
     {
-        var before = referenceData.Look(today);
+        var before = referenceData.ContextOn(today);
         var after = referenceData
             .With(entries.Select((entry, at) => entry with { Number = referenceData.Own.Last + 1 + at }))
-            .Look(today);
+            .ContextOn(today);
         var overrides = new GuardedOverrides(before, after, [.. referenceData.Definitions.All]);
         var lines = entries.Where(overrides.CanWiden).SelectMany(entry => Lines(entry, before, after)).ToArray();
         return lines.Length == 0

@@ -27,7 +27,7 @@ public sealed record HandOverView(
 /// <summary>What handing over ticked work would do. Nothing is done here.</summary>
 public sealed class HandOver(
     CaseStore cases,
-    CaseDryRun looks,
+    CaseDryRun dryRuns,
     InboxStore inbox,
     AccountStore accounts,
     Views views,
@@ -96,7 +96,7 @@ public sealed class HandOver(
             && item.ClaimedBy == to
                 ? (Fate.Given, null)
             // the reason is asked for when it is done
-            : await looks.RefusalOfAsync(
+            : await dryRuns.RefusalOfAsync(
                 @case,
                 new Procedures.Running.Delegate(item.Id, to, "–")
                 {

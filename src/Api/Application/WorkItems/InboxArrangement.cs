@@ -83,7 +83,7 @@ internal sealed class InboxArrangement
             .ToArray();
         IReadOnlyList<InboxGroupView> groups = query.Group switch
         {
-            "step" => Told([
+            "step" => GroupViews([
                 .. ordered
                     .GroupBy(each => StepKey(each.Row))
                     .Select(group => (group.Key, group.First().Row, group.Count())),
@@ -119,7 +119,7 @@ internal sealed class InboxArrangement
         }
 
         // two procedures may have a step of the same name
-        InboxGroupView[] Told((string Key, InboxEntry First, int Count)[] ofSteps)
+        InboxGroupView[] GroupViews((string Key, InboxEntry First, int Count)[] ofSteps)
         {
             var twice = ofSteps
                 .GroupBy(each => StepName(each.First))

@@ -10,7 +10,7 @@ using Procedures.Votes.Grades;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>Holds rows to the quota of their list, wherever they are decided: on its sheet, on their own page, over the API. The commands of one call are of one sheet.</summary>
-public sealed class QuotaGuard(QuotaLists lists, CaseDryRun looks, Turns turns, Views views)
+public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns, Views views)
 {
     /// <summary>Nobody else takes a place of the same list between counting and writing.</summary>
     /// <param name="write">is told why each command must not be written; null where it may</param>
@@ -67,17 +67,17 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun looks, Turns turns, 
         ]);
 
     /// <summary>The rows as the engine grades them; none where nobody asks for a place that can be refused.</summary>
-    private async Task<Counted[]> CountedAsync(IReadOnlyList<(int At, SheetDryRun Look)> asked)
+    private async Task<Counted[]> CountedAsync(IReadOnlyList<(int At, SheetDryRun DryRun)> asked)
     {
         if (asked.Count == 0)
             return [];
-        var lines = await looks.RowsAsync([.. asked.Select(one => one.Look)]);
+        var lines = await dryRuns.RowsAsync([.. asked.Select(one => one.DryRun)]);
         Counted[] rows =
         [
             .. asked
                 .Zip(lines)
                 .Where(one => one.Second.Quota is not null)
-                .Select(one => new Counted(one.First.At, one.First.Look, one.Second.Quota!)),
+                .Select(one => new Counted(one.First.At, one.First.DryRun, one.Second.Quota!)),
         ];
         return rows.Any(row => row.AsksForPlace) ? rows : [];
     }
@@ -93,7 +93,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun looks, Turns turns, 
             return refusals;
         // what else is wrong with a row is said first; it is held back all the same, since an earlier row of the sheet may mend that
         foreach (
-            var ((at, why), other) in over.Zip(await looks.RefusalsOfAsync([.. over.Select(one => commands[one.At])]))
+            var ((at, why), other) in over.Zip(await dryRuns.RefusalsOfAsync([.. over.Select(one => commands[one.At])]))
         )
             refusals[at] = other ?? Refusal.At(GradedFields.Down, "over-quota", why);
         return refusals;
@@ -104,15 +104,21 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun looks, Turns turns, 
         var over = new List<(int, Text)>();
         if (rows.Length == 0)
             return over;
-        var others = await lists.BesideAsync(rows[0].List, [.. rows.Select(row => row.Own)], rows[0].Look.By, context);
+        var others = await lists.BesideAsync(
+            rows[0].List,
+            [.. rows.Select(row => row.Own)],
+            rows[0].DryRun.By,
+            context
+        );
         foreach (
             var alike in rows.Where(row => !others.ContainsKey(row.Own.Place)).GroupBy(row => row.Quota.Row.Ballot)
         )
         {
-            if (alike.FirstOrDefault(row => row.AsksForPlace) is not { Look: var look, Quota: var quota })
+            if (alike.FirstOrDefault(row => row.AsksForPlace) is not { DryRun: var dryRun, Quota: var quota })
                 continue;
             if (
-                (await looks.OfferAsync(look.Case, look.Item.Id, look.By, look.Typed)).Sheet?.Ballot is not { } ballot
+                (await dryRuns.OfferAsync(dryRun.Case, dryRun.Item.Id, dryRun.By, dryRun.Typed)).Sheet?.Ballot
+                    is not { } ballot
                 || ballot.Grades.SkipWhile(grade => grade.Id != quota.Grade).ToArray() is not [var best, _, ..]
             )
                 continue;
@@ -121,7 +127,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun looks, Turns turns, 
                     row.Value.Quota.Row with
                     {
                         Key = row.Key,
-                        TakesNoPlace = QuotaLists.IsDown(row.Value.Look.Typed),
+                        TakesNoPlace = QuotaLists.IsDown(row.Value.DryRun.Typed),
                     }
                 )
                 .Concat(others.Values.Where(row => row.Ballot == alike.Key));
@@ -147,10 +153,11 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun looks, Turns turns, 
     }
 
     /// <param name="At">which of the commands</param>
-    private sealed record Counted(int At, SheetDryRun Look, OfferedQuota Quota)
+    private sealed record Counted(int At, SheetDryRun DryRun, OfferedQuota Quota)
     {
-        public SheetKey List => Look.Item.Together!.Key with { On = null };
-        public OwnRow Own => new(new(Look.Case.Id, Look.Item.Id), Look.Item.Version, Look.Item.Step, Quota.Row.Ballot);
-        public bool AsksForPlace => Quota.Refuses && Quota.Row.Grade == Quota.Grade && !QuotaLists.IsDown(Look.Typed);
+        public SheetKey List => DryRun.Item.Together!.Key with { On = null };
+        public OwnRow Own =>
+            new(new(DryRun.Case.Id, DryRun.Item.Id), DryRun.Item.Version, DryRun.Item.Step, Quota.Row.Ballot);
+        public bool AsksForPlace => Quota.Refuses && Quota.Row.Grade == Quota.Grade && !QuotaLists.IsDown(DryRun.Typed);
     }
 }

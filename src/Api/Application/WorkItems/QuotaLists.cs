@@ -21,7 +21,7 @@ public sealed record OwnRow(WorkItemKey Key, int Version, string Step, string Ba
 /// Finds who else shares the places of a quota: the rows of the same sheet on whatever day, in the same campaign or else of the same period. Those that are decided or wait for the second person
 /// keep their places; those that still wait count among their group and take none.
 /// </summary>
-public sealed class QuotaLists(SheetStore sheets, CaseDryRun looks)
+public sealed class QuotaLists(SheetStore sheets, CaseDryRun dryRuns)
 {
     /// <summary>An own row is among them when it has changed since it was read.</summary>
     public async Task<IReadOnlyDictionary<(CaseId Case, string Step), QuotaRow>> BesideAsync(
@@ -60,10 +60,10 @@ public sealed class QuotaLists(SheetStore sheets, CaseDryRun looks)
                     one.Item!.Pending is { } entered ? JsonElement.Parse(entered.Data) : null
                 )),
         ];
-        foreach (var (look, line) in open.Zip(await looks.RowsAsync(open)))
-            Add(look.Case, look.Item.Step, line, look.Typed is null || IsDown(look.Typed));
+        foreach (var (dryRun, line) in open.Zip(await dryRuns.RowsAsync(open)))
+            Add(dryRun.Case, dryRun.Item.Step, line, dryRun.Typed is null || IsDown(dryRun.Typed));
         (CaseState State, string Step)[] decided = [.. items[false].Select(one => (one.State, one.Step))];
-        foreach (var (one, line) in decided.Zip(await looks.DecidedAsync(decided, by)))
+        foreach (var (one, line) in decided.Zip(await dryRuns.DecidedAsync(decided, by)))
             Add(one.State, one.Step, line, false);
         return rows;
 

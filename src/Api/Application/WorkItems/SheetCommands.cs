@@ -17,7 +17,7 @@ public sealed record SheetRowRequest(WorkItemKey Key, CompleteRequest? Completio
 public sealed class SheetCommands(
     SheetStore sheets,
     CaseRunner runner,
-    CaseDryRun looks,
+    CaseDryRun dryRuns,
     WorkItemCommands acts,
     QuotaGuard quota,
     ApprovalGuard approvals,
@@ -66,7 +66,7 @@ public sealed class SheetCommands(
         (CaseState, Command)[] asked = [.. commands.Select(one => (one.Case, one.Command))];
         foreach (
             var (one, refusal, over) in commands.Zip(
-                await looks.RefusalsOfAsync(asked),
+                await dryRuns.RefusalsOfAsync(asked),
                 await quota.RefusalsOfAsync(asked, views.Context(viewer, Language.Vietnamese))
             )
         )

@@ -51,7 +51,7 @@ public sealed record DraftSaving(Draft? Saved, Refusal? Refusal = null, Draft? O
 /// <summary>Acts on work items for pages and the API alike.</summary>
 public sealed class WorkItemCommands(
     CaseRunner runner,
-    CaseDryRun looks,
+    CaseDryRun dryRuns,
     CaseStore cases,
     DraftStore drafts,
     QuotaGuard quota,
@@ -136,7 +136,7 @@ public sealed class WorkItemCommands(
         var command = Command(key, request, Actor(viewer, open.State, open.Item, context));
         if (await quota.RefusalsOfAsync([(open.State, command)], context) is [{ } over])
             return (null, over);
-        var decision = await looks.TryAsync(open.State, command);
+        var decision = await dryRuns.TryAsync(open.State, command);
         return (decision as Accepted, (decision as Refused)?.Refusal);
     }
 
@@ -237,7 +237,7 @@ public sealed class WorkItemCommands(
     public async Task<Refusal?> CheckAsync(Viewer viewer, WorkItemKey key, PutOffRequest request) =>
         await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open
             ? Refusal.AlreadyDone
-            : await looks.RefusalOfAsync(
+            : await dryRuns.RefusalOfAsync(
                 open.State,
                 Command(key, request, Actor(viewer, open.State, open.Item, views.Context(viewer, Language.Vietnamese)))
             );

@@ -19,7 +19,7 @@ public sealed class WorkItemQueries(
     CaseStore cases,
     SheetStore sheets,
     Views views,
-    CaseDryRun looks,
+    CaseDryRun dryRuns,
     InboxQueries inbox,
     MemberStore members,
     DemoMode demo,
@@ -50,7 +50,7 @@ public sealed class WorkItemQueries(
         if (typed is { } shown)
             draft = (draft ?? new FormDraft(shown, null, null, null, 0, found.Item.Version)) with { Data = shown };
         var by = WorkItemCommands.Actor(viewer, found.State, found.Item, context);
-        var offer = await looks.OfferAsync(found.State, key.Item, by, draft?.Data);
+        var offer = await dryRuns.OfferAsync(found.State, key.Item, by, draft?.Data);
         if (demo.On)
             offer = offer with
             {
@@ -110,7 +110,7 @@ public sealed class WorkItemQueries(
             return null;
         var context = views.Context(viewer, Language.Vietnamese);
         var by = WorkItemCommands.Actor(viewer, found.State, found.Item, context);
-        var form = await looks.FillByExampleAsync(found.State, WorkItemCommands.Command(key, begun, by));
+        var form = await dryRuns.FillByExampleAsync(found.State, WorkItemCommands.Command(key, begun, by));
         return await quota.WithinAsync(form, found.State, found.Item, by, context);
     }
 
@@ -197,7 +197,7 @@ public sealed class WorkItemQueries(
         var drafts = full.Select(row => row.Work.Draft is { } kept ? FormDraft.Read(kept) : null).ToArray();
         HashSet<SheetRowFound> like =
             rows.Count <= LongList ? [] : [.. full.GroupBy(row => row.Asked).SelectMany(alike => alike.Skip(1))];
-        var offers = await looks.OfferManyAsync(
+        var offers = await dryRuns.OfferManyAsync(
             [
                 .. full.Zip(drafts, (row, draft) =>
                     new SheetDryRun(row.Work.State, row.Work.Item, row.By, draft?.Data, like.Contains(row))
@@ -238,7 +238,7 @@ public sealed class WorkItemQueries(
             .GroupBy(pair => pair.First.Asked)
             .ToDictionary(alike => alike.Key, alike => alike.First().Second);
         SheetRowFound[] others = [.. brief];
-        var shown = await looks.RowsAsync([
+        var shown = await dryRuns.RowsAsync([
             .. others.Select(row => new SheetDryRun(row.Work.State, row.Work.Item, row.By)),
         ]);
         items.AddRange(
@@ -269,7 +269,7 @@ public sealed class WorkItemQueries(
         if (typed.Count == 0)
             return [];
         var (rows, context) = await TypedAsync(viewer, sheet, typed, language);
-        var lines = await looks.RowsAsync([.. rows.Select(row => row.Look)]);
+        var lines = await dryRuns.RowsAsync([.. rows.Select(row => row.DryRun)]);
         return rows.Zip(lines)
             .Where(one => one.Second.Warnings.Length > 0)
             .ToDictionary(
@@ -290,7 +290,7 @@ public sealed class WorkItemQueries(
         if (typed.Count == 0)
             return [];
         var (rows, context) = await TypedAsync(viewer, sheet, typed, language);
-        var offers = await looks.OfferManyAsync([.. rows.Select(row => row.Look)], withExamples: false);
+        var offers = await dryRuns.OfferManyAsync([.. rows.Select(row => row.DryRun)], withExamples: false);
         return rows.Zip(offers)
             .ToDictionary(
                 one => one.First.Key,
@@ -303,7 +303,7 @@ public sealed class WorkItemQueries(
     }
 
     /// <summary>The rows that were typed, as they are filled in.</summary>
-    private async Task<((WorkItemKey Key, SheetDryRun Look)[] Rows, ViewContext Context)> TypedAsync(
+    private async Task<((WorkItemKey Key, SheetDryRun DryRun)[] Rows, ViewContext Context)> TypedAsync(
         Viewer viewer,
         SheetKey sheet,
         IReadOnlyDictionary<WorkItemKey, JsonElement?> typed,

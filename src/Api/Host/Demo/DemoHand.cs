@@ -14,7 +14,7 @@ namespace Procedures.Api.Host.Demo;
 
 /// <summary>Does what an official of the demo does, through the same acts as a page or the API, and types what the drawing gives as an example.</summary>
 internal sealed class DemoHand(
-    CaseDryRun looks,
+    CaseDryRun dryRuns,
     CaseCommands cases,
     WorkItemCommands items,
     Views views,
@@ -91,7 +91,7 @@ internal sealed class DemoHand(
         JsonObject answers
     )
     {
-        var offer = await looks.OfferAsync(
+        var offer = await dryRuns.OfferAsync(
             @case,
             item.Id,
             WorkItemCommands.Actor(viewer, @case, item, views.Context(viewer, Language.Vietnamese))

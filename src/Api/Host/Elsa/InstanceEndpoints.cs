@@ -31,31 +31,31 @@ internal static class InstanceEndpoints
                 HttpContext http,
                 Asking asking,
                 InstanceStore reads,
-                InstanceFinder look,
+                InstanceFinder finder,
                 ReferenceDataCache referenceData,
                 int? page,
                 int? pageSize,
                 string? searchTerm,
                 string? definitionId
-            ) => List(new ListRequest(page, pageSize, searchTerm, definitionId), asking, reads, look, referenceData)
+            ) => List(new ListRequest(page, pageSize, searchTerm, definitionId), asking, reads, finder, referenceData)
         );
-        elsa.MapGet("workflow-instances/{id}", (string id, InstanceFinder look, Asking asking, HttpContext http) =>
-            With(look, asking, id, http, instance => instance.Whole())
+        elsa.MapGet("workflow-instances/{id}", (string id, InstanceFinder finder, Asking asking, HttpContext http) =>
+            With(finder, asking, id, http, instance => instance.Whole())
         );
         elsa.MapGet(
             "workflow-instances/{id}/export",
-            (string id, InstanceFinder look, Asking asking, HttpContext http) =>
-                With(look, asking, id, http, instance => instance.Whole())
+            (string id, InstanceFinder finder, Asking asking, HttpContext http) =>
+                With(finder, asking, id, http, instance => instance.Whole())
         );
         elsa.MapGet(
             "workflow-instances/{id}/variables",
-            (string id, InstanceFinder look, Asking asking, HttpContext http) =>
-                With(look, asking, id, http, _ => new JsonObject { ["items"] = new JsonArray(), ["count"] = 0 })
+            (string id, InstanceFinder finder, Asking asking, HttpContext http) =>
+                With(finder, asking, id, http, _ => new JsonObject { ["items"] = new JsonArray(), ["count"] = 0 })
         );
         elsa.MapGet(
             "workflow-instances/{id}/execution-state",
-            (string id, InstanceFinder look, Asking asking, HttpContext http) =>
-                With(look, asking, id, http, instance => instance.ExecutionState())
+            (string id, InstanceFinder finder, Asking asking, HttpContext http) =>
+                With(finder, asking, id, http, instance => instance.ExecutionState())
         );
         elsa.MapPost(
             "workflow-instances/{id}/journal",
@@ -64,26 +64,26 @@ internal static class InstanceEndpoints
                 int? skip,
                 int? take,
                 JournalRequest? request,
-                InstanceFinder look,
+                InstanceFinder finder,
                 Asking asking,
                 HttpContext http
-            ) => With(look, asking, id, http, instance => Journal(instance, request?.Filter, skip ?? 0, take ?? 100))
+            ) => With(finder, asking, id, http, instance => Journal(instance, request?.Filter, skip ?? 0, take ?? 100))
         );
         elsa.MapGet(
             "workflow-instances/{id}/journal",
-            (string id, int? skip, int? take, InstanceFinder look, Asking asking, HttpContext http) =>
-                With(look, asking, id, http, instance => Journal(instance, null, skip ?? 0, take ?? 100))
+            (string id, int? skip, int? take, InstanceFinder finder, Asking asking, HttpContext http) =>
+                With(finder, asking, id, http, instance => Journal(instance, null, skip ?? 0, take ?? 100))
         );
         elsa.MapGet(
             "activity-executions/list",
             (
                 string? workflowInstanceId,
                 string? activityNodeId,
-                InstanceFinder look,
+                InstanceFinder finder,
                 Asking asking,
                 HttpContext http
             ) =>
-                With(look, asking, workflowInstanceId, http, instance =>
+                With(finder, asking, workflowInstanceId, http, instance =>
                     Items(instance.Records(activityNodeId, whole: true))
                 )
         );
@@ -92,19 +92,19 @@ internal static class InstanceEndpoints
             (
                 string? workflowInstanceId,
                 string? activityNodeId,
-                InstanceFinder look,
+                InstanceFinder finder,
                 Asking asking,
                 HttpContext http
             ) =>
-                With(look, asking, workflowInstanceId, http, instance =>
+                With(finder, asking, workflowInstanceId, http, instance =>
                     Items(instance.Records(activityNodeId, whole: false))
                 )
         );
-        elsa.MapGet("activity-executions/by-id", (string? id, InstanceFinder look, Asking asking, HttpContext http) =>
-            Execution(id, look, asking, http)
+        elsa.MapGet("activity-executions/by-id", (string? id, InstanceFinder finder, Asking asking, HttpContext http) =>
+            Execution(id, finder, asking, http)
         );
-        elsa.MapGet("activity-executions/{id}", (string? id, InstanceFinder look, Asking asking, HttpContext http) =>
-            Execution(id, look, asking, http)
+        elsa.MapGet("activity-executions/{id}", (string? id, InstanceFinder finder, Asking asking, HttpContext http) =>
+            Execution(id, finder, asking, http)
         );
         elsa.MapGet("activity-executions/{id}/call-stack", (string id) => TypedResults.Ok<object>(
                 new
@@ -116,8 +116,8 @@ internal static class InstanceEndpoints
             ));
         elsa.MapPost(
             "activity-executions/report",
-            (ReportRequest request, InstanceFinder look, Asking asking, HttpContext http) =>
-                With(look, asking, request.WorkflowInstanceId, http, instance => new JsonObject
+            (ReportRequest request, InstanceFinder finder, Asking asking, HttpContext http) =>
+                With(finder, asking, request.WorkflowInstanceId, http, instance => new JsonObject
                 {
                     ["stats"] = new JsonArray([.. instance.Stats(request.ActivityNodeIds)]),
                 })
@@ -165,7 +165,7 @@ internal static class InstanceEndpoints
         ListRequest request,
         Asking asking,
         InstanceStore reads,
-        InstanceFinder look,
+        InstanceFinder finder,
         ReferenceDataCache referenceData
     )
     {
@@ -206,7 +206,7 @@ internal static class InstanceEndpoints
             if (
                 referenceData.Current.Definitions.Find(rows[at].DefinitionVersion) is { } drawn
                 && drawn.ForOutsiders() != drawn
-                && await look.FindAsync(rows[at].Id.ToString(), asking.Viewer.ForReads()) is { } seen
+                && await finder.FindAsync(rows[at].Id.ToString(), asking.Viewer.ForReads()) is { } seen
             )
                 rows = rows.SetItem(at, rows[at] with { UpdatedAt = seen.UpdatedAt });
         return DefinitionEndpoints.Json(
@@ -238,18 +238,18 @@ internal static class InstanceEndpoints
         [.. several ?? [], .. one is { Length: > 0 } ? [one] : Array.Empty<string>()];
 
     private static async Task<IResult> With(
-        InstanceFinder look,
+        InstanceFinder finder,
         Asking asking,
         string? id,
         HttpContext http,
         Func<Instance, JsonObject> answer
     ) =>
-        await look.FindAsync(id, asking.Viewer.ForReads()) is { } instance
+        await finder.FindAsync(id, asking.Viewer.ForReads()) is { } instance
             ? DefinitionEndpoints.Json(answer(instance))
             : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<IResult> Execution(string? id, InstanceFinder look, Asking asking, HttpContext http) =>
-        await look.FindAsync(id?.Split('.')[0], asking.Viewer.ForReads()) is { } instance
+    private static async Task<IResult> Execution(string? id, InstanceFinder finder, Asking asking, HttpContext http) =>
+        await finder.FindAsync(id?.Split('.')[0], asking.Viewer.ForReads()) is { } instance
         && instance.Record(id!) is { } record
             ? DefinitionEndpoints.Json(record)
             : Problems.Of(Refusals.NotFound, http);

@@ -14,13 +14,13 @@ using Procedures.Organisations;
 namespace Procedures.Api.Host.Elsa;
 
 /// <summary>Studio's open pages: each says which case it watches.</summary>
-internal sealed class InstanceHub(InstanceWatch watch, InstanceFinder look, CurrentViewer current) : Hub
+internal sealed class InstanceHub(InstanceWatch watch, InstanceFinder finder, CurrentViewer current) : Hub
 {
     public async Task ObserveInstanceAsync(string instanceId)
     {
         if (
             await current.OfAsync(Context.User!) is not { Administrator: true } viewer
-            || await look.FindAsync(instanceId, viewer.ForReads()) is null
+            || await finder.FindAsync(instanceId, viewer.ForReads()) is null
         )
             return;
         await Groups.AddToGroupAsync(Context.ConnectionId, instanceId);
@@ -40,7 +40,7 @@ internal sealed class InstanceHub(InstanceWatch watch, InstanceFinder look, Curr
 /// </summary>
 internal sealed class InstanceWatch(
     InstanceStore reads,
-    InstanceFinder look,
+    InstanceFinder finder,
     ReferenceDataCache referenceData,
     CaseClock clock,
     IHubContext<InstanceHub> hub,
@@ -79,16 +79,16 @@ internal sealed class InstanceWatch(
         using var timer = new PeriodicTimer(Pause);
         while (await timer.WaitForNextTickAsync(stopping))
             if (!watching.IsEmpty)
-                await LookAsync(stopping);
+                await PollAsync(stopping);
     }
 
-    private async Task LookAsync(CancellationToken cancel)
+    private async Task PollAsync(CancellationToken cancel)
     {
         try
         {
             foreach (var (id, version) in await reads.VersionsAsync(seen.Keys, cancel))
                 if (seen.TryGetValue(id, out var before) && before != version && seen.TryUpdate(id, version, before))
-                    await TellAsync(id, cancel);
+                    await NotifyAsync(id, cancel);
         }
         catch (Exception away) when (DatabaseFaults.IsAway(away))
         {
@@ -96,10 +96,10 @@ internal sealed class InstanceWatch(
         }
     }
 
-    private async Task TellAsync(CaseId id, CancellationToken cancel)
+    private async Task NotifyAsync(CaseId id, CancellationToken cancel)
     {
         if (
-            await look.FindAsync(id.ToString(), Outsider) is not { } instance
+            await finder.FindAsync(id.ToString(), Outsider) is not { } instance
             || told.GetValueOrDefault(id) == instance.Entries
         )
             return;

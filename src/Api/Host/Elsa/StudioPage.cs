@@ -43,8 +43,8 @@ internal static class StudioPage
         );
         studio.MapGet(
             "workflows/instances/{id}/view",
-            async (string id, InstanceFinder look, Asking asking, HttpContext http) =>
-                await look.FindAsync(id, asking.Viewer.ForReads()) is null
+            async (string id, InstanceFinder finder, Asking asking, HttpContext http) =>
+                await finder.FindAsync(id, asking.Viewer.ForReads()) is null
                     ? TypedResults.NotFound()
                     : Page(
                         http,

@@ -27,12 +27,12 @@ internal sealed class Readiness(
     {
         if (last is { } known && Stopwatch.GetElapsedTime(known.At) < Kept)
             return known.Answer;
-        var answer = LookAsync();
+        var answer = CheckAsync();
         last = (Stopwatch.GetTimestamp(), answer);
         return answer;
     }
 
-    private async Task<string> LookAsync()
+    private async Task<string> CheckAsync()
     {
         try
         {

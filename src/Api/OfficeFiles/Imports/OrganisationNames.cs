@@ -141,7 +141,7 @@ public sealed class OrganisationNames
     }
 
     /// <summary>"Chi bộ thôn 1, Đảng bộ khu Trung tâm xã Mẫu 201": for who has to choose.</summary>
-    public Text Told(OrganisationId organisation) =>
+    public Text Describe(OrganisationId organisation) =>
         directory.ParentAt(organisation, on) is { } above
             ? new Text(
                 $"{directory.NameOf(organisation)}, {directory.NameOf(above)}",

@@ -94,7 +94,7 @@ public static class Questions
                         new(Each, new Text("Chọn cho từng người", "Choose for each person")),
                         .. cells.Select(c => new ReadChoice(
                             c.Value.ToString(CultureInfo.InvariantCulture),
-                            names.Told(c)
+                            names.Describe(c)
                         )),
                     ]
                 )

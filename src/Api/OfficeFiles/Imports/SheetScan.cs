@@ -25,7 +25,7 @@ internal sealed class SheetScan
             known = true;
             if (Plan is null)
                 break;
-            Survey!.Look(row);
+            Survey!.Inspect(row);
             if (Survey.Rows > ListFiles.MaxRows)
                 throw new UnreadableException(ReadRefusals.TooManyRows);
         }
@@ -75,7 +75,7 @@ internal sealed class SheetScan
             Plan = new SheetPlan(sheet, book.Sheets[sheet].Name, header, letters, scope, cells, words);
             Survey = new Survey(Plan, context.Today);
             foreach (var row in below)
-                Survey.Look(row);
+                Survey.Inspect(row);
         }
     }
 

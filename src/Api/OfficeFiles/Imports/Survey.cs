@@ -67,7 +67,7 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
         Field.DecisionDate,
     ];
 
-    public void Look(BookRow row)
+    public void Inspect(BookRow row)
     {
         Rows++;
         var header = plan.Header;

@@ -38,7 +38,7 @@ internal static class WordStyles
 
     private const string Typeface = "Times New Roman";
 
-    public sealed record Look(string Id, string Name)
+    public sealed record ParagraphStyle(string Id, string Name)
     {
         public int Size { get; init; } = Letters;
         public bool Bold { get; init; }
@@ -55,7 +55,7 @@ internal static class WordStyles
         public bool StaysWithNext { get; init; }
     }
 
-    private static readonly Look[] Paragraphs =
+    private static readonly ParagraphStyle[] Paragraphs =
     [
         new(Body, "Normal") { FirstLine = Indent, After = SheetLayout.Between },
         new(Head, "Đầu văn bản") { Stands = Middle },
@@ -168,7 +168,7 @@ internal static class WordStyles
 
     private static W.JustificationValues Middle => W.JustificationValues.Center;
 
-    public static Look LookOf(string style) => Paragraphs.First(look => look.Id == style);
+    public static ParagraphStyle StyleOf(string style) => Paragraphs.First(context => context.Id == style);
 
     public static W.Styles All()
     {
@@ -251,45 +251,48 @@ internal static class WordStyles
         return styles;
     }
 
-    private static W.Style Paragraph(Look look)
+    private static W.Style Paragraph(ParagraphStyle context)
     {
         var words = new W.StyleRunProperties();
-        if (look.Bold)
+        if (context.Bold)
             words.Append(new W.Bold());
-        if (look.Italic)
+        if (context.Italic)
             words.Append(new W.Italic());
-        if (look.Capitals)
+        if (context.Capitals)
             words.Append(new W.Caps());
-        if (look.Size != Letters)
-            words.Append(new W.FontSize { Val = $"{look.Size}" }, new W.FontSizeComplexScript { Val = $"{look.Size}" });
-        if (look.Underlined)
+        if (context.Size != Letters)
+            words.Append(
+                new W.FontSize { Val = $"{context.Size}" },
+                new W.FontSizeComplexScript { Val = $"{context.Size}" }
+            );
+        if (context.Underlined)
             words.Append(new W.Underline { Val = W.UnderlineValues.Single });
 
         var stands = new W.StyleParagraphProperties();
-        if (look.StaysWithNext)
+        if (context.StaysWithNext)
             stands.Append(new W.KeepNext());
         stands.Append(new W.WidowControl());
-        if (look.Id is Void or Rule)
-            stands.Append(Border(look.Id));
+        if (context.Id is Void or Rule)
+            stands.Append(Border(context.Id));
         stands.Append(
             new W.SpacingBetweenLines
             {
-                Before = $"{look.Before}",
-                After = $"{look.After}",
-                Line = $"{look.Height}",
+                Before = $"{context.Before}",
+                After = $"{context.After}",
+                Line = $"{context.Height}",
                 LineRule = W.LineSpacingRuleValues.Exact,
             },
-            look.Id == Item
-                ? new W.Indentation { Left = $"{look.Left}", Hanging = $"{Indent}" }
-                : new W.Indentation { FirstLine = $"{look.FirstLine}", Right = $"{look.Right}" },
-            new W.Justification { Val = look.Stands }
+            context.Id == Item
+                ? new W.Indentation { Left = $"{context.Left}", Hanging = $"{Indent}" }
+                : new W.Indentation { FirstLine = $"{context.FirstLine}", Right = $"{context.Right}" },
+            new W.Justification { Val = context.Stands }
         );
 
-        var isBody = look.Id == Body;
-        var style = new W.Style(new W.StyleName { Val = look.Name })
+        var isBody = context.Id == Body;
+        var style = new W.Style(new W.StyleName { Val = context.Name })
         {
             Type = W.StyleValues.Paragraph,
-            StyleId = look.Id,
+            StyleId = context.Id,
             Default = isBody ? true : null,
             CustomStyle = isBody ? null : true,
         };

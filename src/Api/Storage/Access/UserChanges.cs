@@ -305,7 +305,7 @@ public sealed class UserChanges
         presences.Add(new(RoutingChangeKind.Presence, null, [.. people], why));
 
     /// <summary>An entry in the protocol.</summary>
-    public void Tell(string act, AuditLogEntry entry) => entries.Add((act, entry));
+    public void Log(string act, AuditLogEntry entry) => entries.Add((act, entry));
 
     /// <param name="by">null: the server itself</param>
     public async Task CommitAsync(PersonId? by, string byName, Idempotency? idempotency = null)

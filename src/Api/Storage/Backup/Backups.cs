@@ -78,7 +78,7 @@ public sealed class Backups
             else if (clear != part)
                 await CopyFileAsync(clear, part, cancel);
             DurableFile.Move(part, file);
-            return Told(file);
+            return AdviceAboutKey(file);
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
@@ -107,7 +107,7 @@ public sealed class Backups
     }
 
     /// <summary>A lost key is missed on the day on which everything else is lost, too: it is spoken of every time, and of the old ones while files need them.</summary>
-    private Text Told(string file)
+    private Text AdviceAboutKey(string file)
     {
         if (key.Value is not { } secret)
             return new(

@@ -127,10 +127,10 @@ public sealed class Verification(
             var parallel = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel };
             await Parallel.ForAsync(0, ids.Count, parallel, async (at, _) =>
             {
-                found[at] = await LookAsync(ids[at]);
+                found[at] = await CheckCaseAsync(ids[at]);
                 // who works in the case while it is read makes it look wrong; what is wrong is so again
                 for (var again = 0; found[at].Found.IsWrong && again < 2; again++)
-                    found[at] = await LookAsync(ids[at]);
+                    found[at] = await CheckCaseAsync(ids[at]);
             });
             foreach (var (id, (ofCase, restricted)) in ids.Zip(found))
                 count.Add(ofCase, restricted ? new CaseMarks(settings).Of(id) : null);
@@ -172,7 +172,7 @@ public sealed class Verification(
         }
         return report;
 
-        async Task<(Count Found, bool Restricted)> LookAsync(CaseId id)
+        async Task<(Count Found, bool Restricted)> CheckCaseAsync(CaseId id)
         {
             var found = new Count();
             try

@@ -28,7 +28,7 @@ public sealed record StoredCampaign(
     int Total,
     CampaignLaunched Launch,
     int Moves,
-    int Told
+    int NotifiedMoves
 );
 
 /// <summary>Enough of a campaign to choose it for a list.</summary>
@@ -118,7 +118,7 @@ public sealed class CampaignStore(IDatabase database)
         Long,
         Int
     );
-    private static readonly Statement Tell = new(
+    private static readonly Statement MarkNotified = new(
         "update campaigns set told = $3 where case_id = $1 and step = $2 and told < $3",
         Case,
         Str,
@@ -496,8 +496,8 @@ public sealed class CampaignStore(IDatabase database)
     }
 
     /// <summary>All cases know of so many moves.</summary>
-    public Task ToldAsync(StoredCampaign campaign, CancellationToken cancel) =>
-        database.WriteAsync([Tell.With(campaign.Id, campaign.Step, campaign.Moves)], cancel);
+    public Task MarkNotifiedAsync(StoredCampaign campaign, CancellationToken cancel) =>
+        database.WriteAsync([MarkNotified.With(campaign.Id, campaign.Step, campaign.Moves)], cancel);
 
     /// <summary>All that is counted, by grassroots organisation.</summary>
     /// <param name="opens">only of this one of the procedures that are opened, from 0</param>

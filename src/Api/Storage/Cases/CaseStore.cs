@@ -210,7 +210,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         await AccessLog.WriteAsync(database, found.State.Id, scope, cancel);
         if (steps.Count == 0)
             return found;
-        var told = Redaction.Of(
+        var redacted = Redaction.Of(
             found with
             {
                 State = found.State with { Class = Confidentiality.B },
@@ -220,12 +220,14 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             scope.Person
         );
         // a remark or an event may tell of any step
-        return told with
+        return redacted with
         {
-            State = Circles.Part(told.State, found.State.Class, steps),
+            State = Circles.Part(redacted.State, found.State.Class, steps),
             Entries =
             [
-                .. told.Entries.Where(entry => !entry.Events.Any(@event => @event is CommentAdded or InterruptRaised)),
+                .. redacted.Entries.Where(entry =>
+                    !entry.Events.Any(@event => @event is CommentAdded or InterruptRaised)
+                ),
             ],
         };
     }
@@ -245,7 +247,12 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             .Select(pair =>
                 (
                     pair.Key,
-                    State: Circles.Told(pair.Value, scope, referenceData.Current.Definitions, known.Contains(pair.Key))
+                    State: Circles.VisibleState(
+                        pair.Value,
+                        scope,
+                        referenceData.Current.Definitions,
+                        known.Contains(pair.Key)
+                    )
                 )
             )
             .Where(one => one.State is not null)
@@ -302,7 +309,9 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         ReadScope Scope() => ReadScope.Of(person, current.Directory, now.Day) with { Now = now };
         // of who stands outside a drawn circle the engine knows nothing but that
         if (@case.Circle is not null)
-            return Circles.Told(@case, Scope(), current.Definitions, whole: true) is { } part && !command.FitsIn(part)
+            return
+                Circles.VisibleState(@case, Scope(), current.Definitions, whole: true) is { } part
+                && !command.FitsIn(part)
                 ? part
                 : null;
         var seen = Redaction.Of(@case, VersionsOf(@case, current.Definitions), person);

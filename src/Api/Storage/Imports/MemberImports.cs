@@ -99,7 +99,7 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
         await foreach (var (row, found) in ChangesAsync(session, ImportStatements.ChangesToTakeBack, import))
         {
             var rows = FollowedHistory.TakeBack(found.History, was, now, cause);
-            var email = row.Told.Changes.FirstOrDefault(change => change.Field == Comparison.Email);
+            var email = row.Remarks.Changes.FirstOrDefault(change => change.Field == Comparison.Email);
             await session.WriteAsync([
                 .. rows.Select(StepRows.MemberCall),
                 StepRows.PersonCall(Today(found.History.AddRange(rows), now), directory, now.Day),
@@ -213,5 +213,11 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
             },
         ];
 
-    private sealed record ChangedRow(int Number, PersonId Person, MemberRecord Record, string? Email, LineRemarks Told);
+    private sealed record ChangedRow(
+        int Number,
+        PersonId Person,
+        MemberRecord Record,
+        string? Email,
+        LineRemarks Remarks
+    );
 }

@@ -47,7 +47,7 @@ public static class OrganisationImportStore
         Instant now
     )
     {
-        var rows = new List<(int Number, LinePlace At, string State, ListedOrganisation Line, LineRemarks Told)>();
+        var rows = new List<(int Number, LinePlace At, string State, ListedOrganisation Line, LineRemarks Remarks)>();
         await session.ReadAsync(
             new Query(Listed.With(import.Number), row =>
                 rows.Add(
@@ -56,7 +56,7 @@ public static class OrganisationImportStore
                         new(row.Text(1), row.Int(2)),
                         row.Text(3),
                         ImportJson.Read<ListedOrganisation>(row.Text(4)),
-                        ToldOf(row.TextOrNull(5))
+                        RemarksOf(row.TextOrNull(5))
                     )
                 )
             )
@@ -66,7 +66,7 @@ public static class OrganisationImportStore
         var late = rows.Zip(matched)
             .Select(pair =>
                 pair.Second.State.Id() != pair.First.State
-                || !pair.Second.Changes.SequenceEqual(pair.First.Told.Changes)
+                || !pair.Second.Changes.SequenceEqual(pair.First.Remarks.Changes)
             )
             .ToArray();
         var waiting = new HashSet<OrganisationId>();
@@ -191,6 +191,6 @@ public static class OrganisationImportStore
     private static OrganisationDirectory With(OrganisationDirectory directory, IEnumerable<Organisation> all) =>
         new(directory.Version, all, directory.AllPosts, directory.AllAbsences, directory.AllSeats);
 
-    private static LineRemarks ToldOf(string? told) =>
+    private static LineRemarks RemarksOf(string? told) =>
         told is null ? LineRemarks.Nothing : ImportJson.Read<LineRemarks>(told);
 }

@@ -20,7 +20,7 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
         ("person", Int, line => line.Person),
         ("seen", Long, line => line.Seen),
         ("line", Str, line => line.Line),
-        ("told", Str, line => line.Told),
+        ("told", Str, line => line.RemarksJson),
         ("kept", Flag, _ => false),
         ("post", Str, line => line.Post),
         ("post_at", Int, line => line.PostAt),
@@ -52,7 +52,7 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
     public PersonId? Person { get; init; }
     public long? Seen { get; init; }
     public string? Line { get; init; }
-    public string? Told { get; init; }
+    public string? RemarksJson { get; init; }
     public string? Post { get; init; }
     public OrganisationId? PostAt { get; init; }
     public string? PostWords { get; init; }

@@ -75,10 +75,10 @@ public sealed class DigestStore
         $"select id, number, subject_name, definition_version, organisation from {CaseRows.ForSystem} where id = $1",
         Case
     );
-    private static readonly Statement ReadTold = new(
+    private static readonly Statement ReadLines = new(
         "select person, case_id, deadline, consequence, due, told_on from digest_lines"
     );
-    private static readonly Statement ReadToldTo = new(
+    private static readonly Statement ReadLinesOf = new(
         "select person, case_id, deadline, consequence, due, told_on from digest_lines where person = $1",
         Int
     );
@@ -90,7 +90,7 @@ public sealed class DigestStore
     );
     private static readonly Statement SwitchOn = new("delete from digests_off where person = $1", Int);
     private static readonly Statement ReadQueued = new("select queued_at from outbox where key = $1", Str);
-    private static readonly Statement Tell = new(
+    private static readonly Statement InsertLine = new(
         """
         insert into digest_lines (person, case_id, deadline, consequence, due, told_on) values ($1, $2, $3, $4, $5, $6)
         on conflict (person, case_id, deadline) do update set consequence = $4, due = $5, told_on = $6
@@ -191,21 +191,21 @@ public sealed class DigestStore
     }
 
     /// <summary>What everybody was told, and who wants to be told nothing.</summary>
-    public async Task<(ILookup<PersonId, ToldLine> Told, HashSet<PersonId> Off)> ToldAsync(
+    public async Task<(ILookup<PersonId, ToldLine> Lines, HashSet<PersonId> Off)> MailedLinesAsync(
         CancellationToken cancel = default
     )
     {
         var (told, off) = (new List<(PersonId, ToldLine)>(), new HashSet<PersonId>());
         await database.ReadAsync(
             cancel,
-            new Query(ReadTold.With(), row => told.Add(ReadLine(row))),
+            new Query(ReadLines.With(), row => told.Add(ReadLine(row))),
             new Query(ReadOff.With(), row => off.Add(row.Person(0)))
         );
         return (told.ToLookup(line => line.Item1, line => line.Item2), off);
     }
 
     /// <summary>What somebody was told, whether he has switched his digest off, and when the mail of this key was written.</summary>
-    public async Task<(List<ToldLine> Told, bool Off, Instant? Queued)> ToldAsync(
+    public async Task<(List<ToldLine> Lines, bool Off, Instant? Queued)> MailedLinesAsync(
         PersonId person,
         string key,
         CancellationToken cancel = default
@@ -214,7 +214,7 @@ public sealed class DigestStore
         var (told, off, queued) = (new List<ToldLine>(), false, (Instant?)null);
         await database.ReadAsync(
             cancel,
-            new Query(ReadToldTo.With(person), row => told.Add(ReadLine(row).Line)),
+            new Query(ReadLinesOf.With(person), row => told.Add(ReadLine(row).Line)),
             new Query(ReadIsOff.With(person), _ => off = true),
             new Query(ReadQueued.With(key), row => queued = row.Instant(0))
         );
@@ -227,8 +227,8 @@ public sealed class DigestStore
         database.WriteAsync([(on ? SwitchOn : SwitchOff).With(person)], cancel);
 
     /// <summary>Remembers what somebody was told of a deadline.</summary>
-    internal static Call TellOf(PersonId person, ToldLine line) =>
-        Tell.With(person, line.Case, line.Deadline, NameOf(line.Consequence), line.Due, line.On);
+    internal static Call RememberMailed(PersonId person, ToldLine line) =>
+        InsertLine.With(person, line.Case, line.Deadline, NameOf(line.Consequence), line.Due, line.On);
 
     private static (PersonId Person, ToldLine Line) ReadLine(Row row) =>
         (row.Person(0), new ToldLine(row.Case(1), row.Int(2), Consequences[row.Text(3)], row.Day(4), row.Day(5)));
@@ -248,7 +248,7 @@ public sealed class DigestStore
     /// <summary>Puts the rows of a deadline, one for each who has the work, together into one item.</summary>
     private sealed class Gathering(ReferenceData referenceData, DateOnly today)
     {
-        private readonly Dictionary<(string, string), (bool Told, int Every)> drawn = [];
+        private readonly Dictionary<(string, string), (bool IsWork, int Every)> drawn = [];
 
         public List<OpenItem> Found { get; } = [];
 
@@ -330,7 +330,7 @@ public sealed class DigestStore
         }
 
         /// <summary>Whether it is somebody's work at all (a span that only watches, or that runs out by itself, is nobody's), and how often its ladder repeats it.</summary>
-        private (bool Told, int Every) Drawn(string version, string of, DateOnly due)
+        private (bool IsWork, int Every) Drawn(string version, string of, DateOnly due)
         {
             if (drawn.TryGetValue((version, of), out var known))
                 return known;

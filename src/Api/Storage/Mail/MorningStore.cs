@@ -28,7 +28,7 @@ public sealed class MorningStore
     );
 
     // told is who got the mail, not whose mail still waits for a server that is away; and who opened the work by his own step was led to it
-    private const string IsTold = """
+    private const string WasMailed = """
         (exists (select 1 from told_work t left join outbox o on o.key = t.mail where t.person = a.person and t.case_id = a.case_id and t.item = a.item and (o.state is null or o.state <> 'queued'))
         or exists (select 1 from case_events e where e.case_id = a.case_id and e.at = w.opened_at and e.person = a.person))
         """;
@@ -39,10 +39,10 @@ public sealed class MorningStore
         $"from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id where a.box in ('mine', 'queue') and c.status = 'running'";
 
     private static readonly Statement ReadUntold = new(
-        $"select a.person, a.organisation, w.due {Work} and not {ComesRound} and not {IsTold}"
+        $"select a.person, a.organisation, w.due {Work} and not {ComesRound} and not {WasMailed}"
     );
     private static readonly Statement ReadOwn = new(
-        $"select a.case_id, a.item, w.step, w.due, w.returned, w.class, case when {IsTold} then 1 else 0 end, case when w.version = 1 then w.opened_at end, case when {ComesRound} then 1 else 0 end {Work} and a.person = $1 order by w.due is null, w.due, w.opened_at limit 500",
+        $"select a.case_id, a.item, w.step, w.due, w.returned, w.class, case when {WasMailed} then 1 else 0 end, case when w.version = 1 then w.opened_at end, case when {ComesRound} then 1 else 0 end {Work} and a.person = $1 order by w.due is null, w.due, w.opened_at limit 500",
         Int
     );
     private static readonly Statement ReadWaiting = new(
@@ -80,7 +80,7 @@ public sealed class MorningStore
         Long,
         Long
     );
-    private static readonly Statement TellWork = new(
+    private static readonly Statement InsertMailedWork = new(
         "insert into told_work (person, case_id, item, told_on, mail) values ($1, $2, $3, $4, $5) on conflict (person, case_id, item) do update set told_on = $4, mail = $5",
         Int,
         Case,
@@ -257,10 +257,12 @@ public sealed class MorningStore
                         )
                     ),
                     .. writing.Mails.SelectMany(mail =>
-                        mail.Tasks.Select(task => TellWork.With(person, task.Case, task.Item, writing.Day, mail.Key))
+                        mail.Tasks.Select(task =>
+                            InsertMailedWork.With(person, task.Case, task.Item, writing.Day, mail.Key)
+                        )
                     ),
                     .. writing.Messages,
-                    .. writing.Lines.Select(line => DigestStore.TellOf(person, line)),
+                    .. writing.Lines.Select(line => DigestStore.RememberMailed(person, line)),
                     .. writing.Gathered.Select(id => Gather.With(id, writing.MessageId)),
                     .. writing.Outdated.Select(id => Outdate.With(id)),
                 ],

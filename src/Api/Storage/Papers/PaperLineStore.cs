@@ -146,8 +146,8 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
             cancel
         );
         return lines.Length <= size
-            ? (Told(lines, filter), null)
-            : (Told(lines[..size], filter), Cursor.Write(lines[size - 1].Row.Serial, lines[size - 1].Row.Number));
+            ? (Visible(lines, filter), null)
+            : (Visible(lines[..size], filter), Cursor.Write(lines[size - 1].Row.Serial, lines[size - 1].Row.Number));
     }
 
     /// <summary>The whole book, read in pieces.</summary>
@@ -163,7 +163,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
         while (true)
         {
             var lines = await ReadAsync(scope, book, filter, last, descending, Block, cancel);
-            foreach (var line in Told(lines, filter))
+            foreach (var line in Visible(lines, filter))
                 yield return line;
             if (lines.Length < Block)
                 yield break;
@@ -172,7 +172,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
     }
 
     // a filter would tell what stands there
-    private static ImmutableArray<BookLine> Told(ImmutableArray<BookLine> lines, PaperFilter filter) =>
+    private static ImmutableArray<BookLine> Visible(ImmutableArray<BookLine> lines, PaperFilter filter) =>
         filter.IsAny ? lines : [.. lines.Where(line => !line.IsRestricted)];
 
     private async Task<ImmutableArray<BookLine>> ReadAsync(

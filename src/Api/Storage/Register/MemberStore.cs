@@ -216,14 +216,16 @@ public sealed class MemberStore
             rows = rows.Where(row => people.Contains(row.Id));
         rows = filter.State switch
         {
-            null when filter.WithExpelled && ToldOf(scope) is var told => rows.Where(PersonRow.IsMember)
+            null when filter.WithExpelled && CellsWithVisibleSanctions(scope) is var told => rows.Where(
+                    PersonRow.IsMember
+                )
                 .Concat(rows.Where(row => row.State == MemberStates.Expelled && told.Contains(row.Cell))),
             null => rows.Where(PersonRow.IsMember),
             // an expulsion shows in no list of those who are told of no sanction: for them he is one of those on no list
-            MemberStates.Expelled when !scope.IsHost && ToldOf(scope) is var told => rows.Where(row =>
-                row.State == MemberStates.Expelled && told.Contains(row.Cell)
+            MemberStates.Expelled when !scope.IsHost && CellsWithVisibleSanctions(scope) is var told => rows.Where(
+                row => row.State == MemberStates.Expelled && told.Contains(row.Cell)
             ),
-            MemberStates.Out when !scope.IsHost && ToldOf(scope) is var told => rows.Where(row =>
+            MemberStates.Out when !scope.IsHost && CellsWithVisibleSanctions(scope) is var told => rows.Where(row =>
                 row.State == MemberStates.Out || (row.State == MemberStates.Expelled && !told.Contains(row.Cell))
             ),
             var state => rows.Where(row => row.State == state),
@@ -236,7 +238,7 @@ public sealed class MemberStore
     }
 
     /// <summary>The cells of whose members he is told what sanctions they have.</summary>
-    private OrganisationId[] ToldOf(ReadScope scope)
+    private OrganisationId[] CellsWithVisibleSanctions(ReadScope scope)
     {
         var (directory, today) = (register.Current.Directory, clock.Today);
         return

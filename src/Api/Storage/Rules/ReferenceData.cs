@@ -54,7 +54,7 @@ public sealed record ReferenceData(
     }
 
     /// <summary>What a kind of content looks at.</summary>
-    public OwnLook Look(DateOnly today) =>
+    public OwnLook ContextOn(DateOnly today) =>
         new(Shipped, Own, Rules, Competence, today) { Directory = Directory, Drawn = Definitions.Published };
 
     /// <summary>What a template of papers is called; null: there is none.</summary>

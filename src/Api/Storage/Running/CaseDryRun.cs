@@ -69,7 +69,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         var definition = VersionOf(@case, current);
         return (
             (Offered)
-                await LookAsync(
+                await EvaluateAsync(
                     current,
                     @case.Id,
                     by,
@@ -87,7 +87,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
-        var filled = await LookAsync(
+        var filled = await EvaluateAsync(
             current,
             @case.Id,
             begun.By,
@@ -105,10 +105,10 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
-        var results = await LookManyAsync(
+        var results = await EvaluateManyAsync(
             current,
             [
-                .. rows.Select(row => new Looked(row.Case, row.By, AskedAt.Of(row.Case, row.Item.Id), facts =>
+                .. rows.Select(row => new OfferRequest(row.Case, row.By, AskedAt.Of(row.Case, row.Item.Id), facts =>
                     OfferWork.Look(
                         row.Case,
                         VersionOf(row.Case, current),
@@ -134,10 +134,10 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
-        var results = await LookManyAsync(
+        var results = await EvaluateManyAsync(
             current,
             [
-                .. rows.Select(row => new Looked(row.Case, row.By, AskedAt.Of(row.Case, row.Item.Id), facts =>
+                .. rows.Select(row => new OfferRequest(row.Case, row.By, AskedAt.Of(row.Case, row.Item.Id), facts =>
                     RowWork.Look(
                         row.Case,
                         VersionOf(row.Case, current),
@@ -162,9 +162,9 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         var found = new List<WaitingVote>(votes.Count);
         foreach (var (@case, item) in votes)
         {
-            OfferResult Look(Facts known) =>
+            OfferResult Evaluate(Facts known) =>
                 WaitingVote.Look(@case, VersionOf(@case, current), known, item.Id, clock.Now);
-            found.Add((WaitingVote)await LookAsync(current, @case.Id, Actor.Clock, Look, default, facts));
+            found.Add((WaitingVote)await EvaluateAsync(current, @case.Id, Actor.Clock, Evaluate, default, facts));
         }
         return found;
     }
@@ -177,10 +177,10 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
-        var results = await LookManyAsync(
+        var results = await EvaluateManyAsync(
             current,
             [
-                .. rows.Select(row => new Looked(
+                .. rows.Select(row => new OfferRequest(
                     row.State,
                     by,
                     new AskedAt(row.State.DefinitionVersion, row.Step, false),
@@ -194,9 +194,9 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     }
 
     /// <summary>The first of those that are asked alike shows what has to be read for all of them; then nobody waits for anybody.</summary>
-    private async Task<OfferResult[]> LookManyAsync(
+    private async Task<OfferResult[]> EvaluateManyAsync(
         ReferenceData current,
-        IReadOnlyList<Looked> rows,
+        IReadOnlyList<OfferRequest> rows,
         CancellationToken cancel,
         bool withExamples = true
     )
@@ -206,11 +206,11 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         foreach (var alike in Enumerable.Range(0, rows.Count).GroupBy(at => rows[at].At))
         {
             var (first, others, asked) = (rows[alike.First()], alike.Skip(1).ToArray(), new List<FactKey>());
-            results[alike.First()] = await LookAsync(
+            results[alike.First()] = await EvaluateAsync(
                 current,
                 first.Case.Id,
                 first.By,
-                first.Look,
+                first.Evaluate,
                 cancel,
                 facts,
                 asked
@@ -232,11 +232,18 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
                     facts.Add(key, value);
             }
             if (others.Length >= Few)
-                others.AsParallel().ForAll(at => results[at] = rows[at].Look(facts));
+                others.AsParallel().ForAll(at => results[at] = rows[at].Evaluate(facts));
             else
-                Array.ForEach(others, at => results[at] = rows[at].Look(facts));
+                Array.ForEach(others, at => results[at] = rows[at].Evaluate(facts));
             foreach (var at in others.Where(at => results[at] is OfferNeeds))
-                results[at] = await LookAsync(current, rows[at].Case.Id, rows[at].By, rows[at].Look, cancel, facts);
+                results[at] = await EvaluateAsync(
+                    current,
+                    rows[at].Case.Id,
+                    rows[at].By,
+                    rows[at].Evaluate,
+                    cancel,
+                    facts
+                );
         }
         return results;
     }
@@ -290,7 +297,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         var current = await referenceData.RefreshAsync(cancel);
         var definition = VersionOf(@case, current);
         return (OfferedInterrupt)
-            await LookAsync(
+            await EvaluateAsync(
                 current,
                 @case.Id,
                 command.By,
@@ -312,7 +319,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         var definition = VersionOf(@case, current);
         return (
             (OfferedCompetence)
-                await LookAsync(
+                await EvaluateAsync(
                     current,
                     @case.Id,
                     Actor.Clock,
@@ -335,7 +342,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         return current.Definitions.Latest(procedure) is { } definition
             ? (
                 (Offered)
-                    await LookAsync(
+                    await EvaluateAsync(
                         current,
                         default,
                         by,
@@ -352,7 +359,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
 
     /// <param name="known">what other looks have asked for already</param>
     /// <param name="asked">takes what this one had to ask for</param>
-    private async Task<OfferResult> LookAsync(
+    private async Task<OfferResult> EvaluateAsync(
         ReferenceData current,
         CaseId @case,
         Actor by,
@@ -379,7 +386,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     }
 
     /// <param name="At">rows of the same are asked alike</param>
-    private sealed record Looked(CaseState Case, Actor By, AskedAt? At, Func<Facts, OfferResult> Look);
+    private sealed record OfferRequest(CaseState Case, Actor By, AskedAt? At, Func<Facts, OfferResult> Evaluate);
 }
 
 /// <summary>A row of a sheet that is looked at.</summary>

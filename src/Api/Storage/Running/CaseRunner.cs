@@ -218,7 +218,7 @@ public sealed class CaseRunner
             )?.Refusal;
 
     /// <summary>The restricted cases because of which somebody was refused hear of it.</summary>
-    public async Task TellOfAttemptAsync(PersonId person, CancellationToken cancel = default)
+    public async Task NotifyOfAttemptAsync(PersonId person, CancellationToken cancel = default)
     {
         var open = new List<CaseId>();
         await database.ReadAsync(
@@ -272,7 +272,7 @@ public sealed class CaseRunner
                 .OfType<PersonId>()
                 .Distinct()
         )
-            await TellOfAttemptAsync(person, cancel);
+            await NotifyOfAttemptAsync(person, cancel);
         foreach (var (joined, alike) in results.OfType<RunResult.Done>().SelectMany(done => done.Joined))
             await HandleAsync(joined, alike, cancel: cancel);
         return results;

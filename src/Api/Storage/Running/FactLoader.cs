@@ -83,13 +83,13 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     public async Task<object?> LoadAsync(FactKey key)
     {
         if (FactQueries.Of(key, now) is not var (query, answer))
-            return await LookAsync(key);
+            return await LoadInStepsAsync(key);
         await read([query]);
         return answer();
     }
 
     /// <summary>What takes more than one question, or looks at this case.</summary>
-    private async Task<object?> LookAsync(FactKey key) =>
+    private async Task<object?> LoadInStepsAsync(FactKey key) =>
         key switch
         {
             CaseNumberFact number => TakeNumber is { } take

@@ -48,7 +48,7 @@ public sealed class CircleStore(IDatabase database)
         $"select unit_path from {CaseRows.ForSystem} where id = $1 and status in ('running', 'suspended')",
         Case
     );
-    private static readonly Statement ReadLooks = new(
+    private static readonly Statement ReadAccesses = new(
         """
         select person, min(first_at), max(last_at), cast(sum(times) as integer), hour from looks
         where case_id = $1 and hour <= $2 and (hour < $2 or person > $3)
@@ -153,17 +153,17 @@ public sealed class CircleStore(IDatabase database)
             && int.TryParse(who, CultureInfo.InvariantCulture, out var last)
                 ? (ms, last)
                 : (long.MaxValue, 0);
-        var looks = new List<(AccessLogEntry Look, long Hour)>();
+        var looks = new List<(AccessLogEntry Entry, long Hour)>();
         size = Cursor.Size(size);
         await database.ReadAsync(
             cancel,
-            new Query(ReadLooks.With(id, hour, person, size + 1), row =>
+            new Query(ReadAccesses.With(id, hour, person, size + 1), row =>
                 looks.Add((new(row.Person(0), row.Instant(1), row.Instant(2), row.Int(3)), row.Long(4)))
             )
         );
         return new(
-            [.. looks.Take(size).Select(one => one.Look)],
-            looks.Count > size ? Cursor.Write(looks[size - 1].Hour, looks[size - 1].Look.Person) : null
+            [.. looks.Take(size).Select(one => one.Entry)],
+            looks.Count > size ? Cursor.Write(looks[size - 1].Hour, looks[size - 1].Entry.Person) : null
         );
     }
 }

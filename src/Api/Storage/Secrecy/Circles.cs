@@ -29,7 +29,7 @@ internal static class Circles
 
     /// <summary>The state as he may know it; null: not at all.</summary>
     /// <param name="whole">of a case without a drawn circle: he knows its secret steps</param>
-    public static CaseState? Told(CaseState @case, ReadScope scope, DefinitionBook book, bool whole)
+    public static CaseState? VisibleState(CaseState @case, ReadScope scope, DefinitionBook book, bool whole)
     {
         if (scope.IsHost || (@case.Circle is null && whole))
             return @case;

@@ -36,9 +36,9 @@ internal sealed class Redaction
         var trail = new TokenTrail(secrets, redaction.Before);
         ImmutableArray<CaseEntry> entries =
         [
-            .. found.Entries.Select(entry => redaction.Told(entry, trail)).OfType<CaseEntry>(),
+            .. found.Entries.Select(entry => redaction.Redact(entry, trail)).OfType<CaseEntry>(),
         ];
-        var state = redaction.Told(found.State);
+        var state = redaction.Redact(found.State);
         // why a case rests is said by the entry that laid it to rest
         if (
             state.Suspension is not null
@@ -63,7 +63,7 @@ internal sealed class Redaction
             return state;
         var redaction = new Redaction(secrets, reader);
         redaction.Note(state);
-        return redaction.Told(state);
+        return redaction.Redact(state);
     }
 
     private void Note(CaseEvent @event)
@@ -101,13 +101,13 @@ internal sealed class Redaction
         return from;
     }
 
-    private CaseState Told(CaseState state) =>
+    private CaseState Redact(CaseState state) =>
         state with
         {
             WorkItems = Each(
                 state.WorkItems.RemoveRange(items),
                 item => item.Returned is not null,
-                item => item with { Returned = Told(item.Returned!, state) }
+                item => item with { Returned = Redact(item.Returned!, state) }
             ),
             Visits = Veiled(
                 Each(
@@ -149,11 +149,11 @@ internal sealed class Redaction
             Last = state.Last is { } last && secrets.HasStep(last.Step) ? null : state.Last,
         };
 
-    private Returned? Told(Returned returned, CaseState state) =>
+    private Returned? Redact(Returned returned, CaseState state) =>
         secrets.HasStep(returned.From) ? null
         : state.Visits.TryGetValue(returned.From, out var visit)
         && visit.By != reader
-        && secrets.ToldAs(returned.From, visit.Outcome) is not null
+        && secrets.VisibleOutcome(returned.From, visit.Outcome) is not null
             ? returned with
             {
                 Reason = secrets.WordsOf(returned.From, visit.Outcome).Vi,
@@ -182,14 +182,14 @@ internal sealed class Redaction
                 continue;
             var told = visit;
             foreach (var (outcome, times) in visit.Outcomes)
-                if (secrets.ToldAs(step, outcome) is { } name)
+                if (secrets.VisibleOutcome(step, outcome) is { } name)
                     told = told with
                     {
                         Outcomes = told
                             .Outcomes.Remove(outcome)
                             .SetItem(name, told.Outcomes.GetValueOrDefault(name) + times),
                     };
-            if (secrets.ToldAs(step, visit.Outcome) is { } last)
+            if (secrets.VisibleOutcome(step, visit.Outcome) is { } last)
                 told = told with { Outcome = last, Data = Nothing, Record = null, Words = null };
             if (told != visit)
                 visits = visits.SetItem(step, told);
@@ -198,12 +198,12 @@ internal sealed class Redaction
     }
 
     /// <summary>Null when nothing is left of it that a reader would notice.</summary>
-    private CaseEntry? Told(CaseEntry entry, TokenTrail trail)
+    private CaseEntry? Redact(CaseEntry entry, TokenTrail trail)
     {
         var secret = entry
             .Events.OfType<WorkItemCompleted>()
             .FirstOrDefault(done => secrets.HasStep(done.Step) || IsVeiled(done));
-        var told = trail.Follow(entry.Events).Select(Told).OfType<CaseEvent>().ToImmutableArray();
+        var told = trail.Follow(entry.Events).Select(Redact).OfType<CaseEvent>().ToImmutableArray();
         if (
             told.Length < entry.Events.Length
             && told.All(@event =>
@@ -233,16 +233,16 @@ internal sealed class Redaction
     }
 
     private bool IsVeiled(WorkItemCompleted done) =>
-        done.By != reader && secrets.ToldAs(done.Step, done.Outcome) is not null;
+        done.By != reader && secrets.VisibleOutcome(done.Step, done.Outcome) is not null;
 
-    private CaseEvent? Told(CaseEvent @event) =>
+    private CaseEvent? Redact(CaseEvent @event) =>
         @event switch
         {
             WorkItemOpened e => items.Contains(e.Item.Id) ? null
             : secrets.HasStep(e.Item.Returned?.From) ? new WorkItemOpened(e.Item with { Returned = null })
             : e,
             WorkItemRedrawn e => items.Contains(e.Item.Id) || secrets.HasStep(e.From) ? null : e,
-            WorkItemCompleted e => secrets.HasStep(e.Step) ? null : Told(e),
+            WorkItemCompleted e => secrets.HasStep(e.Step) ? null : Redact(e),
             WorkItemClosed e => secrets.HasStep(e.Step) ? null : e,
             PartVoided e => secrets.HasStep(e.Step) ? null : e,
             WorkItemAssigned e => items.Contains(e.WorkItem) ? null : e,
@@ -298,22 +298,22 @@ internal sealed class Redaction
             StepCorrected e => secrets.HasStep(e.Step) ? null : e,
             CorrectionProposed e => secrets.HasStep(e.Correction.Step) ? null : e,
             CorrectionDeclined e => secrets.HasStep(e.Step) ? null : e,
-            CaseRewound e => secrets.HasStep(e.Step) ? null : e with { Before = Told(e.Before) },
-            CaseReopened e => e with { Before = Told(e.Before) },
-            TakenBack e => secrets.HasStep(e.Step) ? null : e with { Before = Told(e.Before) },
+            CaseRewound e => secrets.HasStep(e.Step) ? null : e with { Before = Redact(e.Before) },
+            CaseReopened e => e with { Before = Redact(e.Before) },
+            TakenBack e => secrets.HasStep(e.Step) ? null : e with { Before = Redact(e.Before) },
             TakeBackKept e => secrets.HasStep(e.Last.Step) ? null : e,
-            MigrationUndone e => e with { Before = Told(e.Before) },
+            MigrationUndone e => e with { Before = Redact(e.Before) },
             _ => @event,
         };
 
-    private WorkItemCompleted Told(WorkItemCompleted done)
+    private WorkItemCompleted Redact(WorkItemCompleted done)
     {
         if (secrets.HasStep(done.From))
             done = done with { From = Before(done.From) };
         return IsVeiled(done)
             ? done with
             {
-                Outcome = secrets.ToldAs(done.Step, done.Outcome)!,
+                Outcome = secrets.VisibleOutcome(done.Step, done.Outcome)!,
                 Data = Nothing,
                 Comment = null,
                 Record = null,

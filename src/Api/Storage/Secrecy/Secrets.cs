@@ -13,7 +13,7 @@ internal sealed record Secrets
     public const string InTrouble = "Một bước nội bộ của hồ sơ gặp trục trặc.";
 
     private readonly ImmutableDictionary<string, Text> steps;
-    private readonly ImmutableDictionary<(string Step, string Outcome), (string Told, Text Words)> outcomes;
+    private readonly ImmutableDictionary<(string Step, string Outcome), (string Visible, Text Words)> outcomes;
     private readonly ImmutableHashSet<string> spans,
         papers,
         rules,
@@ -107,8 +107,8 @@ internal sealed record Secrets
     public bool Steers(string node) => steering.Contains(node);
 
     /// <summary>Under which outcome others read this one; null: it is told as it is.</summary>
-    public string? ToldAs(string step, string outcome) =>
-        outcomes.TryGetValue((step, outcome), out var told) ? told.Told : null;
+    public string? VisibleOutcome(string step, string outcome) =>
+        outcomes.TryGetValue((step, outcome), out var told) ? told.Visible : null;
 
     /// <summary>What is said in place of the reasons that went with it.</summary>
     public Text WordsOf(string step, string outcome) =>

@@ -34,8 +34,8 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
                     yield return new TokenPlaced(
                         token with
                         {
-                            Id = Told(tokens, token.Id),
-                            Scope = Told(scopes, token.Scope),
+                            Id = VisibleId(tokens, token.Id),
+                            Scope = VisibleId(scopes, token.Scope),
                             From = before(token.From),
                             Via = away.Remove(token.Id, out var seen) ? seen : token.Via,
                         }
@@ -43,7 +43,7 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
                     break;
                 case TokenConsumed { Token: var token }:
                     if (!away.Remove(token) && !needless.Contains(at))
-                        yield return new TokenConsumed(Told(tokens, token));
+                        yield return new TokenConsumed(VisibleId(tokens, token));
                     break;
                 case ScopeOpened opened:
                     if (!needless.Contains(at))
@@ -54,7 +54,7 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
                         ? new TokenFaulted(token, Secrets.InTrouble)
                         : faulted with
                         {
-                            Token = Told(tokens, token),
+                            Token = VisibleId(tokens, token),
                         };
                     break;
                 case TokenRepaired { To: { } to } repaired when secrets.HasStep(to):
@@ -76,7 +76,7 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
             }
     }
 
-    private static int Told(Dictionary<int, int> others, int id) => others.GetValueOrDefault(id, id);
+    private static int VisibleId(Dictionary<int, int> others, int id) => others.GetValueOrDefault(id, id);
 
     /// <summary>The places of what only a secret branch made necessary: the scope of a fork of which one way is left, and the end of the token that forked.</summary>
     private HashSet<int> Needless(ImmutableArray<CaseEvent> events)
@@ -102,8 +102,8 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
                 || events[end] is not TokenConsumed { Token: var forked }
             )
                 continue;
-            tokens[open[0]] = Told(tokens, forked);
-            scopes[scope.Id] = Told(scopes, scope.Parent);
+            tokens[open[0]] = VisibleId(tokens, forked);
+            scopes[scope.Id] = VisibleId(scopes, scope.Parent);
             needless.UnionWith([at, end]);
         }
         return needless;

@@ -351,7 +351,7 @@ public static class MemberActs
             moved.RowsSince(timeline, facts.Now, facts.Cause),
             posts,
             MemberField.All.Single(field => field.Id == "cell").Change(then, wanted, facts.Directory.NameOf),
-            Told(posts, facts.Directory.Roles)
+            Describe(posts, facts.Directory.Roles)
         );
     }
 
@@ -415,7 +415,7 @@ public static class MemberActs
             MemberHistory.Change(facts.History, effect, facts.Now, facts.Cause),
             posts,
             MemberField.All.Single(field => field.Id == "state").Change(then, after),
-            Told(posts, facts.Directory.Roles)
+            Describe(posts, facts.Directory.Roles)
         );
     }
 
@@ -436,7 +436,7 @@ public static class MemberActs
                 .Select(post => post.EndedBefore(from)),
         ];
 
-    private static ImmutableArray<Text> Told(ImmutableArray<Position> ended, Roles roles) =>
+    private static ImmutableArray<Text> Describe(ImmutableArray<Position> ended, Roles roles) =>
         [
             .. ended.Select(post => new Text(
                 $"Chức danh {roles.NameOf(post.Role).ToLowerInvariant()} kết thúc theo.",

@@ -25,7 +25,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
 
     public override Text Name => new("Tiêu chí chấm điểm", "Criteria for points");
 
-    protected override ImmutableArray<Field> Fields(CriteriaRule? now, RuleFormLook look) =>
+    protected override ImmutableArray<Field> Fields(CriteriaRule? now, RuleFormContext context) =>
         [
             new("criteria", FieldType.Repeat, new("Tiêu chí", "Criteria"))
             {

@@ -11,7 +11,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
 {
     public override Text Name => new("Điều kiện chặn mức", "What bars grades");
 
-    protected override ImmutableArray<Field> Fields(GatesRule? now, RuleFormLook look) =>
+    protected override ImmutableArray<Field> Fields(GatesRule? now, RuleFormContext context) =>
         [
             new("gates", FieldType.Repeat, new("Điều kiện", "Gates"))
             {
@@ -30,12 +30,12 @@ internal sealed class GatesForm : RuleForm<GatesRule>
                     new("blocks", FieldType.MultiChoice, new("Không được xếp", "Bars"))
                     {
                         Required = true,
-                        Options = Grades(now, look),
+                        Options = Grades(now, context),
                     },
                     new("unless", FieldType.Choice, new("Xét theo điều kiện nào", "Which condition it looks at"))
                     {
                         Required = true,
-                        Options = [.. Known(now, look).Select(gate => new FieldOption(gate.Id, gate.Words))],
+                        Options = [.. Known(now, context).Select(gate => new FieldOption(gate.Id, gate.Words))],
                     },
                     new("limit", FieldType.Number, new("Mức cần đạt", "The number that it asks for"))
                     {
@@ -54,21 +54,24 @@ internal sealed class GatesForm : RuleForm<GatesRule>
         ];
 
     /// <summary>The gates whose conditions may be looked at: its own first.</summary>
-    private static IEnumerable<Gate> Known(GatesRule? now, RuleFormLook look) =>
+    private static IEnumerable<Gate> Known(GatesRule? now, RuleFormContext context) =>
         (now?.Gates ?? [])
             .Concat(
                 now is not null
                     ? []
-                    : look.Rules.All.Select(value => value.Content).OfType<GatesRule>().SelectMany(rule => rule.Gates)
+                    : context
+                        .Rules.All.Select(value => value.Content)
+                        .OfType<GatesRule>()
+                        .SelectMany(rule => rule.Gates)
             )
             .DistinctBy(gate => gate.Id);
 
-    private static ImmutableArray<FieldOption> Grades(GatesRule? now, RuleFormLook look)
+    private static ImmutableArray<FieldOption> Grades(GatesRule? now, RuleFormContext context)
     {
         var blocked = (now?.Gates ?? []).SelectMany(gate => gate.Blocks).Distinct().ToArray();
         // the ballot or scale that has all of them
-        var scale = look
-            .Rules.All.Where(value => value.CoversDay(look.Today))
+        var scale = context
+            .Rules.All.Where(value => value.CoversDay(context.Today))
             .Select(value =>
                 value.Content switch
                 {

@@ -61,7 +61,7 @@ internal sealed class GradesForm : RuleForm<GradesRule>
 
     public override Text Name => new("Các mức để bỏ phiếu", "Grades of a ballot");
 
-    protected override ImmutableArray<Field> Fields(GradesRule? now, RuleFormLook look) =>
+    protected override ImmutableArray<Field> Fields(GradesRule? now, RuleFormContext context) =>
         [
             new(
                 "grades",
@@ -91,7 +91,7 @@ internal sealed class GradesForm : RuleForm<GradesRule>
                         new("Tỷ lệ riêng khi chỉ đề nghị", "Share of its own to propose it")
                     )
                     {
-                        Options = look.RulesOf<ThresholdRule>(),
+                        Options = context.RulesOf<ThresholdRule>(),
                     },
                 ],
             },
@@ -143,7 +143,7 @@ internal sealed class BandsForm : RuleForm<BandsRule>
 {
     public override Text Name => new("Các mức theo điểm", "Grades by points");
 
-    protected override ImmutableArray<Field> Fields(BandsRule? now, RuleFormLook look) =>
+    protected override ImmutableArray<Field> Fields(BandsRule? now, RuleFormContext context) =>
         [
             new("bands", FieldType.Repeat, new("Các mức theo điểm", "Grades by points"))
             {

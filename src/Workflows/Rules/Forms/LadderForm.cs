@@ -17,7 +17,7 @@ internal sealed class LadderForm : RuleForm<LadderRule>
 
     public override Text Name => new("Các mốc nhắc thời hạn", "Reminders around a deadline");
 
-    protected override ImmutableArray<Field> Fields(LadderRule? now, RuleFormLook look) =>
+    protected override ImmutableArray<Field> Fields(LadderRule? now, RuleFormContext context) =>
         [
             new("rungs", FieldType.Repeat, new("Mốc nhắc", "Reminders"))
             {
@@ -51,7 +51,7 @@ internal sealed class LadderForm : RuleForm<LadderRule>
                         Required = true,
                         Options = DurationForm.Units,
                     },
-                    new("to", FieldType.MultiChoice, new("Nhắc", "To")) { Required = true, Options = To(now, look) },
+                    new("to", FieldType.MultiChoice, new("Nhắc", "To")) { Required = true, Options = To(now, context) },
                     new(
                         "every",
                         FieldType.Number,
@@ -78,14 +78,14 @@ internal sealed class LadderForm : RuleForm<LadderRule>
             },
         ];
 
-    private static ImmutableArray<FieldOption> To(LadderRule? now, RuleFormLook look) =>
+    private static ImmutableArray<FieldOption> To(LadderRule? now, RuleFormContext context) =>
         [
             .. new[] { "handler", "head", Roles.Helper }.Select(who => new FieldOption(
                 who,
-                RuleWords.Who(who, look.Roles)
+                RuleWords.Who(who, context.Roles)
             )),
             .. RuleWords.Posts(
-                look,
+                context,
                 now?.Ladder.Rungs.SelectMany(rung => rung.To).Where(who => who.Contains('@', StringComparison.Ordinal))
                     ?? []
             ),

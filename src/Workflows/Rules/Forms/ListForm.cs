@@ -9,7 +9,7 @@ internal sealed class ListForm : RuleForm<ListRule>
 {
     public override Text Name => new("Danh sách", "A list");
 
-    protected override ImmutableArray<Field> Fields(ListRule? now, RuleFormLook look) =>
+    protected override ImmutableArray<Field> Fields(ListRule? now, RuleFormContext context) =>
         now is not null && RuleWords.FamilyOf(now.Items) is { IsEmpty: false } family
             ? [new("chosen", FieldType.MultiChoice, new("Gồm", "It has")) { Required = true, Options = family }]
             :

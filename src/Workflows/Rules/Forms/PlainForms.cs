@@ -32,7 +32,7 @@ internal sealed class DurationForm : RuleForm<DurationRule>
     public static DeadlineUnit UnitOf(string? name) =>
         ByOption[Math.Max(0, Units.Index().FirstOrDefault(unit => unit.Item.Id == name).Index)];
 
-    protected override ImmutableArray<Field> Fields(DurationRule? now, RuleFormLook look) =>
+    protected override ImmutableArray<Field> Fields(DurationRule? now, RuleFormContext context) =>
         [
             Whole("amount", new("Số lượng", "How many"), 0),
             new("unit", FieldType.Choice, new("Tính bằng", "Counted in")) { Required = true, Options = Units },
@@ -63,7 +63,7 @@ internal sealed class CountForm : RuleForm<CountRule>
 {
     public override Text Name => new("Một số", "A number");
 
-    protected override ImmutableArray<Field> Fields(CountRule? now, RuleFormLook look) =>
+    protected override ImmutableArray<Field> Fields(CountRule? now, RuleFormContext context) =>
         [
             new("count", FieldType.Number, new("Số", "Number"))
             {
@@ -85,7 +85,7 @@ internal sealed class FlagForm : RuleForm<FlagRule>
 {
     public override Text Name => new("Có hoặc không", "Yes or no");
 
-    protected override ImmutableArray<Field> Fields(FlagRule? now, RuleFormLook look) =>
+    protected override ImmutableArray<Field> Fields(FlagRule? now, RuleFormContext context) =>
         [new("on", FieldType.YesNo, new("Áp dụng", "It applies")) { Required = true }];
 
     protected override JsonObject Fill(FlagRule now) => new() { ["on"] = now.On };
@@ -98,7 +98,7 @@ internal sealed class DateForm : RuleForm<DateRule>
 {
     public override Text Name => new("Tính từ ngày nào", "From which date");
 
-    protected override ImmutableArray<Field> Fields(DateRule? now, RuleFormLook look)
+    protected override ImmutableArray<Field> Fields(DateRule? now, RuleFormContext context)
     {
         var known = RuleWords.Dates;
         return
@@ -124,7 +124,7 @@ internal sealed class ExtensionForm : RuleForm<ExtensionRule>
 {
     public override Text Name => new("Gia hạn", "An extension");
 
-    protected override ImmutableArray<Field> Fields(ExtensionRule? now, RuleFormLook look) =>
+    protected override ImmutableArray<Field> Fields(ExtensionRule? now, RuleFormContext context) =>
         [
             Whole("amount", new("Gia hạn nhiều nhất", "Extended by at most")),
             new("unit", FieldType.Choice, new("Tính bằng", "Counted in"))
@@ -136,7 +136,7 @@ internal sealed class ExtensionForm : RuleForm<ExtensionRule>
             new("by", FieldType.Choice, new("Người gia hạn", "Who extends it"))
             {
                 Required = true,
-                Options = RuleWords.Posts(look, now?.By),
+                Options = RuleWords.Posts(context, now?.By),
             },
         ];
 

@@ -9,7 +9,7 @@ namespace Procedures.Rules.Forms;
 /// <summary>A figure in the form of a kind of record. It names fields by their words, because new ones have no id yet.</summary>
 internal static class RecordFigureForm
 {
-    public static ImmutableArray<Field> Fields(RuleFormLook look, ImmutableArray<FieldOption> posts) =>
+    public static ImmutableArray<Field> Fields(RuleFormContext context, ImmutableArray<FieldOption> posts) =>
         [
             new("vi", FieldType.Text, new("Tên số liệu", "Name")) { Required = true },
             new("measure", FieldType.Choice, new("Cách tính", "Measure"))
@@ -46,7 +46,7 @@ internal static class RecordFigureForm
             )
             {
                 Required = true,
-                Options = look.RulesOf<CountRule>(),
+                Options = context.RulesOf<CountRule>(),
             }.OnlyFor(RecordMeasure.Young, RecordMeasure.Ending, RecordMeasure.Due),
             new Field(
                 "provinceRule",
@@ -54,11 +54,11 @@ internal static class RecordFigureForm
                 new("Định mức năm của tỉnh ủy viên", "The yearly number of a provincial member")
             )
             {
-                Options = look.RulesOf<CountRule>(),
+                Options = context.RulesOf<CountRule>(),
             }.OnlyFor(RecordMeasure.Due),
             new Field("aim", FieldType.Choice, new("Mức phấn đấu", "Aim"))
             {
-                Options = [.. look.RulesOf<CountRule>(), .. look.RulesOf<ThresholdRule>()],
+                Options = [.. context.RulesOf<CountRule>(), .. context.RulesOf<ThresholdRule>()],
             }.OnlyFor(RecordMeasure.Women, RecordMeasure.Young, RecordMeasure.Coverage),
             new("where", FieldType.Text, new("Chỉ tính dòng có cột", "Only records whose field")),
             new("is", FieldType.Text, new("Cột đó ghi", "has the value"))

@@ -20,7 +20,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             ? OfficeRecords.RuleOf(Slug.Of(name, RecordKinds.All.Select(kind => kind.Id)))
             : null;
 
-    protected override ImmutableArray<Field> Fields(RecordRule? now, RuleFormLook look) =>
+    protected override ImmutableArray<Field> Fields(RecordRule? now, RuleFormContext context) =>
         [
             new(KindName, FieldType.Text, new("Tên sổ", "Name")) { Required = true },
             // a later change would leave the existing records without a subject
@@ -31,7 +31,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
                     "Sổ nào cũng có sẵn tên, ngày bắt đầu và ngày cuối.",
                     "Every record has a subject, a first and a last day."
                 ),
-                Fields = Columns(now, look),
+                Fields = Columns(now, context),
             },
             new("readers", FieldType.MultiChoice, new("Chỉ các chức danh này được xem", "Only these posts read it"))
             {
@@ -39,7 +39,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
                     "Tại nơi giữ sổ. Để trống thì cán bộ của đơn vị và cấp trên đều xem được.",
                     "At the keeping organisation. Empty: all officials of the unit and above."
                 ),
-                Options = Posts(look),
+                Options = Posts(context),
             },
             new("endedBy", FieldType.Choice, new("Dòng trong sổ tự hết hiệu lực khi", "A record ends by itself with"))
             {
@@ -51,7 +51,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             },
             new("figures", FieldType.Repeat, new("Số liệu", "Figures"))
             {
-                Fields = RecordFigureForm.Fields(look, Posts(look)),
+                Fields = RecordFigureForm.Fields(context, Posts(context)),
             },
         ];
 
@@ -65,10 +65,10 @@ internal sealed class RecordForm : RuleForm<RecordRule>
             ),
         };
 
-    private static ImmutableArray<FieldOption> Posts(RuleFormLook look) =>
-        Options(look.Roles.Kinds.Where(post => !post.At.IsEmpty).Select(post => (post.Id, post.Name)));
+    private static ImmutableArray<FieldOption> Posts(RuleFormContext context) =>
+        Options(context.Roles.Kinds.Where(post => !post.At.IsEmpty).Select(post => (post.Id, post.Name)));
 
-    private static ImmutableArray<Field> Columns(RecordRule? now, RuleFormLook look) =>
+    private static ImmutableArray<Field> Columns(RecordRule? now, RuleFormContext context) =>
         [
             new("vi", FieldType.Text, new("Tên cột", "Name")) { Required = true },
             new("type", FieldType.Choice, new("Kiểu", "Type"))
@@ -81,7 +81,7 @@ internal sealed class RecordForm : RuleForm<RecordRule>
                 ShownWhen = With("type", RecordField.Choice),
                 Help = new("Chỉ ghi với kiểu “Chọn trong danh mục”.", "Only for the type “One of a list”."),
                 Required = true,
-                Options = [.. look.RulesOf<GradesRule>(), .. look.RulesOf<ListRule>()],
+                Options = [.. context.RulesOf<GradesRule>(), .. context.RulesOf<ListRule>()],
             },
             new(
                 "key",

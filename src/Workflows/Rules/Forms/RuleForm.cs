@@ -14,7 +14,7 @@ internal abstract class RuleForm
     public abstract Text Name { get; }
 
     /// <param name="now">what the rule holds; null: it is new</param>
-    public abstract ImmutableArray<Field> Fields(RuleContent? now, RuleFormLook look);
+    public abstract ImmutableArray<Field> Fields(RuleContent? now, RuleFormContext context);
 
     public abstract JsonObject Fill(RuleContent now);
 
@@ -41,19 +41,20 @@ internal abstract class RuleForm
 internal abstract class RuleForm<T> : RuleForm
     where T : RuleContent
 {
-    public sealed override ImmutableArray<Field> Fields(RuleContent? now, RuleFormLook look) => Fields((T?)now, look);
+    public sealed override ImmutableArray<Field> Fields(RuleContent? now, RuleFormContext context) =>
+        Fields((T?)now, context);
 
     public sealed override JsonObject Fill(RuleContent now) => Fill((T)now);
 
     public sealed override RuleContent Read(Typed typed, RuleContent? now) => Read(typed, (T?)now);
 
-    protected abstract ImmutableArray<Field> Fields(T? now, RuleFormLook look);
+    protected abstract ImmutableArray<Field> Fields(T? now, RuleFormContext context);
     protected abstract JsonObject Fill(T now);
     protected abstract T Read(Typed typed, T? now);
 }
 
 /// <summary>What the choices of a form come from.</summary>
-internal sealed record RuleFormLook(RuleBook Rules, DateOnly Today, Roles Roles)
+internal sealed record RuleFormContext(RuleBook Rules, DateOnly Today, Roles Roles)
 {
     /// <summary>The rules that hold some content today, with their sentences.</summary>
     public ImmutableArray<FieldOption> RulesOf<T>()

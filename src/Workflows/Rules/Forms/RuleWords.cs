@@ -112,9 +112,9 @@ internal static class RuleWords
         Families.FirstOrDefault(family => items.All(item => family.Any(one => one.Id == item)), []);
 
     /// <summary>Who may be named in a rule by post and place, as the shipped and own rules do, and who is named now.</summary>
-    public static ImmutableArray<FieldOption> Posts(RuleFormLook look, params IEnumerable<string?> now) =>
+    public static ImmutableArray<FieldOption> Posts(RuleFormContext context, params IEnumerable<string?> now) =>
         [
-            .. look
+            .. context
                 .Rules.All.SelectMany(value =>
                     value.Content switch
                     {
@@ -125,14 +125,15 @@ internal static class RuleWords
                 )
                 .Concat(Usual)
                 .Concat(
-                    look.Roles.Kinds.Where(post => !post.Retired && !Roles.Shipped.IsKnown(post.Id))
+                    context
+                        .Roles.Kinds.Where(post => !post.Retired && !Roles.Shipped.IsKnown(post.Id))
                         .Select(post => $"{post.Id}@{Places.Grassroots}")
                 )
                 .Where(who => who.Contains('@', StringComparison.Ordinal))
                 .Concat(now.OfType<string>())
                 .Distinct()
                 .Order(StringComparer.Ordinal)
-                .Select(who => new FieldOption(who, Who(who, look.Roles))),
+                .Select(who => new FieldOption(who, Who(who, context.Roles))),
         ];
 
     private static readonly string[] Usual =

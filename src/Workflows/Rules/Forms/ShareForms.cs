@@ -13,7 +13,7 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
 
     public override Text Name => new("Tỷ lệ cần đạt", "A share that must be reached");
 
-    protected override ImmutableArray<Field> Fields(ThresholdRule? now, RuleFormLook look) =>
+    protected override ImmutableArray<Field> Fields(ThresholdRule? now, RuleFormContext context) =>
         [
             new("comparator", FieldType.Choice, new("So với tỷ lệ", "Against the share"))
             {
@@ -25,10 +25,14 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
             {
                 Help = new("2/3 là: 2 phần trên tổng số 3 phần.", "2/3 is 2 parts of 3."),
             },
-            new("base", FieldType.Choice, new("Tính trên", "Taken of")) { Required = true, Options = Bases(now, look) },
+            new("base", FieldType.Choice, new("Tính trên", "Taken of"))
+            {
+                Required = true,
+                Options = Bases(now, context),
+            },
         ];
 
-    private static ImmutableArray<FieldOption> Bases(ThresholdRule? now, RuleFormLook look)
+    private static ImmutableArray<FieldOption> Bases(ThresholdRule? now, RuleFormContext context)
     {
         ImmutableArray<FieldOption> known =
         [
@@ -37,7 +41,8 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
                 (WhoCounts.Present, new("người có mặt", "who is present")),
                 ("organisations-below", new("các tổ chức trực thuộc", "the organisations below"))
             ),
-            .. look.RulesOf<ListRule>()
+            .. context
+                .RulesOf<ListRule>()
                 .Where(rule => rule.Id.StartsWith("vote.base.", StringComparison.Ordinal))
                 .Select(rule => rule with { Short = null }),
         ];
@@ -77,7 +82,7 @@ internal sealed class CapForm : RuleForm<CapRule>
 {
     public override Text Name => new("Mức tối đa theo tỷ lệ", "A limit by share");
 
-    protected override ImmutableArray<Field> Fields(CapRule? now, RuleFormLook look) =>
+    protected override ImmutableArray<Field> Fields(CapRule? now, RuleFormContext context) =>
         [
             Whole("part", new("Nhiều nhất: số phần", "At most: parts")),
             Whole("whole", new("Trên tổng số phần", "Of so many parts")),

@@ -53,17 +53,17 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
             || Definition[item.Step] is not SubCases step
         )
             return Accept(Nothing);
-        var look = new Look(Run, step, item);
-        if (step.End(look, counted.Counts) is not { } settled)
+        var context = new StepContext(Run, step, item);
+        if (step.End(context, counted.Counts) is not { } settled)
             return Accept(Nothing);
-        if (settled.Outcome == SubCases.Incomplete && step.Extended(look, counted.Counts) is { } moved)
+        if (settled.Outcome == SubCases.Incomplete && step.Extended(context, counted.Counts) is { } moved)
         {
             Emit(moved);
             return Accept(Nothing);
         }
         Run.Completion.Write(
             item,
-            look,
+            context,
             settled,
             new CompleteWorkItem(
                 item.Id,

@@ -47,7 +47,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             .. sent.Data.EnumerateObject().Where(field => !changedIds.Contains(field.Name)),
             .. isRead.EnumerateObject().Where(field => changedIds.Contains(field.Name)),
         ]);
-        var asked = new Look(Run, Definition.Step(done.Step), before.WorkItems[done.WorkItem]).Step;
+        var asked = new StepContext(Run, Definition.Step(done.Step), before.WorkItems[done.WorkItem]).Step;
         RefuseUnless(
             settled is { Next: null }
                 && settled.Outcome == done.Outcome
@@ -89,18 +89,18 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     {
         var step = Definition.Step(done.Step);
         var outcome = step.Outcome(done.Outcome)!;
-        var look = new Look(Run, step, State.WorkItems[done.WorkItem])
+        var context = new StepContext(Run, step, State.WorkItems[done.WorkItem])
         {
             Typed = typed,
             Chosen = outcome.Computed ? null : outcome,
         };
-        look = look with { Typed = step.Fill(look) };
-        var asked = look.Step with { Fields = step.Sheet(look), Foresees = null };
+        context = context with { Typed = step.Fill(context) };
+        var asked = context.Step with { Fields = step.Sheet(context), Foresees = null };
         var again = new CompleteWorkItem(
             done.WorkItem,
             null,
             done.Outcome,
-            Run.Scores.Graded(asked, look.Typed),
+            Run.Scores.Graded(asked, context.Typed),
             ImmutableSortedDictionary<string, DossierTick>.Empty,
             done.Comment,
             null
@@ -108,8 +108,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         {
             By = By,
         };
-        var data = Run.FormChecks.ReadForm(asked, look.Chosen, again, step.DayOfEvent(look), out var errors);
-        if (!errors.IsEmpty || step.Settle(look with { Typed = data }, data, errors) is not { } settled)
+        var data = Run.FormChecks.ReadForm(asked, context.Chosen, again, step.DayOfEvent(context), out var errors);
+        if (!errors.IsEmpty || step.Settle(context with { Typed = data }, data, errors) is not { } settled)
             return (data, null, errors);
         (data, settled) = Run.Scores.Measured(asked, data, settled);
         if (settled.Outcome == done.Outcome)

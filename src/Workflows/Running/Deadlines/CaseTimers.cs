@@ -133,12 +133,16 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
                 ?
                 [
                     .. span
-                        .Who.SelectMany(who => Look.Try(() => Run.Routing.Assignees(who, null).ToArray(), out _) ?? [])
+                        .Who.SelectMany(who =>
+                            StepContext.Try(() => Run.Routing.Assignees(who, null).ToArray(), out _) ?? []
+                        )
                         .DistinctBy(one => one.Person),
                 ]
             : [];
         // where the rules cannot name somebody, the others are reminded all the same
-        var found = rung.To.SelectMany(to => Look.Try(() => RecipientsNamed(to, handlers).ToArray(), out _) ?? []);
+        var found = rung.To.SelectMany(to =>
+            StepContext.Try(() => RecipientsNamed(to, handlers).ToArray(), out _) ?? []
+        );
         return [.. found.DistinctBy(one => one.Person)];
     }
 

@@ -57,7 +57,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
     }
 
     private bool IsStillConcerned() =>
-        new OpeningLook(Definition, Facts, State.Subject, State.Organisation, Now).IsInScope(State.Occasion?.Period);
+        new OpeningCheck(Definition, Facts, State.Subject, State.Organisation, Now).IsInScope(State.Occasion?.Period);
 
     /// <summary>Something happened and was entered: a step with a day of its own is done, and the case has gone on from it.</summary>
     private bool HasEntry()

@@ -234,7 +234,8 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         if (
             rest.Split('.', 2) is not [var step, var field]
             || Definition.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } own } && own.IsNeedToKnow()
-            || Run.Periods.Earlier().Select(one => Facts.OtherCase(one.Id)).FirstOrDefault(Tells) is not { } before
+            || Run.Periods.Earlier().Select(one => Facts.OtherCase(one.Id)).FirstOrDefault(HasReachedStep)
+                is not { } before
         )
             return Value.Empty;
         if (
@@ -252,7 +253,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         };
 
         // one that has not come to the step yet says nothing of it
-        bool Tells(CaseState one) =>
+        bool HasReachedStep(CaseState one) =>
             one.IsClosed
             || one.Visits.ContainsKey(step)
             || Definition.Nodes.GetValueOrDefault(step) is SubCases

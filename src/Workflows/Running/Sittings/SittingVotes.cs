@@ -63,7 +63,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         var form = Run.Offers.Drawn(step);
         if (way == ItemWays.Own)
             Offers.Lay(form, done.Data, step);
-        var sheet = new ItemSheet(new Look(Run, step, item) { Typed = call.Form }, call.Link.Item);
+        var sheet = new ItemSheet(new StepContext(Run, step, item) { Typed = call.Form }, call.Link.Item);
         var errors = new Errors([]);
         sheet.FillHead(form, errors);
         sheet.FillCounts(form, withoutObjection: way == ItemWays.Block, errors);
@@ -86,10 +86,10 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
     }
 
     /// <summary>A restricted vote is entered on its own page. That page starts with what its sitting has said so far.</summary>
-    internal void TakeOverSitting(JsonObject start, Look look)
+    internal void TakeOverSitting(JsonObject start, StepContext context)
     {
         if (
-            look.Item!.Sitting is not { } link
+            context.Item!.Sitting is not { } link
             || Run.Agendas.SittingOf(link.Case) is not { Day: { } day } sitting
             || day > Today
         )
@@ -97,7 +97,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         start[VoteSheetFields.MeetingDate] = Value.Of(day).ToJson();
         if (!sitting.HasResults)
             return;
-        new ItemSheet(look with { Typed = sitting.Form }, link.Item, isBefore: true).FillHead(start, new Errors([]));
+        new ItemSheet(context with { Typed = sitting.Form }, link.Item, isBefore: true).FillHead(start, new Errors([]));
         // whoever confirms is let into the circle, so the holder chooses him anew
         start.Remove(VoteSheetFields.SecondPerson);
     }

@@ -53,7 +53,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
 
         var form = Run.Offers.Drawn(step);
         Offers.Lay(form, ask.Data, step);
-        var until = new Look(Run, step, item).After(Today, WrittenRound.Rule);
+        var until = new StepContext(Run, step, item).After(Today, WrittenRound.Rule);
         var members = Run
             .Bodies.BaseOf(step.Voters!, Today)
             .Counted.Select(member => new AskedMember(member.Member, member.Name));

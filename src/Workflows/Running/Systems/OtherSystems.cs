@@ -58,7 +58,7 @@ internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
         var done = CompletionOf(item, AskSystemStep.NoAnswer, CaseJson.Empty);
         Run.Completion.Write(
             item,
-            new Look(Run, step, item),
+            new StepContext(Run, step, item),
             new Settled(done.Outcome),
             done,
             done.Data,

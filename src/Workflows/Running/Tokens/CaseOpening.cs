@@ -104,7 +104,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
 
     private Occasion? OccasionOf(OpenCase open, Subject subject)
     {
-        var look = new OpeningLook(Definition, Facts, subject, open.Organisation, Now);
+        var check = new OpeningCheck(Definition, Facts, subject, open.Organisation, Now);
         // what is at most suggested may be opened for anybody
         if (
             Definition.Start.Openings.IsEmpty
@@ -113,7 +113,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         {
             if (open.Occasion is not null || Definition.Start.Every is not { } every)
                 return open.Occasion;
-            var named = look.In(every, open.Period);
+            var named = check.In(every, open.Period);
             RefuseUnless(
                 named is not null,
                 Refusal.At(
@@ -128,8 +128,8 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         if (open.Parent is not null)
             return open.Occasion;
         var occasion =
-            open.Occasion is not { } found ? look.ByHand(open.Period)
-            : look.IsInScope(found.Period) ? found
+            open.Occasion is not { } found ? check.ByHand(open.Period)
+            : check.IsInScope(found.Period) ? found
             : null;
         // the register may not have the record yet
         if (open.Occasion is null && Definition.Start.Openings.All(opening => opening.Records is not null))

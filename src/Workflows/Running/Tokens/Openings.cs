@@ -36,7 +36,7 @@ public static class Openings
     {
         try
         {
-            return new([.. new OpeningLook(definition, facts, subject, organisation, now).Due(since, had)], []);
+            return new([.. new OpeningCheck(definition, facts, subject, organisation, now).Due(since, had)], []);
         }
         catch (FactMissing missing)
         {
@@ -56,7 +56,7 @@ public static class Openings
     {
         try
         {
-            return new([.. new OpeningLook(definition, facts, subject, organisation, now).Suggested(since)], []);
+            return new([.. new OpeningCheck(definition, facts, subject, organisation, now).Suggested(since)], []);
         }
         catch (FactMissing missing)
         {
@@ -78,7 +78,7 @@ public static class Openings
         var subject = new Subject(Subject.OrganisationKind, null, organisation, "");
         try
         {
-            return new OpeningLook(definition, facts, subject, organisation, now).HoldsToday(condition);
+            return new OpeningCheck(definition, facts, subject, organisation, now).HoldsToday(condition);
         }
         catch (FactMissing)
         {
@@ -97,7 +97,7 @@ public static class Openings
     {
         try
         {
-            return OpeningLook.OfNobody(definition, facts, now).Periods(ofOrganisations);
+            return OpeningCheck.OfNobody(definition, facts, now).Periods(ofOrganisations);
         }
         catch (FactMissing)
         {
@@ -110,7 +110,7 @@ public static class Openings
     {
         try
         {
-            return OpeningLook.OfNobody(definition, facts, now).OpenPeriods();
+            return OpeningCheck.OfNobody(definition, facts, now).OpenPeriods();
         }
         catch (FactMissing)
         {
@@ -120,7 +120,7 @@ public static class Openings
 }
 
 /// <summary>Looks at a member or an organisation before there is a case: what the drawn openings say of him, period by period.</summary>
-internal sealed class OpeningLook(
+internal sealed class OpeningCheck(
     Definition definition,
     Facts facts,
     Subject subject,
@@ -129,7 +129,7 @@ internal sealed class OpeningLook(
 )
 {
     /// <summary>For what is the same for everybody.</summary>
-    public static OpeningLook OfNobody(Definition definition, Facts facts, Instant now) =>
+    public static OpeningCheck OfNobody(Definition definition, Facts facts, Instant now) =>
         new(
             definition,
             facts,
@@ -342,7 +342,7 @@ internal sealed class OpeningLook(
                 }
             : null;
         return then is not null
-            && opening.Scope.Holds(new OpeningLook(definition, facts, then, organisation, now).Values(day, occasion));
+            && opening.Scope.Holds(new OpeningCheck(definition, facts, then, organisation, now).Values(day, occasion));
     }
 
     private Occasion Of(Opening opening, Period? period)

@@ -10,7 +10,7 @@ internal sealed class AutomaticCompletion(Run run) : RunPart(run)
     internal void DoByItself(WorkItem item)
     {
         var step = Definition.Step(item.Step);
-        var untouched = HumanStep.Untouched(new Look(Run, step, item));
+        var untouched = HumanStep.Untouched(new StepContext(Run, step, item));
         var outcome = step.Outcomes.FirstOrDefault(one => one.ByItself?.Of(untouched).Day <= Today)?.Id;
         // what somebody has begun to write, where it may go out; else what the form starts with
         foreach (var form in new[] { Facts.Draft(item.Id), Run.Offers.Offer(item, null).Prefill })

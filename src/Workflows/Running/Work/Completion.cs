@@ -27,32 +27,36 @@ internal sealed class Completion(Run run) : RunPart(run)
         if (
             step.IsComputed
             && done.Outcome is { } wanted
-            && step.NotByChoice(new Look(Run, step, item) { Typed = done.Data }, wanted) is { } no
+            && step.NotByChoice(new StepContext(Run, step, item) { Typed = done.Data }, wanted) is { } no
         )
             throw new RefusedException(no);
-        var look = new Look(Run, step, item) { Typed = done.Data, Chosen = FormChecks.ChosenIn(step, done.Outcome) };
-        look = look with { Typed = step.Fill(look) };
-        var asked = look.Step with { Fields = step.Sheet(look) };
-        done = done with { Data = Run.Scores.Graded(asked, look.Typed) };
-        look = look with { Typed = done.Data };
-        var data = Run.FormChecks.ReadForm(asked, look.Chosen, done, step.DayOfEvent(look), out var errors);
-        var refused = look.Chosen is { } chosen ? Run.FormChecks.Withheld(asked, chosen, data) : null;
+        var context = new StepContext(Run, step, item)
+        {
+            Typed = done.Data,
+            Chosen = FormChecks.ChosenIn(step, done.Outcome),
+        };
+        context = context with { Typed = step.Fill(context) };
+        var asked = context.Step with { Fields = step.Sheet(context) };
+        done = done with { Data = Run.Scores.Graded(asked, context.Typed) };
+        context = context with { Typed = done.Data };
+        var data = Run.FormChecks.ReadForm(asked, context.Chosen, done, step.DayOfEvent(context), out var errors);
+        var refused = context.Chosen is { } chosen ? Run.FormChecks.Withheld(asked, chosen, data) : null;
         RefuseUnless(refused is null, refused!);
-        look = look with { Typed = data };
+        context = context with { Typed = data };
         if (
             (asked.EventDate is not { } day || !errors.Has(day))
-            && Run.Routing.Reroute(item, step, look.On) is { } rerouted
+            && Run.Routing.Reroute(item, step, context.On) is { } rerouted
         )
             return rerouted;
         var formIsRight = errors.IsEmpty;
-        var settled = formIsRight ? step.Settle(look, data, errors) : null;
+        var settled = formIsRight ? step.Settle(context, data, errors) : null;
         if (!formIsRight)
-            step.Miss(look, data, errors);
+            step.Miss(context, data, errors);
         if (settled is not null)
             (data, settled) = Run.Scores.Measured(asked, data, settled);
         RefuseUnless(settled is not null || !errors.IsEmpty, Refusal.UnknownOutcome);
         if (
-            (settled is null ? look.Chosen : OutcomeOf(look, settled)) is { } outcome
+            (settled is null ? context.Chosen : OutcomeOf(context, settled)) is { } outcome
             && settled is not { TookPlace: false }
         )
         {
@@ -65,9 +69,9 @@ internal sealed class Completion(Run run) : RunPart(run)
         RefuseOn(errors);
         if (second is { } person && Facts.HasAccount(person))
             return Run.Confirmations.AskToConfirm(item, done with { Data = data }, person, settled!);
-        Write(item, look, settled!, done, data, how);
+        Write(item, context, settled!, done, data, how);
         return Accept(
-            new Answer(OutcomeOf(look, settled!).Id, settled!.Words)
+            new Answer(OutcomeOf(context, settled!).Id, settled!.Words)
             {
                 AtSitting = done.Sitting is null ? null : ItemResult.Of(settled),
             }
@@ -75,20 +79,27 @@ internal sealed class Completion(Run run) : RunPart(run)
     }
 
     /// <summary>What the step came to: one of its outcomes, or the part that was finished, which stands in the place of one.</summary>
-    internal static Outcome OutcomeOf(Look look, Settled settled)
+    internal static Outcome OutcomeOf(StepContext context, Settled settled)
     {
-        var id = settled.Next is null ? settled.Outcome! : look.Part!.Id;
-        return look.Step.Outcome(id) ?? new Outcome(id, new Text(id));
+        var id = settled.Next is null ? settled.Outcome! : context.Part!.Id;
+        return context.Step.Outcome(id) ?? new Outcome(id, new Text(id));
     }
 
     /// <summary>Everything a completion does, in one order: dossier, deadlines, the visit, papers, register, spans, roads.</summary>
-    internal void Write(WorkItem item, Look look, Settled settled, CompleteWorkItem done, JsonElement data, string how)
+    internal void Write(
+        WorkItem item,
+        StepContext context,
+        Settled settled,
+        CompleteWorkItem done,
+        JsonElement data,
+        string how
+    )
     {
         var (step, outcome, token, seat) = (
-            look.Step,
-            OutcomeOf(look, settled),
+            context.Step,
+            OutcomeOf(context, settled),
             State.Tokens[item.Token],
-            look.Step.Seat(look)
+            context.Step.Seat(context)
         );
         var on = Run.EventDateOf(step, data);
         var reason = FormChecks.BreachReason(data, done);
@@ -110,7 +121,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         if (outcome.Supplement)
             Run.Deadlines.RestForSupplement(item, on);
         // put off to another day it is counted from there
-        else if (again && look.Part?.Due is null && outcome is not { ReturnsToItself: true, Unfinished: true })
+        else if (again && context.Part?.Due is null && outcome is not { ReturnsToItself: true, Unfinished: true })
             Run.WorkItems.PassOn(item);
         else
             Run.Deadlines.EndFor(item, on, reason);

@@ -124,18 +124,18 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
                 return Accept(new Answer("dispute", null));
             case "confirm":
                 var data = JsonElement.Parse(pending.Data);
-                var look = new Look(Run, step, item)
+                var context = new StepContext(Run, step, item)
                 {
                     Typed = data,
                     Chosen = step.Outcomes.FirstOrDefault(outcome => outcome.Id == pending.Outcome),
                 };
                 var errors = new Errors([]);
-                var settled = step.Settle(look, data, errors);
+                var settled = step.Settle(context, data, errors);
                 RefuseOn(errors);
-                (data, settled) = Run.Scores.Measured(look.Step, data, settled!);
+                (data, settled) = Run.Scores.Measured(context.Step, data, settled!);
                 Run.Completion.Write(
                     item,
-                    look,
+                    context,
                     settled,
                     done with
                     {
@@ -146,7 +146,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
                     data,
                     how
                 );
-                return Accept(new Answer(Completion.OutcomeOf(look, settled).Id, settled.Words));
+                return Accept(new Answer(Completion.OutcomeOf(context, settled).Id, settled.Words));
             default:
                 return Decision.Refuse(Refusal.UnknownOutcome);
         }

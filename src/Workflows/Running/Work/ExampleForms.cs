@@ -12,12 +12,12 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
     internal JsonElement FillByExample(WorkItem item, JsonElement typed, string? outcome)
     {
         var step = Definition.Step(item.Step);
-        var look = new Look(Run, step, item);
-        look = look with { Typed = Run.Offers.WithReadOnly(look.Step, typed) };
+        var context = new StepContext(Run, step, item);
+        context = context with { Typed = Run.Offers.WithReadOnly(context.Step, typed) };
         var asked = Run.Offers.Offer(item, typed, isLike: true).Step!;
-        var directory = new RunDirectory(Run, step.DayOfEvent(look));
-        var ofKind = step.Example(look);
-        var data = JsonNode.Parse(look.Typed.GetRawText())!.AsObject();
+        var directory = new RunDirectory(Run, step.DayOfEvent(context));
+        var ofKind = step.Example(context);
+        var data = JsonNode.Parse(context.Typed.GetRawText())!.AsObject();
         outcome ??= step.Outcomes.FirstOrDefault()?.Id;
         // the counts of an example fit only its own way of voting
         foreach (
@@ -32,7 +32,7 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
             if (example is not null)
                 data[field.Id] = example.DeepClone();
         }
-        Look.Try(() => Run.Scores.ScoreExample(asked, data), out _);
+        StepContext.Try(() => Run.Scores.ScoreExample(asked, data), out _);
         return JsonSerializer.SerializeToElement(data);
     }
 
@@ -46,14 +46,14 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
         );
 
     /// <summary>An example of each field, with what the kind knows of the whole.</summary>
-    internal JsonElement Example(Look look, HumanStep asked, string? outcome, RunDirectory directory)
+    internal JsonElement Example(StepContext context, HumanStep asked, string? outcome, RunDirectory directory)
     {
         var usual = FormReader.Example(asked, outcome, Values(asked, CaseJson.Empty), Today, directory);
-        var own = Definition.Step(asked.Id).Example(look);
+        var own = Definition.Step(asked.Id).Example(context);
         if (own.Count == 0 && asked.Fields.All(field => field.Scores is null))
             return usual;
         var data = JsonNode.Parse(usual.GetRawText())!.AsObject();
-        Look.Try(() => Run.Scores.ScoreExample(asked, data), out _);
+        StepContext.Try(() => Run.Scores.ScoreExample(asked, data), out _);
         foreach (var (field, value) in own)
             if (value is null)
                 data.Remove(field);

@@ -14,23 +14,23 @@ internal sealed class Offers(Run run) : RunPart(run)
     {
         var step = Definition.Step(item.Step);
         var confirms = item.Pending is not null;
-        var look = new Look(Run, step, item);
-        look = look with { Typed = JsonSerializer.SerializeToElement(Drawn(look.Step)) };
-        var meeting = confirms ? null : MeetingOf(look);
-        var prefill = CarriedRows.Restore(look.Step.Fields, Prefill(look, meeting), Values());
+        var context = new StepContext(Run, step, item);
+        context = context with { Typed = JsonSerializer.SerializeToElement(Drawn(context.Step)) };
+        var meeting = confirms ? null : MeetingOf(context);
+        var prefill = CarriedRows.Restore(context.Step.Fields, Prefill(context, meeting), Values());
 
-        look = look with { Typed = confirms ? prefill : WithReadOnly(look.Step, typed ?? prefill) };
+        context = context with { Typed = confirms ? prefill : WithReadOnly(context.Step, typed ?? prefill) };
         // a read-only field is shown as it will be stored: computed from the form as it is filled
         if (!confirms)
-            prefill = WithReadOnlyOf(look.Step, prefill, look.Typed);
-        var directory = new RunDirectory(Run, step.DayOfEvent(look));
-        var asked = look.Step with { Fields = step.Sheet(look) };
+            prefill = WithReadOnlyOf(context.Step, prefill, context.Typed);
+        var directory = new RunDirectory(Run, step.DayOfEvent(context));
+        var asked = context.Step with { Fields = step.Sheet(context) };
         var late = Run.Deadlines.LateDeadline(item, step);
         if (late is not null)
             asked = FormObstacles.WithLateReason(asked);
-        var values = Values(asked, look.Typed);
-        var sheet = step.Offer(look);
-        var scores = Look.Try(() => Run.Scores.OfferScores(asked, look.Typed), out var unscored);
+        var values = Values(asked, context.Typed);
+        var sheet = step.Offer(context);
+        var scores = StepContext.Try(() => Run.Scores.OfferScores(asked, context.Typed), out var unscored);
         var (foreseen, trouble) =
             asked.Foresees is { } later && !isLike ? Run.Effects.Foresee(later, values) : ([], null);
         var outcomes = confirms
@@ -39,18 +39,18 @@ internal sealed class Offers(Run run) : RunPart(run)
                 Confirmation("confirm", "Xác nhận", "Confirm"),
                 Confirmation("dispute", "Không xác nhận, trả lại", "Dispute"),
             ]
-            : Outcomes(asked, look.Typed);
+            : Outcomes(asked, context.Typed);
         return new Offer(
             outcomes,
             prefill,
             isLike || Facts.SkipsExamples
                 ? CaseJson.Empty
-                : Run.Examples.Example(look, asked, outcomes.FirstOrDefault()?.Outcome.Id, directory),
+                : Run.Examples.Example(context, asked, outcomes.FirstOrDefault()?.Outcome.Id, directory),
             Options(asked, values, directory, isLike ? step.Together?.Header ?? [] : []),
             late
         )
         {
-            Obstacles = confirms || isLike ? [] : Run.Obstacles.Of(asked, look.Typed),
+            Obstacles = confirms || isLike ? [] : Run.Obstacles.Of(asked, context.Typed),
             MayBeDemanded =
             [
                 .. Run.Obstacles.CheckedFields(asked),
@@ -59,7 +59,7 @@ internal sealed class Offers(Run run) : RunPart(run)
             BasisOn = step.Basis is { } basis ? Run.DayOf(basis) : null,
             Scores = scores ?? ImmutableSortedDictionary<string, OfferedScores>.Empty,
             Step = asked with { Fields = [.. asked.Fields.Select(field => WithoutHiddenColumns(field, step, values))] },
-            Part = look.Part,
+            Part = context.Part,
             Sheet = sheet,
             Trouble = sheet?.Trouble ?? unscored,
             Meeting = meeting,
@@ -67,7 +67,7 @@ internal sealed class Offers(Run run) : RunPart(run)
             Foreseen = foreseen,
             Warnings = confirms
                 ? []
-                : [.. Warnings(asked, look.Typed, values), .. trouble is null ? [] : new[] { trouble }],
+                : [.. Warnings(asked, context.Typed, values), .. trouble is null ? [] : new[] { trouble }],
             Same = [.. (step.Together?.Same ?? []).Select(same => same.Of(values))],
             Marks = Marks(step, values),
             NotAsked =
@@ -152,18 +152,18 @@ internal sealed class Offers(Run run) : RunPart(run)
         new(new Outcome(id, new Text(vi, en)) { CommentRequired = id == "dispute", Final = id == "confirm" }, [], []);
 
     /// <param name="row">it is one of a long list</param>
-    private JsonElement Prefill(Look look, SharedMeeting? meeting, bool row = false)
+    private JsonElement Prefill(StepContext context, SharedMeeting? meeting, bool row = false)
     {
-        var (step, item) = (look.Step, look.Item!);
+        var (step, item) = (context.Step, context.Item!);
         if (item.Pending is { } pending)
             return JsonElement.Parse(pending.Data);
-        var data = JsonNode.Parse(look.Typed.GetRawText())!.AsObject();
+        var data = JsonNode.Parse(context.Typed.GetRawText())!.AsObject();
         var own = Definition.Step(step.Id);
-        foreach (var (field, value) in row ? own.PrefillOfRow(look) : own.Prefill(look))
+        foreach (var (field, value) in row ? own.PrefillOfRow(context) : own.Prefill(context))
             data[field] = value?.DeepClone();
         if (meeting is not null)
             step.TakeOver(data, meeting.Sheet);
-        Run.SittingVotes.TakeOverSitting(data, look);
+        Run.SittingVotes.TakeOverSitting(data, context);
         // A new meeting has its own counts, a new paper its own number; any other form starts with what was last written in it.
         if (!step.StandsAlone && State.Visits.TryGetValue(step.Id, out var visit))
             Lay(data, visit.Data, step, item.Returned is null ? step.EventDate : null);
@@ -184,12 +184,12 @@ internal sealed class Offers(Run run) : RunPart(run)
     }
 
     /// <summary>What a meeting that already decided another case on the same day has typed once. Who would stand in two places of this sheet is left out.</summary>
-    private SharedMeeting? MeetingOf(Look look)
+    private SharedMeeting? MeetingOf(StepContext context)
     {
         if (
-            !look.Step.SharesMeeting
-            || look.Step.Seat(look) is not (var organisation, var body)
-            || Facts.Meeting(organisation, body, look.On) is not { Sheet.ValueKind: JsonValueKind.Object } meeting
+            !context.Step.SharesMeeting
+            || context.Step.Seat(context) is not (var organisation, var body)
+            || Facts.Meeting(organisation, body, context.On) is not { Sheet.ValueKind: JsonValueKind.Object } meeting
         )
             return null;
         var fields = meeting
@@ -250,14 +250,21 @@ internal sealed class Offers(Run run) : RunPart(run)
     internal OfferedLine OfferRow(WorkItem item, JsonElement? typed)
     {
         var step = Definition.Step(item.Step);
-        var look = new Look(Run, step, item);
+        var context = new StepContext(Run, step, item);
         var form = typed
-            ?? Prefill(look with { Typed = JsonSerializer.SerializeToElement(Drawn(look.Step)) }, null, row: true);
-        var values = Values(look.Step, form);
+            ?? Prefill(
+                context with
+                {
+                    Typed = JsonSerializer.SerializeToElement(Drawn(context.Step)),
+                },
+                null,
+                row: true
+            );
+        var values = Values(context.Step, form);
         return new OfferedLine(form, Marks(step, values))
         {
-            Quota = Look.Try(() => step.QuotaOf(look with { Typed = form }), out _),
-            Warnings = item.Pending is null ? Warnings(look.Step, form, values) : [],
+            Quota = StepContext.Try(() => step.QuotaOf(context with { Typed = form }), out _),
+            Warnings = item.Pending is null ? Warnings(context.Step, form, values) : [],
         };
     }
 
@@ -269,7 +276,9 @@ internal sealed class Offers(Run run) : RunPart(run)
         );
         return new OfferedLine(held, [])
         {
-            Quota = grade.IsEmpty ? null : Look.Try(() => step.QuotaOf(new Look(Run, step) { Typed = held }), out _),
+            Quota = grade.IsEmpty
+                ? null
+                : StepContext.Try(() => step.QuotaOf(new StepContext(Run, step) { Typed = held }), out _),
         };
     }
 

@@ -40,7 +40,9 @@ internal sealed class Routing(Run run) : RunPart(run)
         ?? NextPartOf(step)?.Id;
 
     internal Part? NextPartOf(HumanStep step) =>
-        State.Parts?.GetValueOrDefault(step.Id) is { } begun ? step.Part(begun.Next) : step.First(new Look(Run, step));
+        State.Parts?.GetValueOrDefault(step.Id) is { } begun
+            ? step.Part(begun.Next)
+            : step.First(new StepContext(Run, step));
 
     /// <param name="acting">from which "above" is counted</param>
     /// <param name="before">who handled the step before</param>
@@ -177,7 +179,7 @@ internal sealed class Routing(Run run) : RunPart(run)
     }
 
     /// <summary>The body that acts at a step, as of the case's latest event date; null: persons do.</summary>
-    internal Seat? SeatOf(HumanStep step) => step.Seat(new Look(Run, step) { On = State.EventDate });
+    internal Seat? SeatOf(HumanStep step) => step.Seat(new StepContext(Run, step) { On = State.EventDate });
 
     /// <summary>The bodies as the competence table names them now, for a step at which one of them acts.</summary>
     internal CompetentBodies? BodiesFor(HumanStep step) => step.CompetentAs is null ? null : BodiesOn(State.EventDate);

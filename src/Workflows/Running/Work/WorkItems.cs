@@ -52,7 +52,7 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
         replaced = null;
         Run.Deadlines.StartFor(id, step);
         Run.Reminders.RememberRows(id, step);
-        if (step.DoneByItselfOn(new Look(Run, step, State.WorkItems[id])) is { } day)
+        if (step.DoneByItselfOn(new StepContext(Run, step, State.WorkItems[id])) is { } day)
             Run.Reminders.Remember(day, Deadline.ByItself, State.WorkItems[id]);
     }
 
@@ -61,8 +61,8 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
         if (Definition.Nodes.GetValueOrDefault(item.Step) is SubCases asking && asking.EndsItsCases(answered: false))
             Emit(new AskingEnded(item.Step, Answered: false));
         if (Definition.Nodes.GetValueOrDefault(item.Step) is HumanStep step)
-            foreach (var told in step.Abandon(new Look(Run, step, item), reason))
-                Emit(told);
+            foreach (var @event in step.Abandon(new StepContext(Run, step, item), reason))
+                Emit(@event);
         Run.Reminders.EndReminders(item);
         Run.Deadlines.EndFor(item, null, null);
         Emit(new WorkItemClosed(item.Id, item.Step, reason));

@@ -26,8 +26,8 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
     internal void FollowHolders(WorkItem item, string reason)
     {
         var step = Definition.Step(item.Step);
-        foreach (var told in step.FollowRoll(new Look(Run, step, item)))
-            Emit(told);
+        foreach (var @event in step.FollowRoll(new StepContext(Run, step, item)))
+            Emit(@event);
         var assignees = item.ClaimedBy is null
             ? Run.Routing.HoldersAndColleagues(item)
             : Run.Routing.HoldersToday(item);

@@ -76,10 +76,10 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     private static string Asker(CaseState @case, Facts facts) =>
         facts.Organisations.NameOf(@case.Visits.Values.MaxBy(visit => visit.Number)?.Handler ?? @case.Organisation);
 
-    internal override Settled? End(Look look, CampaignCounts counts)
+    internal override Settled? End(StepContext context, CampaignCounts counts)
     {
-        var isOver = LastDay(look) is { } last && last < look.Today;
-        var isEnough = counts.Done >= Needed(look, counts);
+        var isOver = LastDay(context) is { } last && last < context.Today;
+        var isEnough = counts.Done >= Needed(context, counts);
         if (counts.Open > 0 && !isOver)
             return null;
         var silent = Math.Max(0, counts.Scope - counts.Done);
@@ -92,17 +92,17 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         };
     }
 
-    internal override MilestoneMoved? Extended(Look look, CampaignCounts counts)
+    internal override MilestoneMoved? Extended(StepContext context, CampaignCounts counts)
     {
         if (
             Extension is null
-            || look.Facts.Launched(look.Case.Id, Id) is not { } launch
-            || LastDay(look) is not { } last
-            || last > look.After(launch.On, AnswerWithin)
+            || context.Facts.Launched(context.Case.Id, Id) is not { } launch
+            || LastDay(context) is not { } last
+            || last > context.After(launch.On, AnswerWithin)
         )
             return null;
-        var to = look.After(last, Extension);
-        var reason = $"Mới có {counts.Done}/{counts.Scope} trả lời, cần {Needed(look, counts)}.";
+        var to = context.After(last, Extension);
+        var reason = $"Mới có {counts.Done}/{counts.Scope} trả lời, cần {Needed(context, counts)}.";
         return to <= last
             ? null
             : new(
@@ -122,11 +122,13 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     // who was reached half stays on the list of names, whatever the asking case does
     internal override bool EndsItsCases(bool answered) => !answered || !HasReceipts;
 
-    private int Needed(Look look, CampaignCounts counts) =>
-        Minimum is null ? counts.Scope : look.Rule(Minimum).Threshold.Threshold.VotesNeeded(Math.Max(1, counts.Scope));
+    private int Needed(StepContext context, CampaignCounts counts) =>
+        Minimum is null
+            ? counts.Scope
+            : context.Rule(Minimum).Threshold.Threshold.VotesNeeded(Math.Max(1, counts.Scope));
 
-    private DateOnly? LastDay(Look look) =>
-        look.Facts.Launched(look.Case.Id, Id) is { } launch
+    private DateOnly? LastDay(StepContext context) =>
+        context.Facts.Launched(context.Case.Id, Id) is { } launch
         && launch.Given.TryGetValue(AnswerDrawing.Until, out var until)
             ? Value.From(until).Day
             : null;
@@ -491,19 +493,19 @@ internal static class ConsultationKind
                     )
                     : null,
                 Until = new PathTerm(AnswerDrawing.Until),
-                Told = [.. Told(form, asked)],
+                Told = [.. ColumnsOf(form, asked)],
                 Read =
                 [
                     Reference.Path(AnswerDrawing.Number),
                     Reference.Path(Consultation.AskedBy),
-                    .. form.SelectMany(Looks),
+                    .. form.SelectMany(ReferencesOf),
                 ],
             },
         };
         return StepReader.Human(activity.Without(OfAnswer), step, Kind!);
     }
 
-    private static IEnumerable<UnitColumn> Told(ImmutableArray<Field> form, AskedAnswer asked)
+    private static IEnumerable<UnitColumn> ColumnsOf(ImmutableArray<Field> form, AskedAnswer asked)
     {
         if (asked.Receipts is null)
             yield return Column(GivenAnswer.Answer, new("Trả lời", "Answer"), $"{AnswerDrawing.Answer}.outcome");
@@ -518,13 +520,13 @@ internal static class ConsultationKind
 
     private static UnitColumn Column(string id, Text label, string of) => new(id, label, of, of);
 
-    private static IEnumerable<Reference> Looks(Field field) =>
+    private static IEnumerable<Reference> ReferencesOf(Field field) =>
         [
             .. field.Prefill?.References ?? [],
             .. field.ShownWhen?.References ?? [],
             .. field.RequiredWhen?.References ?? [],
             .. field.NotBefore.Concat(field.NotAfter).SelectMany(term => term.References),
-            .. field.Fields.SelectMany(Looks),
+            .. field.Fields.SelectMany(ReferencesOf),
         ];
 
     private static JsonNode? Node(Source source) => source.IsNothing ? null : JsonNode.Parse(source.Json.GetRawText());

@@ -40,7 +40,8 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     private bool OfBoth => OfMembers && Opened.Opens.Any(opens => opens.For is OrganisationsIn);
 
     /// <summary>Who comes back after the last day goes on where he was: the scope is laid down once.</summary>
-    internal override Part? First(Look look) => look.Case.Visits.ContainsKey(Id) ? Part(Adjusting) : base.First(look);
+    internal override Part? First(StepContext context) =>
+        context.Case.Visits.ContainsKey(Id) ? Part(Adjusting) : base.First(context);
 
     internal override ImmutableArray<Part> OwnParts =>
         AtOnce
@@ -111,16 +112,16 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         Launch.Of(Id, Label, Opened, @case, facts, values, today);
 
     /// <summary>What it comes to now that its cases were counted; null: it goes on.</summary>
-    internal virtual Settled? End(Look look, CampaignCounts counts)
+    internal virtual Settled? End(StepContext context, CampaignCounts counts)
     {
         var enough = Opened.Waits switch
         {
             Campaign.All => counts.Open == 0,
             // for nobody: it goes on at once, or on its last day
             Campaign.None => Opened.Until is null,
-            var rule => counts.Done >= look.Rule(rule).Threshold.Threshold.VotesNeeded(Math.Max(1, counts.Scope)),
+            var rule => counts.Done >= context.Rule(rule).Threshold.Threshold.VotesNeeded(Math.Max(1, counts.Scope)),
         };
-        var over = Opened.Until?.Of(look.Standing).Day is { } until && until <= look.Today;
+        var over = Opened.Until?.Of(context.Standing).Day is { } until && until <= context.Today;
         return !enough && !over
             ? null
             : new(
@@ -136,23 +137,23 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     }
 
     /// <summary>Its last day has come, and it has not enough yet: it gets another one. Null: it does not.</summary>
-    internal virtual MilestoneMoved? Extended(Look look, CampaignCounts counts) => null;
+    internal virtual MilestoneMoved? Extended(StepContext context, CampaignCounts counts) => null;
 
     /// <summary>Its cases do not outlive what they are asked for.</summary>
     /// <param name="answered">the next step is done; else the case that opened them has ended meanwhile</param>
     internal virtual bool EndsItsCases(bool answered) => false;
 
-    internal override Settled? Settle(Look look, JsonElement data, Errors errors) =>
-        look.Part?.Id == Adjusting ? Adjust(look, data, errors) : LaunchNow(look, errors);
+    internal override Settled? Settle(StepContext context, JsonElement data, Errors errors) =>
+        context.Part?.Id == Adjusting ? Adjust(context, data, errors) : LaunchNow(context, errors);
 
-    private Settled? LaunchNow(Look look, Errors errors)
+    private Settled? LaunchNow(StepContext context, Errors errors)
     {
-        var launched = Launched(look.Case, look.Facts, look.Values, look.Today);
-        if (look.Case.Visits.TryGetValue(Id, out var before))
+        var launched = Launched(context.Case, context.Facts, context.Values, context.Today);
+        if (context.Case.Visits.TryGetValue(Id, out var before))
             throw new RefusedException(
                 CampaignRefusals.LaunchedTwice(launched.Name, before.OpenedOn ?? before.EventDate)
             );
-        if (Launch.Disorder([.. Launch.Days(Opened, look.Facts, look.Values)]) is { } wrong)
+        if (Launch.Disorder([.. Launch.Days(Opened, context.Facts, context.Values)]) is { } wrong)
             throw new RefusedException(wrong);
         return errors.IsEmpty
             ? Settled.Then(
@@ -168,7 +169,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             : null;
     }
 
-    private Settled? Adjust(Look look, JsonElement data, Errors errors)
+    private Settled? Adjust(StepContext context, JsonElement data, Errors errors)
     {
         var changes = ImmutableArray.CreateBuilder<ScopeChange>();
         foreach (var (index, row) in Value.At(data, Rows).Items.OfType<ObjectValue>().Index())
@@ -185,9 +186,9 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                 continue;
             }
             var person = isPerson ? new PersonId((int)number) : (PersonId?)null;
-            var record = person is { } one ? look.Facts.Member(one, look.Today) : null;
+            var record = person is { } one ? context.Facts.Member(one, context.Today) : null;
             var organisation = record?.Cell ?? new OrganisationId((int)number);
-            var name = record?.Name ?? look.Facts.Organisations.NameOf(organisation);
+            var name = record?.Name ?? context.Facts.Organisations.NameOf(organisation);
             var key = new ScopeKey(
                 Math.Max(
                     0,
@@ -196,7 +197,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                 (int)number
             ).Row;
             var added = Value.At(row.Json, Change).Print() == Add;
-            if (WhyNot(look.Facts.InScope(look.Case.Id, Id, key), name, added) is { } sentence)
+            if (WhyNot(context.Facts.InScope(context.Case.Id, Id, key), name, added) is { } sentence)
                 errors.Add($"{Rows}[{index}].{field}", sentence);
             else
                 changes.Add(
@@ -207,7 +208,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                         name,
                         added,
                         Value.At(row.Json, "ground").Print(),
-                        Value.At(row.Json, "on").Day ?? look.Today,
+                        Value.At(row.Json, "on").Day ?? context.Today,
                         Value.At(row.Json, "documentNo").Print() is { Length: > 0 } document ? document : null
                     )
                 );

@@ -83,22 +83,23 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
             .. Use.Rule<CountRule>("rounds", Rounds),
         ];
 
-    internal override DateOnly DayOfEvent(Look look) => look.Values.At($"{Meeting}.meetingDate").Day ?? look.On;
+    internal override DateOnly DayOfEvent(StepContext context) =>
+        context.Values.At($"{Meeting}.meetingDate").Day ?? context.On;
 
-    internal override ImmutableArray<Field> Sheet(Look look) => Work(look).Sheet(look.Step.Fields);
+    internal override ImmutableArray<Field> Sheet(StepContext context) => Work(context).Sheet(context.Step.Fields);
 
-    internal override JsonObject Prefill(Look look) => Work(look).Prefill();
+    internal override JsonObject Prefill(StepContext context) => Work(context).Prefill();
 
-    internal override JsonObject Example(Look look) => Work(look).Example();
+    internal override JsonObject Example(StepContext context) => Work(context).Example();
 
-    internal override OfferedSheet? Offer(Look look) =>
-        Look.Try(() => Work(look).Offer(), out var trouble) ?? new OfferedSheet { Trouble = trouble };
+    internal override OfferedSheet? Offer(StepContext context) =>
+        StepContext.Try(() => Work(context).Offer(), out var trouble) ?? new OfferedSheet { Trouble = trouble };
 
-    internal override Settled? Settle(Look look, JsonElement data, Errors errors) =>
-        Work(look with { Typed = data }).Settle(errors);
+    internal override Settled? Settle(StepContext context, JsonElement data, Errors errors) =>
+        Work(context with { Typed = data }).Settle(errors);
 
-    private IElectionWork Work(Look look) =>
-        look.Part!.Id == List ? new ElectionListWork(this, look) : new ElectionBallotWork(this, look);
+    private IElectionWork Work(StepContext context) =>
+        context.Part!.Id == List ? new ElectionListWork(this, context) : new ElectionBallotWork(this, context);
 
     /// <summary><c>{"of": 17, "votes": [16, 14, 11, 8]}</c>: ballots given out, all valid unless said otherwise, and the votes of the names in the order of the list.</summary>
     internal override void Lay(JsonObject example, JsonObject told)

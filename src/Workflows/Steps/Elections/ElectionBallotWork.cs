@@ -15,7 +15,7 @@ namespace Procedures.Steps;
 internal sealed class ElectionBallotWork : IElectionWork
 {
     private readonly Election step;
-    private readonly Look look;
+    private readonly StepContext look;
     private readonly ElectionRecord before;
     private readonly ImmutableArray<RollChange> changes;
     private readonly ElectionDay day;
@@ -23,7 +23,7 @@ internal sealed class ElectionBallotWork : IElectionWork
     private readonly VoteBase @base;
     private readonly int present;
 
-    public ElectionBallotWork(Election step, Look look)
+    public ElectionBallotWork(Election step, StepContext look)
     {
         (this.step, this.look, before) = (step, look, ElectionListWork.SoFar(step, look));
         changes = [.. before.Changes, .. ElectionForm.Changes(look.Typed)];

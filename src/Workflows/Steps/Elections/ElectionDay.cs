@@ -13,7 +13,7 @@ namespace Procedures.Steps;
 /// </summary>
 internal sealed class ElectionDay
 {
-    private readonly Look look;
+    private readonly StepContext look;
     private readonly MeetingRoll roll;
     private readonly ImmutableHashSet<PersonId> came;
     private readonly string threshold;
@@ -25,7 +25,7 @@ internal sealed class ElectionDay
     /// <summary>The members of a cell meet, not delegates or a committee.</summary>
     private bool IsOfCell => meeting?.IsOfCell != false;
 
-    public ElectionDay(Election step, Look asked, IEnumerable<RollChange> now)
+    public ElectionDay(Election step, StepContext asked, IEnumerable<RollChange> now)
     {
         On = step.DayOfEvent(asked);
         look = asked with { On = On };

@@ -12,14 +12,14 @@ namespace Procedures.Steps;
 internal sealed class ElectionListWork : IElectionWork
 {
     private readonly Election step;
-    private readonly Look look;
+    private readonly StepContext look;
     private readonly ElectionRecord before;
     private readonly ElectionDay day;
     private readonly VoteBase @base;
     private readonly Electorate electorate;
     private readonly ListRules rules;
 
-    public ElectionListWork(Election step, Look look)
+    public ElectionListWork(Election step, StepContext look)
     {
         (this.step, this.look, before) = (step, look, SoFar(step, look));
         day = new(step, look, before.Changes);
@@ -60,10 +60,10 @@ internal sealed class ElectionListWork : IElectionWork
     }
 
     /// <summary>What the parts before came to; of a meeting that broke off, what it had elected by then.</summary>
-    public static ElectionRecord SoFar(Election step, Look look) =>
-        ElectionRecord.Read(look.Finished.LastOrDefault()?.Record)
+    public static ElectionRecord SoFar(Election step, StepContext context) =>
+        ElectionRecord.Read(context.Finished.LastOrDefault()?.Record)
         ?? (
-            look.Visit(step.Id) is { Lapsed: false, Outcome: Election.NoMeeting } broken
+            context.Visit(step.Id) is { Lapsed: false, Outcome: Election.NoMeeting } broken
             && ElectionRecord.Read(broken.Record) is { Elected.IsEmpty: false } held
                 ? held with
                 {

@@ -13,7 +13,7 @@ namespace Procedures.Steps;
 internal sealed class GradedBallot
 {
     private readonly GradedVote step;
-    private readonly Look look;
+    private readonly StepContext look;
     private readonly GradesRule grades;
     private readonly RuleValue threshold,
         quorum;
@@ -24,7 +24,7 @@ internal sealed class GradedBallot
     /// <summary>In the record of a meeting that did not come about: what the ballot before it had come to.</summary>
     internal const string Before = "before";
 
-    public GradedBallot(GradedVote step, Look look)
+    public GradedBallot(GradedVote step, StepContext look)
     {
         (this.step, this.look) = (step, look);
         (grades, threshold, quorum) = (

@@ -55,7 +55,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     public override Text? Act => new("Ký và chuyển kết quả bỏ phiếu", "Sign and send the result of the ballot");
     public override string? CompetentAs => Body.CompetentAs;
 
-    internal override Seat? Seat(Look look) => look.Seat(Body);
+    internal override Seat? Seat(StepContext context) => context.Seat(Body);
 
     public override string? DecidesWith => Body.CompetentAs == Places.Decider ? Decided : null;
 
@@ -78,9 +78,9 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             );
     }
 
-    internal override Refusal? NotByChoice(Look look, string outcome) =>
+    internal override Refusal? NotByChoice(StepContext context, string outcome) =>
         outcome == Decided
-        && Look.Try(() => new GradedBallot(this, look with { Typed = Fill(look) }), out _) is { } ballot
+        && StepContext.Try(() => new GradedBallot(this, context with { Typed = Fill(context) }), out _) is { } ballot
         && ballot.Count()?.Result is { Decides: false } found
             ? Refusal.At("outcome", "not-competent", ballot.OnlyProposes(found.Grade))
             : null;
@@ -89,12 +89,12 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override VotingBody Voters => Body;
 
-    internal override Votes.VoteBase BaseOfOwnBallot(Look look)
+    internal override Votes.VoteBase BaseOfOwnBallot(StepContext context)
     {
-        var counted = look.Threshold(Threshold, Body).Threshold.Base;
-        return look.Base(
+        var counted = context.Threshold(Threshold, Body).Threshold.Base;
+        return context.Base(
             Body,
-            counted == Votes.WhoCounts.Present ? look.Rule(Quorum).Threshold.Base : counted,
+            counted == Votes.WhoCounts.Present ? context.Rule(Quorum).Threshold.Base : counted,
             everybody: false
         );
     }
@@ -169,25 +169,25 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         [.. Found, new("votes.*", RecordPath.Number, new("Số phiếu của một mức", "Votes of a grade"))];
 
     /// <summary>Where no ballot was held nobody counted.</summary>
-    internal override ImmutableArray<Field> Sheet(Look look) =>
-        Look.Try(() => new GradedBallot(this, look), out _) is { IsHeld: false }
+    internal override ImmutableArray<Field> Sheet(StepContext context) =>
+        StepContext.Try(() => new GradedBallot(this, context), out _) is { IsHeld: false }
             ?
             [
-                .. look.Step.Fields.Select(field =>
+                .. context.Step.Fields.Select(field =>
                     field.Id == GradedFields.Tellers ? field with { Required = false } : field
                 ),
             ]
-            : look.Step.Fields;
+            : context.Step.Fields;
 
-    internal override JsonObject Prefill(Look look)
+    internal override JsonObject Prefill(StepContext context)
     {
-        if (Look.Try(() => new GradedBallot(this, look), out _) is not { } ballot)
+        if (StepContext.Try(() => new GradedBallot(this, context), out _) is not { } ballot)
             return [];
         var start = new JsonObject { [GradedFields.Votes] = ballot.NoVotes };
         if (
             IsList
             && Proposed is { } path
-            && look.Values.At(path).Print() is { Length: > 0 } proposed
+            && context.Values.At(path).Print() is { Length: > 0 } proposed
             && ballot.Open.Any(on => on.Grade.Id == proposed)
         )
             start[GradedFields.Listed] = proposed;
@@ -195,49 +195,49 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     }
 
     /// <summary>Whether the grade is still open is found when the list is decided.</summary>
-    internal override JsonObject PrefillOfRow(Look look) =>
-        IsList && Proposed is { } path && look.Values.At(path).Print() is { Length: > 0 } proposed
+    internal override JsonObject PrefillOfRow(StepContext context) =>
+        IsList && Proposed is { } path && context.Values.At(path).Print() is { Length: > 0 } proposed
             ? new() { [GradedFields.Listed] = proposed }
-            : Prefill(look);
+            : Prefill(context);
 
     /// <summary>Everybody came and marks the first grade that is open.</summary>
-    internal override JsonObject Example(Look look) =>
-        Look.Try(() => new GradedBallot(this, look).Example(), out _) ?? [];
+    internal override JsonObject Example(StepContext context) =>
+        StepContext.Try(() => new GradedBallot(this, context).Example(), out _) ?? [];
 
     /// <summary>Whoever is graded leaves his own row to others; ballots that nobody counted apart are as many as were handed out.</summary>
-    internal override JsonElement Fill(Look look)
+    internal override JsonElement Fill(StepContext context)
     {
-        if (look.Typed.ValueKind != JsonValueKind.Object)
-            return look.Typed;
-        var typed = JsonNode.Parse(look.Typed.GetRawText())!.AsObject();
+        if (context.Typed.ValueKind != JsonValueKind.Object)
+            return context.Typed;
+        var typed = JsonNode.Parse(context.Typed.GetRawText())!.AsObject();
         var before = VoteSheetFields.Present;
         foreach (var count in (string[])[VoteSheetFields.Issued, VoteSheetFields.Collected, VoteSheetFields.Valid])
         {
-            if (Value.At(look.Typed, count).IsEmpty)
+            if (Value.At(context.Typed, count).IsEmpty)
                 typed[count] = typed[before]?.DeepClone();
             before = count;
         }
         if (typed[GradedFields.Votes] is JsonObject byGrade)
             typed[GradedFields.Votes] = new JsonArray([
                 .. byGrade
-                    .Where(vote => !Value.At(look.Typed, $"{GradedFields.Votes}.{vote.Key}").IsEmpty)
+                    .Where(vote => !Value.At(context.Typed, $"{GradedFields.Votes}.{vote.Key}").IsEmpty)
                     .Select(vote => new JsonObject
                     {
                         [GradedFields.Grade] = vote.Key,
                         [GradedFields.Count] = vote.Value?.DeepClone(),
                     }),
             ]);
-        if (Value.At(look.Typed, GradedFields.Votes).IsEmpty)
-            typed[GradedFields.Votes] = Look.Try(() => new GradedBallot(this, look), out _)?.NoVotes;
-        if (look.Concerned is not { } concerned)
+        if (Value.At(context.Typed, GradedFields.Votes).IsEmpty)
+            typed[GradedFields.Votes] = StepContext.Try(() => new GradedBallot(this, context), out _)?.NoVotes;
+        if (context.Concerned is not { } concerned)
             return JsonSerializer.SerializeToElement(typed);
-        if (GradedFields.PersonIn(look.Typed, GradedFields.StandIn) is { } other && other != concerned)
+        if (GradedFields.PersonIn(context.Typed, GradedFields.StandIn) is { } other && other != concerned)
             foreach (var part in (string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker])
-                if (GradedFields.PersonIn(look.Typed, part) == concerned)
+                if (GradedFields.PersonIn(context.Typed, part) == concerned)
                     typed[part] = other.Value;
         if (
             typed[GradedFields.Tellers] is JsonArray tellers
-            && look
+            && context
                 .Typed.GetProperty(GradedFields.Tellers)
                 .EnumerateArray()
                 .Select(row => GradedFields.PersonIn(row, GradedFields.Member))
@@ -251,33 +251,35 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         return JsonSerializer.SerializeToElement(typed);
     }
 
-    internal override OfferedSheet Offer(Look look)
+    internal override OfferedSheet Offer(StepContext context)
     {
-        look = look with { Typed = Fill(look) };
-        if (Look.Try(() => new GradedBallot(this, look).Offered(), out var trouble) is not { } offered)
+        context = context with { Typed = Fill(context) };
+        if (StepContext.Try(() => new GradedBallot(this, context).Offered(), out var trouble) is not { } offered)
             return new() { Trouble = trouble };
         var isCounted =
-            GradedFields.VotesIn(look.Typed).Any(vote => vote.Count > 0)
-            || !Value.At(look.Typed, GradedFields.ListFor).IsEmpty
-            || !Value.At(look.Typed, VoteSheetFields.For).IsEmpty;
+            GradedFields.VotesIn(context.Typed).Any(vote => vote.Count > 0)
+            || !Value.At(context.Typed, GradedFields.ListFor).IsEmpty
+            || !Value.At(context.Typed, VoteSheetFields.For).IsEmpty;
         return offered with
         {
-            Quota = Look.Try(() => QuotaOf(look), out trouble),
+            Quota = StepContext.Try(() => QuotaOf(context), out trouble),
             Trouble = trouble,
-            Result = isCounted ? Look.Try(() => Settle(look, look.Typed, new Errors([]))?.Words, out _) : null,
+            Result = isCounted
+                ? StepContext.Try(() => Settle(context, context.Typed, new Errors([]))?.Words, out _)
+                : null,
         };
     }
 
-    internal override OfferedQuota? QuotaOf(Look look) =>
+    internal override OfferedQuota? QuotaOf(StepContext context) =>
         Quota?.Offer(
-            look,
-            Value.TextAt(look.Typed, GradedFields.Listed)
-                ?? new GradedBallot(this, look with { Typed = Fill(look) }).Count()?.Result?.Grade.Id,
+            context,
+            Value.TextAt(context.Typed, GradedFields.Listed)
+                ?? new GradedBallot(this, context with { Typed = Fill(context) }).Count()?.Result?.Grade.Id,
             refuses: true
         );
 
-    internal override Settled? Settle(Look look, JsonElement data, Errors errors) =>
-        new GradedBallot(this, look with { Typed = data }).Settle(errors);
+    internal override Settled? Settle(StepContext context, JsonElement data, Errors errors) =>
+        new GradedBallot(this, context with { Typed = data }).Settle(errors);
 
     /// <summary><c>"grades": {"excellent": 12, "good": 4, "of": 17, "invalid": 1}</c>; what is a field of the sheet may stand beside them.</summary>
     internal override void Lay(JsonObject example, JsonObject told)

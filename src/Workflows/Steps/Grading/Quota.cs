@@ -54,9 +54,9 @@ public sealed record Quota(string Rule, string Grade, Term Group)
 
     /// <summary>The quota with the row of this case.</summary>
     /// <param name="grade">as it stands in the form; null: none yet</param>
-    internal OfferedQuota Offer(Look look, string? grade, bool refuses)
+    internal OfferedQuota Offer(StepContext context, string? grade, bool refuses)
     {
-        var values = look.Values;
+        var values = context.Values;
         var group = Group.Of(values).Print();
         var row = new QuotaRow(
             "",
@@ -67,15 +67,15 @@ public sealed record Quota(string Rule, string Grade, Term Group)
             Votes is null ? 0 : values.At($"{Votes}.base").Whole ?? 0
         )
         {
-            TieFor = Value.At(look.Typed, GradedFields.TieFor).Whole,
-            Ballot = $"{look.Definition.Id}.{look.Step.Id}.{look.Case.Occasion?.Period?.Id}",
-            IsOrganisation = look.Concerned is null,
+            TieFor = Value.At(context.Typed, GradedFields.TieFor).Whole,
+            Ballot = $"{context.Definition.Id}.{context.Step.Id}.{context.Case.Occasion?.Period?.Id}",
+            IsOrganisation = context.Concerned is null,
         };
         return new(
-            look.Rule(Rule).Cap,
+            context.Rule(Rule).Cap,
             Grade,
-            Groups is null ? [] : look.Rule(Groups).Items,
-            Within is { } place ? look.Place(place) : look.DecidedAt,
+            Groups is null ? [] : context.Rule(Groups).Items,
+            Within is { } place ? context.Place(place) : context.DecidedAt,
             Refuses?.Holds(values) ?? refuses,
             row
         );

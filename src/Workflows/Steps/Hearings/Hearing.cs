@@ -58,14 +58,15 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>With these he has had his say, or the chance of it. Whatever is drawn beside them puts it off and asks for nothing.</summary>
     private static bool Ends(string outcome) => outcome is Heard or Written or Declined or Absent;
 
-    internal override ImmutableArray<Field> Sheet(Look look)
+    internal override ImmutableArray<Field> Sheet(StepContext context)
     {
-        var hearers = Look.Try(() => BodyOf(look), out _) is { Members: { Length: > 0 and <= MostToChoose } members }
+        var hearers = StepContext.Try(() => BodyOf(context), out _)
+            is { Members: { Length: > 0 and <= MostToChoose } members }
             ? members
             : [];
         return
         [
-            .. look.Step.Fields.Select(field =>
+            .. context.Step.Fields.Select(field =>
                 (
                     field.Id == HearingFields.HeardBy && !hearers.IsEmpty
                         ? field with
@@ -75,7 +76,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                         : field
                 ) with
                 {
-                    Required = field.Required || IsAsked(field.Id, look.Chosen?.Id ?? Heard),
+                    Required = field.Required || IsAsked(field.Id, context.Chosen?.Id ?? Heard),
                 }
             ),
         ];
@@ -89,26 +90,26 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         || outcome is Heard or Written && field is HearingFields.Statement or HearingFields.SignedByPerson;
 
     /// <summary>A hearing that was put off goes on with its invitations; whoever sits on the body hears himself.</summary>
-    internal override JsonObject Prefill(Look look)
+    internal override JsonObject Prefill(StepContext context)
     {
         var start = new JsonObject();
         if (
-            look.Visit(Id) is { } before
+            context.Visit(Id) is { } before
             && !Ends(before.Outcome)
             && Value.At(before.Data, HearingFields.Invitations) is { IsEmpty: false } invited
         )
             start[HearingFields.Invitations] = invited.ToJson();
         if (
-            look.By.Person is { } person
-            && Look.Try(() => BodyOf(look), out _)?.Members.Any(one => one.Person == person) == true
+            context.By.Person is { } person
+            && StepContext.Try(() => BodyOf(context), out _)?.Members.Any(one => one.Person == person) == true
         )
             start[HearingFields.HeardBy] = person.Value;
         return start;
     }
 
     /// <summary>He was invited week after week, in time, and came: with that every outcome passes.</summary>
-    internal override JsonObject Example(Look look) =>
-        Look.Try(
+    internal override JsonObject Example(StepContext context) =>
+        StepContext.Try(
             () =>
             {
                 var example = new JsonObject
@@ -116,20 +117,20 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                     [HearingFields.SignedByPerson] = true,
                     [HearingFields.Invitations] = new JsonArray([
                         .. Enumerable
-                            .Range(1 - look.Rule(Invitations).Count, look.Rule(Invitations).Count)
-                            .Select(week => Invite(look, look.On.AddDays(7 * week))),
+                            .Range(1 - context.Rule(Invitations).Count, context.Rule(Invitations).Count)
+                            .Select(week => Invite(context, context.On.AddDays(7 * week))),
                     ]),
                 };
-                if (BodyOf(look).Members is [var first, ..])
+                if (BodyOf(context).Members is [var first, ..])
                     example[HearingFields.HeardBy] = first.Person?.Value;
                 return example;
             },
             out _
         ) ?? [];
 
-    private JsonObject Invite(Look look, DateOnly day)
+    private JsonObject Invite(StepContext context, DateOnly day)
     {
-        var (sent, invitedFor) = (Iso(look.Before(day, Notice).AddDays(-7)), Iso(day));
+        var (sent, invitedFor) = (Iso(context.Before(day, Notice).AddDays(-7)), Iso(day));
         return new()
         {
             [HearingFields.SentOn] = sent,
@@ -144,39 +145,39 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     }
 
     /// <summary>Where nobody spoke or wrote there is no statement, whatever was typed before that was clear.</summary>
-    internal override JsonElement Fill(Look look)
+    internal override JsonElement Fill(StepContext context)
     {
-        if (look.Chosen is not { Id: Declined or Absent } || look.Typed.ValueKind != JsonValueKind.Object)
-            return look.Typed;
-        var typed = JsonNode.Parse(look.Typed.GetRawText())!.AsObject();
+        if (context.Chosen is not { Id: Declined or Absent } || context.Typed.ValueKind != JsonValueKind.Object)
+            return context.Typed;
+        var typed = JsonNode.Parse(context.Typed.GetRawText())!.AsObject();
         foreach (var field in HearingFields.OfStatement)
             typed.Remove(field);
         return JsonSerializer.SerializeToElement(typed);
     }
 
-    internal override OfferedSheet Offer(Look look) =>
-        (Look.Try(() => Offered(look), out var trouble) ?? new()) with
+    internal override OfferedSheet Offer(StepContext context) =>
+        (StepContext.Try(() => Offered(context), out var trouble) ?? new()) with
         {
             Trouble = trouble,
         };
 
-    private OfferedSheet Offered(Look look)
+    private OfferedSheet Offered(StepContext context)
     {
-        var body = BodyOf(look);
+        var body = BodyOf(context);
         return new()
         {
             Numbers =
             [
-                new("invited", Found[0].Label, MissedOf(look, look.Typed)),
+                new("invited", Found[0].Label, MissedOf(context, context.Typed)),
                 new(
                     "needed",
                     new("Số lần mời cần có để ghi vắng mặt", "Needed to record absence"),
-                    look.Rule(Invitations).Count
+                    context.Rule(Invitations).Count
                 ),
             ],
             Rows =
             [
-                new("person", Found[2].Label, [new(NameOf(look))]),
+                new("person", Found[2].Label, [new(NameOf(context))]),
                 new(
                     "hearers",
                     new($"Người nghe: thành viên của {body.Name.Vi}", $"Who may hear: members of {body.Name.En}"),
@@ -185,7 +186,10 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 new(
                     "invitations",
                     HearingFields.All[0].Label,
-                    [.. Invited(look, look.Typed).Select(one => new OfferedRow($"{one.For:dd/MM/yyyy}", NoteOf(one)))]
+                    [
+                        .. Invited(context, context.Typed)
+                            .Select(one => new OfferedRow($"{one.For:dd/MM/yyyy}", NoteOf(one))),
+                    ]
                 ),
             ],
         };
@@ -201,21 +205,21 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             $"arrived late: {first:dd/MM/yyyy} is the earliest day"
         );
 
-    internal override Settled? Settle(Look look, JsonElement data, Errors errors)
+    internal override Settled? Settle(StepContext context, JsonElement data, Errors errors)
     {
-        if (look.Chosen is not { Id: var outcome })
+        if (context.Chosen is not { Id: var outcome })
             return null;
         if (!Ends(outcome))
             return new Settled(outcome);
-        if (look.Case.Rests?.FirstOrDefault(rest => rest.Covers(look.On)) is { } rest)
+        if (context.Case.Rests?.FirstOrDefault(rest => rest.Covers(context.On)) is { } rest)
             errors.Add(
                 HearingFields.HeardOn,
                 new(
-                    $"Từ ngày {rest.From:dd/MM/yyyy} đến ngày {rest.To:dd/MM/yyyy} hồ sơ chưa xem xét, nên không nghe trình bày ngày {look.On:dd/MM/yyyy}.",
-                    $"From {rest.From:dd/MM/yyyy} to {rest.To:dd/MM/yyyy} the case was deferred: there is no hearing on {look.On:dd/MM/yyyy}."
+                    $"Từ ngày {rest.From:dd/MM/yyyy} đến ngày {rest.To:dd/MM/yyyy} hồ sơ chưa xem xét, nên không nghe trình bày ngày {context.On:dd/MM/yyyy}.",
+                    $"From {rest.From:dd/MM/yyyy} to {rest.To:dd/MM/yyyy} the case was deferred: there is no hearing on {context.On:dd/MM/yyyy}."
                 )
             );
-        var body = BodyOf(look);
+        var body = BodyOf(context);
         if (
             Value.At(data, HearingFields.HeardBy).Whole is { } hearer
             && !body.Members.IsEmpty
@@ -228,7 +232,11 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                     $"Who hears must be a member of {body.Name.En}."
                 )
             );
-        var (invited, missed, needed) = (Invited(look, data), MissedOf(look, data), look.Rule(Invitations).Count);
+        var (invited, missed, needed) = (
+            Invited(context, data),
+            MissedOf(context, data),
+            context.Rule(Invitations).Count
+        );
         var isTooFew = outcome == Absent && missed < needed;
         if (isTooFew)
             errors.Add(
@@ -239,10 +247,10 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 )
             );
         var late =
-            isTooFew ? invited.Where(one => one.For <= look.On && one.HoldsFrom is not null && !one.Holds(one.For))
-            : outcome == Heard && !invited.Any(one => one.Holds(look.On)) ? invited.TakeLast(1)
+            isTooFew ? invited.Where(one => one.For <= context.On && one.HoldsFrom is not null && !one.Holds(one.For))
+            : outcome == Heard && !invited.Any(one => one.Holds(context.On)) ? invited.TakeLast(1)
             : [];
-        var notice = look.Rule(Notice).Short!;
+        var notice = context.Rule(Notice).Short!;
         foreach (var one in late)
             errors.Add(
                 $"{HearingFields.Invitations}[{one.Row}].{HearingFields.ReceivedOn}",
@@ -268,7 +276,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                     {
                         invited = missed,
                         body = body.Name.Vi,
-                        person = NameOf(look),
+                        person = NameOf(context),
                     }
                 ),
             };
@@ -282,7 +290,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         public bool Holds(DateOnly day) => HoldsFrom <= day;
     }
 
-    private ImmutableArray<Invitation> Invited(Look look, JsonElement data) =>
+    private ImmutableArray<Invitation> Invited(StepContext context, JsonElement data) =>
         [
             .. from one in Value.At(data, HearingFields.Invitations).Items.OfType<ObjectValue>().Index()
             let row = one.Item.Json
@@ -291,42 +299,42 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             select new Invitation(
                 one.Index,
                 day.Value,
-                Value.At(row, HearingFields.ReceivedOn).Day is { } received ? look.After(received, Notice) : null,
+                Value.At(row, HearingFields.ReceivedOn).Day is { } received ? context.After(received, Notice) : null,
                 Value.At(row, HearingFields.Answer).Print() == HearingFields.AsksDelay
                     && !Value.At(row, HearingFields.Reason).IsEmpty
             ),
         ];
 
     /// <summary>For how many days up to this one he was invited in time and with proof, and has asked for no other with a reason. Two letters for one day are one invitation.</summary>
-    private int MissedOf(Look look, JsonElement data) =>
-        Invited(look, data)
-            .Where(one => one.For <= look.On && one.Holds(one.For) && !one.IsExcused)
+    private int MissedOf(StepContext context, JsonElement data) =>
+        Invited(context, data)
+            .Where(one => one.For <= context.On && one.Holds(one.For) && !one.IsExcused)
             .DistinctBy(one => one.For)
             .Count();
 
     private sealed record Body(Text Name, ImmutableArray<OfferedRow> Members);
 
     /// <summary>Who may hear him: the members of the body that decides, of the whole committee where a place is named, of the cell in a cell. Never he himself.</summary>
-    private Body BodyOf(Look look)
+    private Body BodyOf(StepContext context)
     {
-        var directory = look.Facts.Organisations;
+        var directory = context.Facts.Organisations;
         var (at, body) = Of is Places.Decider or Places.Proposer
-            ? look.Seat(new VotingBody(Of, null))
-            : new Seat(look.Place(Of) ?? look.Case.Organisation, "");
+            ? context.Seat(new VotingBody(Of, null))
+            : new Seat(context.Place(Of) ?? context.Case.Organisation, "");
         var name = new Text(directory.NameOf(at), directory.NameOf(at, true));
-        var heard = HeardIn(look);
-        if (OrganisationTypes.IsCell(directory.TypeAt(at, look.On)) && body is "" or Bodies.CellMeeting)
+        var heard = HeardIn(context);
+        if (OrganisationTypes.IsCell(directory.TypeAt(at, context.On)) && body is "" or Bodies.CellMeeting)
             return new(
                 name,
                 [
-                    .. look
-                        .Facts.Roll(at, look.On)
+                    .. context
+                        .Facts.Roll(at, context.On)
                         .Where(one => !heard.Contains(one.Person))
                         .Select(one => new OfferedRow(one.Name, null, one.Person)),
                 ]
             );
         var members = (body.Length == 0 ? directory.Bodies.All : [body])
-            .SelectMany(one => directory.Body(at, one, look.On))
+            .SelectMany(one => directory.Body(at, one, context.On))
             .DistinctBy(one => one.Person)
             .Where(one => !heard.Contains(one.Person));
         return new(
@@ -340,29 +348,31 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         );
     }
 
-    private ImmutableArray<PersonId> HeardIn(Look look) =>
+    private ImmutableArray<PersonId> HeardIn(StepContext context) =>
         Person is { } path
             ?
             [
-                .. look
+                .. context
                     .Standing.At(path)
                     .Items.Select(item => item.Whole)
                     .OfType<int>()
                     .Select(person => new PersonId(person)),
             ]
-        : look.Concerned is { } concerned ? [concerned]
+        : context.Concerned is { } concerned ? [concerned]
         : [];
 
-    private string NameOf(Look look) =>
-        HeardIn(look)
+    private string NameOf(StepContext context) =>
+        HeardIn(context)
             .Select(person =>
-                person == look.Concerned ? look.Case.Subject.Name : look.Facts.Member(person, look.Today)?.Name
+                person == context.Concerned
+                    ? context.Case.Subject.Name
+                    : context.Facts.Member(person, context.Today)?.Name
             )
             .OfType<string>()
             .ToArray()
             is { Length: > 0 } names
             ? string.Join(", ", names)
-            : look.Case.Subject.Name;
+            : context.Case.Subject.Name;
 }
 
 internal static class HearingKind

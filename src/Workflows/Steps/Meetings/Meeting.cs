@@ -98,23 +98,23 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         ];
 
     /// <summary>A new invitation after a postponement; none for a day that has passed, nor to go on with a meeting for which too few came.</summary>
-    internal override Part? First(Look look) =>
+    internal override Part? First(StepContext context) =>
         Convening is not null
-        && look.Case.Visits.GetValueOrDefault(Id)?.Outcome != NoMeeting
-        && (Planned(look) is not { } day || day > look.Today)
+        && context.Case.Visits.GetValueOrDefault(Id)?.Outcome != NoMeeting
+        && (Planned(context) is not { } day || day > context.Today)
             ? Part(Convene)
             : Part(Hold);
 
-    internal override DateOnly? DoneByItselfOn(Look look)
+    internal override DateOnly? DoneByItselfOn(StepContext context)
     {
-        if (IsConvened(look) || Convening?.ByItself is not { } rule || Planned(look) is not { } day)
+        if (IsConvened(context) || Convening?.ByItself is not { } rule || Planned(context) is not { } day)
             return null;
-        var on = look.Values.LastWorkingDayOnOrBefore(look.Before(day, rule));
+        var on = context.Values.LastWorkingDayOnOrBefore(context.Before(day, rule));
         // too late to invite anybody: on its day it waits for the result
-        return on > look.Today ? on : day;
+        return on > context.Today ? on : day;
     }
 
-    internal override Seat? Seat(Look look) => Rows is null ? look.Seat(Body) : null;
+    internal override Seat? Seat(StepContext context) => Rows is null ? context.Seat(Body) : null;
 
     public override ImmutableArray<RecordPath> Paths => MeetingFields.PathsOf(this);
 
@@ -139,10 +139,10 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             ),
         ];
 
-    internal override JsonObject Prefill(Look look)
+    internal override JsonObject Prefill(StepContext context)
     {
-        var start = IsConvened(look) ? MeetingForm.Holding(this, look) : MeetingForm.Convening(this, look);
-        return IsSitting ? SittingForm.Start(this, look, start) : start;
+        var start = IsConvened(context) ? MeetingForm.Holding(this, context) : MeetingForm.Convening(this, context);
+        return IsSitting ? SittingForm.Start(this, context, start) : start;
     }
 
     internal override void TakeOver(JsonObject start, JsonElement meeting)
@@ -152,25 +152,26 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             MeetingForm.TakeOver(start, away);
     }
 
-    internal override JsonObject Example(Look look)
+    internal override JsonObject Example(StepContext context)
     {
-        if (!IsConvened(look))
-            return MeetingForm.Announced(this, look);
-        var example = MeetingForm.EverybodyCame(this, look);
+        if (!IsConvened(context))
+            return MeetingForm.Announced(this, context);
+        var example = MeetingForm.EverybodyCame(this, context);
         return IsSitting ? SittingForm.Example(example) : example;
     }
 
-    internal override JsonElement Fill(Look look) =>
-        IsConvened(look) && look.Chosen is null ? MeetingForm.Filled(this, look) : look.Typed;
+    internal override JsonElement Fill(StepContext context) =>
+        IsConvened(context) && context.Chosen is null ? MeetingForm.Filled(this, context) : context.Typed;
 
-    internal override OfferedSheet? Offer(Look look) => IsConvened(look) ? MeetingOffer.Of(this, look) : null;
+    internal override OfferedSheet? Offer(StepContext context) =>
+        IsConvened(context) ? MeetingOffer.Of(this, context) : null;
 
-    internal override Settled? Settle(Look look, JsonElement data, Errors errors)
+    internal override Settled? Settle(StepContext context, JsonElement data, Errors errors)
     {
-        if (look.Chosen is { } chosen && (IsConvened(look) || chosen.Id == NotHeld))
-            return CallOff(look, data, chosen, errors);
-        var settled = IsConvened(look) ? Count(look, data, errors) : Invite(look, data, errors);
-        return IsSitting && settled is not null ? SittingForm.WithAgenda(settled, this, look, data) : settled;
+        if (context.Chosen is { } chosen && (IsConvened(context) || chosen.Id == NotHeld))
+            return CallOff(context, data, chosen, errors);
+        var settled = IsConvened(context) ? Count(context, data, errors) : Invite(context, data, errors);
+        return IsSitting && settled is not null ? SittingForm.WithAgenda(settled, this, context, data) : settled;
     }
 
     internal override void Lay(JsonObject example, JsonObject told)
@@ -180,89 +181,93 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         MeetingDuties.GiveToPresent(example, told, members);
     }
 
-    internal override ImmutableArray<CaseEvent> Abandon(Look look, string reason) =>
-        MeetingInvitation.Cancelled(this, look, reason, staying: []);
+    internal override ImmutableArray<CaseEvent> Abandon(StepContext context, string reason) =>
+        MeetingInvitation.Cancelled(this, context, reason, staying: []);
 
-    internal override ImmutableArray<CaseEvent> FollowRoll(Look look) =>
-        Convening is null ? [] : MeetingInvitation.CancelledForLeavers(this, look);
+    internal override ImmutableArray<CaseEvent> FollowRoll(StepContext context) =>
+        Convening is null ? [] : MeetingInvitation.CancelledForLeavers(this, context);
 
-    internal override void Miss(Look look, JsonElement data, Errors errors)
+    internal override void Miss(StepContext context, JsonElement data, Errors errors)
     {
         if (
-            IsConvened(look)
-            && look.Chosen is null
+            IsConvened(context)
+            && context.Chosen is null
             && !errors.Has(MeetingFields.MeetingDate)
             && !errors.Has(MeetingFields.Roll)
         )
-            MeetingForm.Roll(this, look, data, errors);
+            MeetingForm.Roll(this, context, data, errors);
     }
 
-    private static bool IsConvened(Look look) => look.Part?.Id != Convene;
+    private static bool IsConvened(StepContext context) => context.Part?.Id != Convene;
 
     /// <summary>The day for which it is planned: as the last invitation, a postponement or the drawing says.</summary>
-    internal DateOnly? Planned(Look look)
+    internal DateOnly? Planned(StepContext context)
     {
-        if (look.Finished.LastOrDefault(part => part.Part == Convene) is { } invited)
+        if (context.Finished.LastOrDefault(part => part.Part == Convene) is { } invited)
             return Value.At(invited.Data, MeetingFields.PlannedOn).Day;
-        if (look.Case.Visits.GetValueOrDefault(Id) is { Outcome: Postpone } put)
+        if (context.Case.Visits.GetValueOrDefault(Id) is { Outcome: Postpone } put)
             return Value.At(put.Data, MeetingFields.NewDate).Day;
-        return Convening?.Planned.Of(look.Values).Day;
+        return Convening?.Planned.Of(context.Values).Day;
     }
 
-    private Settled? Invite(Look look, JsonElement data, Errors errors)
+    private Settled? Invite(StepContext context, JsonElement data, Errors errors)
     {
         if (Value.At(data, MeetingFields.PlannedOn).Day is not { } day)
         {
             errors.Add(MeetingFields.PlannedOn, new("Đồng chí ghi ngày họp.", "Say on which day you meet."));
             return null;
         }
-        if (look.By.Person is null && day <= look.Today)
+        if (context.By.Person is null && day <= context.Today)
             return Settled.Then(Hold);
-        if (IsOutOfPeriod(look, data, MeetingFields.PlannedOn, new("Ngày họp", "The day of the meeting"), errors))
+        if (IsOutOfPeriod(context, data, MeetingFields.PlannedOn, new("Ngày họp", "The day of the meeting"), errors))
             return null;
-        if (Convening!.Notice is { } notice && look.Before(day, notice) < look.Today)
+        if (Convening!.Notice is { } notice && context.Before(day, notice) < context.Today)
         {
-            var rule = look.Rule(notice).Duration.Duration;
+            var rule = context.Rule(notice).Duration.Duration;
             errors.Add(
                 MeetingFields.PlannedOn,
                 new(
-                    $"Triệu tập ngày {look.Today:dd/MM/yyyy} cho cuộc họp ngày {day:dd/MM/yyyy} là quá gấp; cần báo trước {rule.Vi}.",
-                    $"Convening on {look.Today:dd/MM/yyyy} for {day:dd/MM/yyyy} is too short; {rule.En} are needed."
+                    $"Triệu tập ngày {context.Today:dd/MM/yyyy} cho cuộc họp ngày {day:dd/MM/yyyy} là quá gấp; cần báo trước {rule.Vi}.",
+                    $"Convening on {context.Today:dd/MM/yyyy} for {day:dd/MM/yyyy} is too short; {rule.En} are needed."
                 )
             );
             return null;
         }
         return Settled.Then(Hold, new($"Họp ngày {day:dd/MM/yyyy}", $"Meets on {day:dd/MM/yyyy}")) with
         {
-            Record = MeetingPack.Of(this, look),
+            Record = MeetingPack.Of(this, context),
             Brings = IsInvitedElsewhere(data)
                 ? []
-                : [.. MeetingInvitation.CancelledForLeavers(this, look), MeetingInvitation.Convened(this, look, data)],
+                :
+                [
+                    .. MeetingInvitation.CancelledForLeavers(this, context),
+                    MeetingInvitation.Convened(this, context, data),
+                ],
         };
     }
 
-    private Settled? CallOff(Look look, JsonElement data, Outcome chosen, Errors errors) =>
-        IsOutOfPeriod(look, data, MeetingFields.NewDate, new("Ngày họp mới", "The new date"), errors)
+    private Settled? CallOff(StepContext context, JsonElement data, Outcome chosen, Errors errors) =>
+        IsOutOfPeriod(context, data, MeetingFields.NewDate, new("Ngày họp mới", "The new date"), errors)
             ? null
             : new(chosen.Id)
             {
                 // what those named have come to stands, whether or not this one takes place
-                Record = Rows is null ? null : MeetingRecord.Kept(look.Visit(Id)?.Record),
+                Record = Rows is null ? null : MeetingRecord.Kept(context.Visit(Id)?.Record),
                 // who was invited to a day that has not come yet
                 Brings =
-                    Invited(look) is { } invited && invited.Day >= look.Today && !IsInvitedElsewhere(invited.Said)
+                    Invited(context) is { } invited && invited.Day >= context.Today && !IsInvitedElsewhere(invited.Said)
                         ?
                         [
-                            .. MeetingInvitation.CancelledForLeavers(this, look),
-                            MeetingInvitation.CalledOff(this, look, data, invited.Day, invited.Said),
+                            .. MeetingInvitation.CancelledForLeavers(this, context),
+                            MeetingInvitation.CalledOff(this, context, data, invited.Day, invited.Said),
                         ]
                         : [],
             };
 
     /// <summary>A day that the result would be refused for is refused before anybody is invited to it.</summary>
-    private static bool IsOutOfPeriod(Look look, JsonElement data, string field, Text name, Errors errors)
+    private static bool IsOutOfPeriod(StepContext context, JsonElement data, string field, Text name, Errors errors)
     {
-        if (Value.At(data, field).Day is not { } day || look.Case.Occasion?.Refuses(name, day) is not { } refusal)
+        if (Value.At(data, field).Day is not { } day || context.Case.Occasion?.Refuses(name, day) is not { } refusal)
             return false;
         errors.Add(field, refusal);
         return true;
@@ -273,18 +278,18 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         Value.At(invitation, MeetingFields.InvitedElsewhere).YesNo == true;
 
     /// <summary>The day that was last said to who is invited, and what the invitation said.</summary>
-    private (DateOnly Day, JsonElement Said)? Invited(Look look)
+    private (DateOnly Day, JsonElement Said)? Invited(StepContext context)
     {
         if (
             (
-                look.Finished.LastOrDefault(part => part.Part == Convene)
-                ?? look.Voided.LastOrDefault(part => part.Part == Convene)
+                context.Finished.LastOrDefault(part => part.Part == Convene)
+                ?? context.Voided.LastOrDefault(part => part.Part == Convene)
             ) is
             { } invited
         )
             return Value.At(invited.Data, MeetingFields.PlannedOn).Day is { } day ? (day, invited.Data) : null;
         return
-            look.Visit(Id) is { Outcome: Postpone, Data: var put }
+            context.Visit(Id) is { Outcome: Postpone, Data: var put }
             && !Value.At(put, MeetingFields.PlannedOn).IsEmpty
             && Value.At(put, MeetingFields.NewDate).Day is { } moved
             ? (moved, put)
@@ -292,11 +297,11 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     }
 
     /// <summary>Says beside who came that the meeting was short.</summary>
-    internal Text Measured(Look look, JsonElement data, Text words) =>
+    internal Text Measured(StepContext context, JsonElement data, Text words) =>
         Value.At(data, MeetingFields.Length).Print() is var typed
         && int.TryParse(typed, NumberStyles.None, CultureInfo.InvariantCulture, out var lasted)
         && (Value.At(data, MeetingFields.Combined).YesNo == true ? MinutesCombined ?? Minutes : Minutes) is { } rule
-        && look.Rule(rule).Count is var least
+        && context.Rule(rule).Count is var least
         && lasted < least
             ? new(
                 $"{words.Vi} Họp {lasted} phút, dưới {least} phút.",
@@ -304,32 +309,32 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             )
             : words;
 
-    private Settled? Count(Look look, JsonElement data, Errors errors)
+    private Settled? Count(StepContext context, JsonElement data, Errors errors)
     {
-        var roll = MeetingForm.Roll(this, look, data, errors);
+        var roll = MeetingForm.Roll(this, context, data, errors);
         if (!errors.IsEmpty)
             return null;
         if (IsSitting)
         {
             var comingAndGoing = new SittingRoll(data);
-            comingAndGoing.Check(look.Case.Agenda?.Length ?? 0, errors);
+            comingAndGoing.Check(context.Case.Agenda?.Length ?? 0, errors);
             roll = comingAndGoing.WithLatecomers(roll);
         }
         MeetingDuties.Check(roll, data, errors);
-        var quorum = Quorum is { } share ? look.Rule(share).Threshold : null;
-        var summoned = MeetingForm.Base(this, look, quorum?.Base, roll);
+        var quorum = Quorum is { } share ? context.Rule(share).Threshold : null;
+        var summoned = MeetingForm.Base(this, context, quorum?.Base, roll);
         var count = MeetingForm.Count(
             this,
-            look,
+            context,
             summoned,
             roll,
             quorum?.Threshold,
-            Minimum is { } least ? look.Rule(least).Count : 0
+            Minimum is { } least ? context.Rule(least).Count : 0
         );
         if (IsSitting)
-            count = SittingForm.Counted(count, look);
+            count = SittingForm.Counted(count, context);
         var motions = Motions
-            .Select(motion => (Motion: motion, Count: MeetingForm.Counted(this, look, motion, data, roll, summoned)))
+            .Select(motion => (Motion: motion, Count: MeetingForm.Counted(this, context, motion, data, roll, summoned)))
             .Where(one => one.Count is not null)
             .ToArray();
         foreach (var (motion, counted) in motions.Where(one => count.IsValid && !one.Count!.AddsUp))
@@ -338,7 +343,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             return null;
         return new Settled(
             count.IsValid ? Held : NoMeeting,
-            count.IsValid ? Measured(look, data, count.Words) : count.Words
+            count.IsValid ? Measured(context, data, count.Words) : count.Words
         )
         {
             TookPlace = count.IsValid,
@@ -346,7 +351,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
                 roll,
                 count,
                 motions.Select(one => (one.Motion.Id, one.Count!)),
-                Rows is null ? null : MeetingRecord.SessionsOf(roll, look.Visit(Id)?.Record)
+                Rows is null ? null : MeetingRecord.SessionsOf(roll, context.Visit(Id)?.Record)
             ),
         };
     }
@@ -368,7 +373,7 @@ public sealed record Convening(Term Planned, string? Notice, string? ByItself)
 /// <param name="When">it is put only while this holds; null: always</param>
 public sealed record Motion(string Id, Text Label, string Threshold, bool Required, Condition? When = null)
 {
-    internal bool IsPut(Look look) => When?.Holds(look.Values) != false;
+    internal bool IsPut(StepContext context) => When?.Holds(context.Values) != false;
 }
 
 internal static class MeetingKind

@@ -13,54 +13,56 @@ namespace Procedures.Steps;
 internal static class MeetingForm
 {
     /// <summary>The invitation: the planned day, and the rest as an earlier one said; hour and place as last time.</summary>
-    public static JsonObject Convening(Meeting meeting, Look look)
+    public static JsonObject Convening(Meeting meeting, StepContext context)
     {
-        var before = Earlier(meeting, look);
+        var before = Earlier(meeting, context);
         var start = new JsonObject();
         foreach (var field in MeetingFields.OfConvening.Where(field => field.Id != MeetingFields.PlannedOn))
             if (Value.At(before, field.Id) is { IsEmpty: false } said)
                 start[field.Id] = said.ToJson();
             else if (
                 field.Id is MeetingFields.Time or MeetingFields.Place or MeetingFields.InvitedElsewhere
-                && look.Values.At($"previous.{meeting.Id}.{field.Id}") is { IsEmpty: false } usual
+                && context.Values.At($"previous.{meeting.Id}.{field.Id}") is { IsEmpty: false } usual
             )
                 start[field.Id] = usual.ToJson();
-        if (meeting.Planned(look) is { } day && day >= look.Today)
+        if (meeting.Planned(context) is { } day && day >= context.Today)
             start[MeetingFields.PlannedOn] = Value.Of(day).ToJson();
         return start;
     }
 
     /// <summary>The same with a day where the planned one has passed: the last of its period.</summary>
-    public static JsonObject Announced(Meeting meeting, Look look)
+    public static JsonObject Announced(Meeting meeting, StepContext context)
     {
-        var start = Convening(meeting, look);
-        if (!start.ContainsKey(MeetingFields.PlannedOn) && LastDay(look) is var last && last >= look.Today)
+        var start = Convening(meeting, context);
+        if (!start.ContainsKey(MeetingFields.PlannedOn) && LastDay(context) is var last && last >= context.Today)
             start[MeetingFields.PlannedOn] = Value.Of(last).ToJson();
         return start;
     }
 
     /// <summary>The last day on which what is entered today may have been.</summary>
-    private static DateOnly LastDay(Look look) =>
-        look.Case.Occasion is { Planned: not null, Period.End: var end } ? end : look.Today;
+    private static DateOnly LastDay(StepContext context) =>
+        context.Case.Occasion is { Planned: not null, Period.End: var end } ? end : context.Today;
 
     /// <summary>The last invitation that went out in this case and does not hold any more.</summary>
-    internal static JsonElement Earlier(Meeting meeting, Look look) =>
-        look.Voided.LastOrDefault(part => part.Part == Meeting.Convene)?.Data
-        ?? look.Visit(meeting.Id)?.Data
+    internal static JsonElement Earlier(Meeting meeting, StepContext context) =>
+        context.Voided.LastOrDefault(part => part.Part == Meeting.Convene)?.Data
+        ?? context.Visit(meeting.Id)?.Data
         ?? CaseJson.Empty;
 
     /// <summary>The result: day and place as convened; everybody on the roll, with what is known of him already. Nobody is present before somebody says so.</summary>
-    public static JsonObject Holding(Meeting meeting, Look look)
+    public static JsonObject Holding(Meeting meeting, StepContext context)
     {
-        var latest = LastDay(look) is var last && last < look.Today ? last : look.Today;
-        var day = meeting.Planned(look) is { } planned && planned <= latest ? planned : latest;
-        var members = Members(meeting, look with { On = day });
+        var latest = LastDay(context) is var last && last < context.Today ? last : context.Today;
+        var day = meeting.Planned(context) is { } planned && planned <= latest ? planned : latest;
+        var members = Members(meeting, context with { On = day });
         var start = new JsonObject
         {
             [MeetingFields.MeetingDate] = Value.Of(day).ToJson(),
-            [MeetingFields.Roll] = new JsonArray([.. members.Select(member => Row(member, Excuse(member, day, look)))]),
+            [MeetingFields.Roll] = new JsonArray([
+                .. members.Select(member => Row(member, Excuse(member, day, context))),
+            ]),
         };
-        if (look.Finished.LastOrDefault(part => part.Part == Meeting.Convene) is { } invited)
+        if (context.Finished.LastOrDefault(part => part.Part == Meeting.Convene) is { } invited)
         {
             if (Value.At(invited.Data, MeetingFields.Place) is { IsEmpty: false } place)
                 start[MeetingFields.Place] = place.ToJson();
@@ -79,8 +81,8 @@ internal static class MeetingForm
                 ]);
         }
         if (!meeting.Motions.IsEmpty)
-            start[MeetingFields.Motions] = Put(meeting, look);
-        var leads = Leads(meeting, look, day, members);
+            start[MeetingFields.Motions] = Put(meeting, context);
+        var leads = Leads(meeting, context, day, members);
         if (!leads.IsEmpty)
             start[MeetingFields.Chair] = leads[0].Value;
         // who wrote last time writes again; in a cell the first time whoever leads beside the chair, or he himself
@@ -94,7 +96,7 @@ internal static class MeetingForm
         if (Before(MeetingFields.MinutesKeptAt) is { IsEmpty: false } kept)
             start[MeetingFields.MinutesKeptAt] = kept.ToJson();
         // a class goes on with who led it last, where it was
-        if (meeting.Rows is not null && look.Visit(meeting.Id)?.Data is { } earlier)
+        if (meeting.Rows is not null && context.Visit(meeting.Id)?.Data is { } earlier)
             foreach (
                 var field in (string[])
                     [MeetingFields.Chair, MeetingFields.MinutesTaker, MeetingFields.Place, MeetingFields.MinutesKeptAt]
@@ -103,18 +105,18 @@ internal static class MeetingForm
                     start[field] = said.ToJson();
         return start;
 
-        Value Before(string field) => look.Values.At($"previous.{meeting.Id}.{field}");
+        Value Before(string field) => context.Values.At($"previous.{meeting.Id}.{field}");
     }
 
     /// <summary>Who leads the body, then his deputies: those who belong to it and are not away.</summary>
     private static ImmutableArray<PersonId> Leads(
         Meeting meeting,
-        Look look,
+        StepContext context,
         DateOnly day,
         ImmutableArray<RollMember> among
     )
     {
-        if (meeting.Seat(look) is not { } seat)
+        if (meeting.Seat(context) is not { } seat)
             return [];
         var members = among.Select(member => member.Person).ToHashSet();
         string[] roles = meeting.Body.IsCell
@@ -123,10 +125,10 @@ internal static class MeetingForm
         return
         [
             .. roles
-                .SelectMany(role => look.Facts.Organisations.Holders(role, seat.Organisation, day))
+                .SelectMany(role => context.Facts.Organisations.Holders(role, seat.Organisation, day))
                 .Select(holder => holder.Person)
                 .Distinct()
-                .Where(person => members.Contains(person) && person != look.Concerned),
+                .Where(person => members.Contains(person) && person != context.Concerned),
         ];
     }
 
@@ -153,86 +155,88 @@ internal static class MeetingForm
         ]);
     }
 
-    public static JsonObject EverybodyCame(Meeting meeting, Look look) =>
+    public static JsonObject EverybodyCame(Meeting meeting, StepContext context) =>
         new()
         {
             [MeetingFields.Roll] = new JsonArray([
-                .. Members(meeting, look)
+                .. Members(meeting, context)
                     .Select(member => Row(member, RollStates.KnownOf(member) ?? RollStates.Present)),
             ]),
-            [MeetingFields.Motions] = meeting.Motions.IsEmpty ? null : Put(meeting, look),
+            [MeetingFields.Motions] = meeting.Motions.IsEmpty ? null : Put(meeting, context),
             [MeetingFields.Lines] = null,
             [MeetingFields.SecondPerson] = meeting.Confirmed
-                ? Members(meeting, look)
-                    .Where(member => member.Person != look.By.Person && RollStates.KnownOf(member) is null)
+                ? Members(meeting, context)
+                    .Where(member => member.Person != context.By.Person && RollStates.KnownOf(member) is null)
                     .Select(member => (JsonNode?)member.Person.Value)
                     .FirstOrDefault()
                 : null,
         };
 
     /// <summary>Whose state the register knows need not be said, nor that of everybody else where it is said of all; without a word all motions were put.</summary>
-    public static JsonElement Filled(Meeting meeting, Look look)
+    public static JsonElement Filled(Meeting meeting, StepContext context)
     {
-        if (look.Typed.ValueKind != JsonValueKind.Object)
-            return look.Typed;
-        var typed = (JsonObject)JsonNode.Parse(look.Typed.GetRawText())!;
-        var rest = Value.TextAt(look.Typed, MeetingFields.Rest);
+        if (context.Typed.ValueKind != JsonValueKind.Object)
+            return context.Typed;
+        var typed = (JsonObject)JsonNode.Parse(context.Typed.GetRawText())!;
+        var rest = Value.TextAt(context.Typed, MeetingFields.Rest);
         if (typed[MeetingFields.Roll] is JsonArray || rest is not null)
         {
-            var said = Rows(look.Typed, MeetingFields.Roll, MeetingFields.Member)
+            var said = Rows(context.Typed, MeetingFields.Roll, MeetingFields.Member)
                 .ToLookup(row => row.Key, row => row.Row);
             var roll = new JsonArray([
                 .. said.SelectMany(rows => rows).Select(row => JsonNode.Parse(row.GetRawText())),
             ]);
             foreach (var row in roll.OfType<JsonObject>())
                 row[MeetingFields.State] ??= rest;
-            foreach (var member in Members(meeting, look).Where(member => !said.Contains(member.Person.ToString())))
+            foreach (var member in Members(meeting, context).Where(member => !said.Contains(member.Person.ToString())))
                 if ((RollStates.KnownOf(member) ?? rest) is { } state)
                     roll.Add((JsonNode)Row(member, state));
             typed[MeetingFields.Roll] = roll;
             typed.Remove(MeetingFields.Rest);
         }
         if (!meeting.Motions.IsEmpty && typed[MeetingFields.Motions] is null)
-            typed[MeetingFields.Motions] = Put(meeting, look);
+            typed[MeetingFields.Motions] = Put(meeting, context);
         return JsonSerializer.SerializeToElement(typed);
     }
 
     /// <summary>Who belongs to the body on the meeting's day, by name; of a cell those here for a time too.</summary>
-    public static ImmutableArray<RollMember> Members(Meeting meeting, Look look)
+    public static ImmutableArray<RollMember> Members(Meeting meeting, StepContext context)
     {
         var found = meeting.Rows is { } rows
-            ? look
+            ? context
                 .Values.At($"{rows}.{MeetingFields.Member}")
                 .Items.Select(item => item.Number)
                 .OfType<decimal>()
                 .Distinct()
-                .Select(id => look.Facts.Member(new((int)id), look.On))
+                .Select(id => context.Facts.Member(new((int)id), context.On))
                 .OfType<MemberRecord>()
                 .Select(RollMember.Of)
-            : look.Members(meeting.Body);
+            : context.Members(meeting.Body);
         return [.. found.OrderBy(member => NameOrder.Of(member.Name), StringComparer.Ordinal)];
     }
 
     /// <summary>The roll as typed, against the register of the day; adds what is wrong with it.</summary>
-    public static MeetingRoll Roll(Meeting meeting, Look look, JsonElement data, Errors errors)
+    public static MeetingRoll Roll(Meeting meeting, StepContext context, JsonElement data, Errors errors)
     {
-        var members = Members(meeting, look).ToDictionary(member => member.Person.ToString());
+        var members = Members(meeting, context).ToDictionary(member => member.Person.ToString());
         var (states, wrong) = (new Dictionary<string, string>(), false);
         foreach (var (key, row, number) in Rows(data, MeetingFields.Roll, MeetingFields.Member))
         {
             var path = $"{MeetingFields.Roll}[{number}]";
             if (!members.TryGetValue(key, out var member))
             {
-                var stranger = look.Facts.Member(new(int.Parse(key, CultureInfo.InvariantCulture)), look.Today)?.Name
+                var stranger = context
+                    .Facts.Member(new(int.Parse(key, CultureInfo.InvariantCulture)), context.Today)
+                    ?.Name
                     ?? key;
-                var place = look.Seat(meeting.Body).Organisation;
+                var place = context.Seat(meeting.Body).Organisation;
                 Refuse(
                     path,
                     meeting.Rows is not null
                         ? new($"Đồng chí {stranger} không có trong danh sách.", $"{stranger} is not on the list.")
                         : new(
-                            $"Đồng chí {stranger} không thuộc {look.Facts.Organisations.NameOf(place)} vào ngày họp.",
-                            $"{stranger} was not in {look.Facts.Organisations.NameOf(place, true)} on that day."
+                            $"Đồng chí {stranger} không thuộc {context.Facts.Organisations.NameOf(place)} vào ngày họp.",
+                            $"{stranger} was not in {context.Facts.Organisations.NameOf(place, true)} on that day."
                         )
                 );
                 continue;
@@ -274,7 +278,7 @@ internal static class MeetingForm
             .. members
                 .Where(member => states.ContainsKey(member.Key))
                 .Select(member => new RollRow(member.Value, states[member.Key])),
-        ]).After(MissedBefore(meeting, look));
+        ]).After(MissedBefore(meeting, context));
 
         void Refuse(string path, Text sentence)
         {
@@ -285,23 +289,29 @@ internal static class MeetingForm
 
     /// <summary>Who is counted for a share, by the base that its rule names.</summary>
     /// <param name="summoned">who is counted for the quorum; null while that is being asked</param>
-    public static VoteBase Base(Meeting meeting, Look look, string? by, MeetingRoll roll, VoteBase? summoned = null)
+    public static VoteBase Base(
+        Meeting meeting,
+        StepContext context,
+        string? by,
+        MeetingRoll roll,
+        VoteBase? summoned = null
+    )
     {
         if (by == WhoCounts.Present && summoned is not null)
             return summoned.WhoCame(roll.Attendance);
         var who = by is null or WhoCounts.MembersOfBody or WhoCounts.Present
             ? WhoCounts.Everybody
-            : WhoCounts.By(look.Rule(by));
+            : WhoCounts.By(context.Rule(by));
         var members = roll.Rows.Select(row => row.Member);
         return meeting.Rows is null && !meeting.Body.IsCell
-            ? VoteBase.OfCommittee(who, members, look.Concerned)
-            : VoteBase.OfCell(who, members, look.On, roll.Attendance, look.Concerned);
+            ? VoteBase.OfCommittee(who, members, context.Concerned)
+            : VoteBase.OfCell(who, members, context.On, roll.Attendance, context.Concerned);
     }
 
     /// <summary>Whether the meeting may decide: enough of those who count came, and from enough of the organisations below.</summary>
     public static MeetingCount Count(
         Meeting meeting,
-        Look look,
+        StepContext context,
         VoteBase summoned,
         MeetingRoll roll,
         Threshold? quorum,
@@ -311,25 +321,26 @@ internal static class MeetingForm
         var count = MeetingCounting.Count(summoned, roll.Attendance, quorum, minimum);
         if (meeting.Represented is not { } share || !count.IsValid)
             return count;
-        var tree = look.Facts.Organisations;
-        var below = tree.ChildrenAt(meeting.Seat(look)?.Organisation ?? look.Case.Organisation, look.On).ToArray();
+        var tree = context.Facts.Organisations;
+        var below = tree.ChildrenAt(meeting.Seat(context)?.Organisation ?? context.Case.Organisation, context.On)
+            .ToArray();
         var cells = roll
-            .Attendance.Came.Select(person => look.Facts.Member(person, look.On)?.Cell)
+            .Attendance.Came.Select(person => context.Facts.Member(person, context.On)?.Cell)
             .OfType<OrganisationId>()
             .Distinct()
             .ToArray();
         return MeetingCounting.Represented(
             count,
-            below.Count(one => cells.Any(cell => tree.IsWithin(cell, one, look.On))),
+            below.Count(one => cells.Any(cell => tree.IsWithin(cell, one, context.On))),
             below.Length,
-            look.Rule(share).Threshold.Threshold
+            context.Rule(share).Threshold.Threshold
         );
     }
 
     /// <summary>What a motion came to; null: it was not put.</summary>
     public static MotionCount? Counted(
         Meeting meeting,
-        Look look,
+        StepContext context,
         Motion motion,
         JsonElement data,
         MeetingRoll roll,
@@ -340,11 +351,11 @@ internal static class MeetingForm
             .Where(row => row.Key == motion.Id)
             .Select(row => (JsonElement?)row.Row)
             .FirstOrDefault();
-        if (typed is null && !(motion.Required && motion.IsPut(look)))
+        if (typed is null && !(motion.Required && motion.IsPut(context)))
             return null;
-        var threshold = look.Rule(motion.Threshold).Threshold;
+        var threshold = context.Rule(motion.Threshold).Threshold;
         return MeetingCounting.CountMotion(
-            Base(meeting, look, threshold.Base, roll, summoned),
+            Base(meeting, context, threshold.Base, roll, summoned),
             roll.Attendance,
             threshold.Threshold,
             Number(MeetingFields.For),
@@ -395,11 +406,11 @@ internal static class MeetingForm
     }
 
     /// <summary>How many meetings in a row each had missed: before this one in the case, or at the end of the case before.</summary>
-    private static Dictionary<PersonId, int> MissedBefore(Meeting meeting, Look look)
+    private static Dictionary<PersonId, int> MissedBefore(Meeting meeting, StepContext context)
     {
-        var record = look.Visit(meeting.Id)?.Record is { } here
+        var record = context.Visit(meeting.Id)?.Record is { } here
             ? Value.At(here, MeetingRecord.Missed)
-            : look.Values.At($"previous.{meeting.Id}.{MeetingRecord.Missed}");
+            : context.Values.At($"previous.{meeting.Id}.{MeetingRecord.Missed}");
         return record is ObjectValue missed
             ? missed
                 .Json.EnumerateObject()
@@ -411,9 +422,9 @@ internal static class MeetingForm
     }
 
     /// <summary>What is known before the meeting: by the register, or because he has said that he will be away.</summary>
-    private static string? Excuse(RollMember member, DateOnly day, Look look) =>
+    private static string? Excuse(RollMember member, DateOnly day, StepContext context) =>
         RollStates.KnownOf(member)
-        ?? (look.Facts.Organisations.IsAbsent(member.Person, day) ? RollStates.Excused : null);
+        ?? (context.Facts.Organisations.IsAbsent(member.Person, day) ? RollStates.Excused : null);
 
     private static JsonObject Row(RollMember member, string? state)
     {
@@ -425,10 +436,10 @@ internal static class MeetingForm
         return row;
     }
 
-    private static JsonArray Put(Meeting meeting, Look look) =>
+    private static JsonArray Put(Meeting meeting, StepContext context) =>
         new([
             .. meeting
-                .Motions.Where(motion => motion.IsPut(look))
+                .Motions.Where(motion => motion.IsPut(context))
                 .Select(motion => new JsonObject { [MeetingFields.Motion] = motion.Id }),
         ]);
 }

@@ -18,49 +18,54 @@ internal static class MeetingInvitation
     ];
 
     /// <summary>The invitation; one that takes the place of another says what has changed, and why.</summary>
-    public static MeetingCalled Convened(Meeting meeting, Look look, JsonElement data)
+    public static MeetingCalled Convened(Meeting meeting, StepContext context, JsonElement data)
     {
-        var before = MeetingForm.Earlier(meeting, look);
-        return Of(meeting, look, MeetingNews.Convened, Value.At(data, MeetingFields.PlannedOn).Day!.Value, data) with
+        var before = MeetingForm.Earlier(meeting, context);
+        return Of(meeting, context, MeetingNews.Convened, Value.At(data, MeetingFields.PlannedOn).Day!.Value, data) with
         {
             Changed = Value.At(before, MeetingFields.PlannedOn).IsEmpty ? null : Changes(before, data),
-            Reason = look.Voided.LastOrDefault(part => part.Part == Meeting.Convene)?.Voided,
+            Reason = context.Voided.LastOrDefault(part => part.Part == Meeting.Convene)?.Voided,
         };
     }
 
     /// <summary>Who was invited hears that it is on another day, or not at all.</summary>
     public static MeetingCalled CalledOff(
         Meeting meeting,
-        Look look,
+        StepContext context,
         JsonElement data,
         DateOnly invitedFor,
         JsonElement invitation
     ) =>
         Value.At(data, MeetingFields.NewDate).Day is { } day
-            ? Of(meeting, look, MeetingNews.Postponed, day, invitation) with
+            ? Of(meeting, context, MeetingNews.Postponed, day, invitation) with
             {
                 Changed = Day(invitedFor, day),
             }
-            : Of(meeting, look, MeetingNews.CalledOff, invitedFor, invitation);
+            : Of(meeting, context, MeetingNews.CalledOff, invitedFor, invitation);
 
     /// <summary>Whoever was invited and no longer belongs to the body hears that the meeting is off for him.</summary>
-    public static ImmutableArray<CaseEvent> CancelledForLeavers(Meeting meeting, Look look) =>
-        HasBegun(meeting, look)
-            ? Cancelled(meeting, look, "Đồng chí không còn thuộc thành phần cuộc họp này.", Invitees(meeting, look))
+    public static ImmutableArray<CaseEvent> CancelledForLeavers(Meeting meeting, StepContext context) =>
+        HasBegun(meeting, context)
+            ? Cancelled(
+                meeting,
+                context,
+                "Đồng chí không còn thuộc thành phần cuộc họp này.",
+                Invitees(meeting, context)
+            )
             : [];
 
     /// <summary>The cancellation for everybody who holds an invitation to a day that has not passed.</summary>
     /// <param name="staying">the meeting goes on for these</param>
     public static ImmutableArray<CaseEvent> Cancelled(
         Meeting meeting,
-        Look look,
+        StepContext context,
         string reason,
         ImmutableArray<Recipient> staying
     )
     {
-        if (!HasBegun(meeting, look))
+        if (!HasBegun(meeting, context))
             return [];
-        var calls = look
+        var calls = context
             .Facts.History()
             .SelectMany(entry => entry.Events)
             .OfType<MeetingCalled>()
@@ -69,9 +74,9 @@ internal static class MeetingInvitation
             .SelectMany(call => call.To.Select(recipient => (Recipient: recipient, Call: call)))
             .GroupBy(told => told.Recipient.Person, (_, all) => all.Last());
         var invited = lastCalls
-            .Where(told => told.Call.News != MeetingNews.CalledOff && told.Call.On >= look.Today)
+            .Where(told => told.Call.News != MeetingNews.CalledOff && told.Call.On >= context.Today)
             .Where(told => staying.All(member => member.Person != told.Recipient.Person))
-            .Where(told => look.Facts.Member(told.Recipient.Person, look.Today)?.State != MemberStates.Deceased)
+            .Where(told => context.Facts.Member(told.Recipient.Person, context.Today)?.State != MemberStates.Deceased)
             .ToArray();
         if (invited is not [.., var last])
             return [];
@@ -88,28 +93,39 @@ internal static class MeetingInvitation
     }
 
     /// <summary>Whether anybody may have been invited yet. Until then the history need not be read.</summary>
-    private static bool HasBegun(Meeting meeting, Look look) =>
-        meeting.Convening is not null && (!look.Case.PartsOf(meeting.Id).IsEmpty || look.Visit(meeting.Id) is not null);
+    private static bool HasBegun(Meeting meeting, StepContext context) =>
+        meeting.Convening is not null
+        && (!context.Case.PartsOf(meeting.Id).IsEmpty || context.Visit(meeting.Id) is not null);
 
-    private static MeetingCalled Of(Meeting meeting, Look look, MeetingNews news, DateOnly on, JsonElement said) =>
-        new(meeting.Id, news, on, Invitees(meeting, look))
+    private static MeetingCalled Of(
+        Meeting meeting,
+        StepContext context,
+        MeetingNews news,
+        DateOnly on,
+        JsonElement said
+    ) =>
+        new(meeting.Id, news, on, Invitees(meeting, context))
         {
             Time = Words(said, MeetingFields.Time),
             Place = Words(said, MeetingFields.Place),
             Agenda = Words(said, MeetingFields.Agenda),
         };
 
-    private static ImmutableArray<Recipient> Invitees(Meeting meeting, Look look)
+    private static ImmutableArray<Recipient> Invitees(Meeting meeting, StepContext context)
     {
         // the roll of today: that of a day to come is not known yet
         var invited = MeetingForm
-            .Members(meeting, look with { On = look.Today })
+            .Members(meeting, context with { On = context.Today })
             .Where(member => member is { HasMail: true, Suspended: false, TemporaryElsewhere: false })
             .Select(member => new Recipient(member.Person, member.Name, "member"));
         // nobody comes in his place where the cell has none
         var follows = meeting.IsOfCell
-            ? look
-                .Facts.Organisations.PostAt(look.Seat(meeting.Body).Organisation, Roles.AssignedMember, look.Today)
+            ? context
+                .Facts.Organisations.PostAt(
+                    context.Seat(meeting.Body).Organisation,
+                    Roles.AssignedMember,
+                    context.Today
+                )
                 .Where(one => !one.OnPaper)
                 .Select(one => new Recipient(one.Person, one.Name, one.Role))
             : [];

@@ -9,21 +9,21 @@ namespace Procedures.Steps;
 internal static class MeetingOffer
 {
     /// <summary>Who is on the roll and how he counts, how many have to come, what it comes to.</summary>
-    public static OfferedSheet Of(Meeting meeting, Look look) =>
-        Look.Try(() => Measured(meeting, look), out var trouble) ?? new OfferedSheet { Trouble = trouble };
+    public static OfferedSheet Of(Meeting meeting, StepContext context) =>
+        StepContext.Try(() => Measured(meeting, context), out var trouble) ?? new OfferedSheet { Trouble = trouble };
 
-    private static OfferedSheet Measured(Meeting meeting, Look look)
+    private static OfferedSheet Measured(Meeting meeting, StepContext context)
     {
         var errors = new Errors([]);
-        var roll = MeetingForm.Roll(meeting, look, MeetingForm.Filled(meeting, look), errors);
-        var members = MeetingForm.Members(meeting, look);
-        var quorum = meeting.Quorum is { } share ? look.Rule(share).Threshold : null;
-        var absent = MeetingForm.Base(meeting, look, quorum?.Base, Everybody(members, RollStates.Absent));
-        var present = MeetingForm.Base(meeting, look, quorum?.Base, Everybody(members, RollStates.Present));
+        var roll = MeetingForm.Roll(meeting, context, MeetingForm.Filled(meeting, context), errors);
+        var members = MeetingForm.Members(meeting, context);
+        var quorum = meeting.Quorum is { } share ? context.Rule(share).Threshold : null;
+        var absent = MeetingForm.Base(meeting, context, quorum?.Base, Everybody(members, RollStates.Absent));
+        var present = MeetingForm.Base(meeting, context, quorum?.Base, Everybody(members, RollStates.Present));
         var count = MeetingForm.Count(
             meeting,
-            look,
-            MeetingForm.Base(meeting, look, quorum?.Base, Everybody(members, RollStates.Absent, roll)),
+            context,
+            MeetingForm.Base(meeting, context, quorum?.Base, Everybody(members, RollStates.Absent, roll)),
             roll,
             quorum?.Threshold
         );
@@ -91,8 +91,8 @@ internal static class MeetingOffer
             ],
             // the items of a sitting have their own quorums
             Result =
-                errors.IsEmpty && look.Case.Agenda is not { IsEmpty: false }
-                    ? meeting.Measured(look, look.Typed, count.Words)
+                errors.IsEmpty && context.Case.Agenda is not { IsEmpty: false }
+                    ? meeting.Measured(context, context.Typed, count.Words)
                     : null,
         };
     }

@@ -42,17 +42,17 @@ internal static class MeetingPack
             ];
 
     /// <summary>Null for a meeting that may do without a vote.</summary>
-    public static JsonElement? Of(Meeting meeting, Look look)
+    public static JsonElement? Of(Meeting meeting, StepContext context)
     {
         if (!MustVote(meeting))
             return null;
-        var members = MeetingForm.Members(meeting, look with { On = look.Today });
+        var members = MeetingForm.Members(meeting, context with { On = context.Today });
         var most = members.Count(member =>
             member is { State: MemberStates.Official, Suspended: false, TemporaryHere: false }
         );
         var least =
             most == 0 ? 1
-            : meeting.Quorum is { } quorum ? look.Rule(quorum).Threshold.Threshold.VotesNeeded(most)
+            : meeting.Quorum is { } quorum ? context.Rule(quorum).Threshold.Threshold.VotesNeeded(most)
             : 1;
         return Settled.Recorded(
             new
@@ -67,7 +67,7 @@ internal static class MeetingPack
                         }
                 ),
                 shares = NeededRow.Of(
-                    look.Rule(meeting.Motions.First(motion => motion.Required).Threshold).Threshold.Threshold,
+                    context.Rule(meeting.Motions.First(motion => motion.Required).Threshold).Threshold.Threshold,
                     least,
                     most
                 ),

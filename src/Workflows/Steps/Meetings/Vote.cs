@@ -33,7 +33,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override VotingBody Voters => Body;
 
-    internal override ImmutableArray<Field> Sheet(Look look) =>
+    internal override ImmutableArray<Field> Sheet(StepContext context) =>
         Forms.IsEmpty ? Fields : [.. Fields.Select(WithPermittedForms)];
 
     private Field WithPermittedForms(Field field) =>
@@ -51,7 +51,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
     public override Text? Act => new("Ký và chuyển kết quả biểu quyết", "Sign and send the result of the vote");
     public override string? CompetentAs => Body.CompetentAs;
 
-    internal override Seat? Seat(Look look) => look.Seat(Body);
+    internal override Seat? Seat(StepContext context) => context.Seat(Body);
 
     public override string? DecidesWith => Body.CompetentAs == Places.Decider ? Reached : null;
 
@@ -106,12 +106,12 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
     ];
 
     /// <summary>All who count came, or as many as the meeting's sheet says already, and all are for it.</summary>
-    internal override JsonObject Example(Look look)
+    internal override JsonObject Example(StepContext context)
     {
-        if (Look.Try(() => Measure(look), out _) is not { } vote)
+        if (StepContext.Try(() => Measure(context), out _) is not { } vote)
             return [];
         var came =
-            Value.At(look.Typed, VoteSheetFields.Present).Number is { } known
+            Value.At(context.Typed, VoteSheetFields.Present).Number is { } known
             && known >= Math.Max(vote.Needed, vote.QuorumNeeded)
             && known <= vote.Base.Size
                 ? (int)known
@@ -123,16 +123,18 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
             sheet[VoteSheetFields.NoOpinion] = 0;
         }
         if (
-            look.Members(Body).FirstOrDefault(one => one.Person != look.By.Person && one.Person != look.Concerned) is
+            context
+                .Members(Body)
+                .FirstOrDefault(one => one.Person != context.By.Person && one.Person != context.Concerned) is
             { } second
         )
             sheet[VoteSheetFields.SecondPerson] = second.Person.Value;
         return sheet;
     }
 
-    internal override OfferedSheet Offer(Look look)
+    internal override OfferedSheet Offer(StepContext context)
     {
-        if (Look.Try(() => Measure(look), out var trouble) is not { } vote)
+        if (StepContext.Try(() => Measure(context), out var trouble) is not { } vote)
             return new() { Trouble = trouble };
         return new()
         {
@@ -144,21 +146,21 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
                 new("presentNeeded", Found[2].Label, vote.QuorumNeeded),
             ],
             Rows = OfferedRows.Of(vote.Base),
-            Result = Value.At(look.Typed, VoteSheetFields.For).IsEmpty
+            Result = Value.At(context.Typed, VoteSheetFields.For).IsEmpty
                 ? null
-                : Look.Try(() => Settle(look, look.Typed, new Errors([]))?.Words, out _),
+                : StepContext.Try(() => Settle(context, context.Typed, new Errors([]))?.Words, out _),
         };
     }
 
-    private OfferedVote Measure(Look look)
+    private OfferedVote Measure(StepContext context)
     {
-        var (organisation, body) = look.Seat(Body);
-        var (@base, threshold, quorum) = (look.Base(Body), look.Threshold(Threshold, Body), look.Rule(Quorum));
+        var (organisation, body) = context.Seat(Body);
+        var (@base, threshold, quorum) = (context.Base(Body), context.Threshold(Threshold, Body), context.Rule(Quorum));
         var size = Math.Max(1, @base.Size);
         return new(
             organisation,
             body,
-            look.On,
+            context.On,
             @base,
             quorum.Threshold.Threshold.VotesNeeded(size),
             threshold.Threshold.Threshold.VotesNeeded(size),
@@ -168,11 +170,11 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
         );
     }
 
-    internal override Settled? Settle(Look look, JsonElement data, Errors errors)
+    internal override Settled? Settle(StepContext context, JsonElement data, Errors errors)
     {
-        var (threshold, quorum) = (look.Threshold(Threshold, Body), look.Rule(Quorum));
-        var @base = look.Base(Body).Without(VoteSheetFields.ExcludedIn(data));
-        var minimum = Minimum is { } rule ? look.Rule(rule).Count : 0;
+        var (threshold, quorum) = (context.Threshold(Threshold, Body), context.Rule(Quorum));
+        var @base = context.Base(Body).Without(VoteSheetFields.ExcludedIn(data));
+        var minimum = Minimum is { } rule ? context.Rule(rule).Count : 0;
         if (@base.Size == 0)
         {
             errors.Add(
@@ -184,7 +186,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
             );
             return null;
         }
-        var sheet = VoteSheetFields.Read(data, look.On);
+        var sheet = VoteSheetFields.Read(data, context.On);
         foreach (var problem in VoteCounting.Check(sheet, @base.Size, !Body.IsCell))
             errors.Add(problem.Path, new(problem.Vi, problem.En));
         if (!errors.IsEmpty)
@@ -211,7 +213,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
                 $"The cell has {@base.Size} official members and needs {minimum}: it may not meet."
             )
             : new Text(result.Vi, result.En);
-        var (organisation, body) = look.Seat(Body);
+        var (organisation, body) = context.Seat(Body);
         var record = new VoteRecord(
             result.Base,
             result.PresentNeeded,

@@ -69,69 +69,69 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
     public IEnumerable<Use> Uses => [.. Use.Value("group", Group), .. Use.Term("places", Places, [GroupOfPlaces])];
 
     /// <summary>The value of a column in each row, empty ones included.</summary>
-    public static ImmutableArray<Value> Cells(Look look, string path) =>
+    public static ImmutableArray<Value> Cells(StepContext context, string path) =>
         RowsOf(path) is { } rows
             ?
             [
-                .. look
+                .. context
                     .Standing.At(rows)
                     .Items.OfType<ObjectValue>()
                     .Select(row => Value.At(row.Json, path[(rows.Length + 1)..])),
             ]
-            : look.Standing.At(path).Items;
+            : context.Standing.At(path).Items;
 
     /// <summary>Everybody who has a name.</summary>
-    public ImmutableArray<Contender> In(Look look)
+    public ImmutableArray<Contender> In(StepContext context)
     {
-        var groups = GroupsIn(look);
-        var named = Cells(look, Names).Index().Where(cell => !cell.Item.IsEmpty);
+        var groups = GroupsIn(context);
+        var named = Cells(context, Names).Index().Where(cell => !cell.Item.IsEmpty);
         return
         [
             .. named.Select(cell => new Contender(
                 cell.Index,
-                NameOf(look, cell.Item),
+                NameOf(context, cell.Item),
                 groups.ElementAtOrDefault(cell.Index) ?? new("", new(""))
             )),
         ];
     }
 
-    public int PlacesOf(Look look, string group)
+    public int PlacesOf(StepContext context, string group)
     {
         if (Places is null)
             return int.MaxValue;
         var places =
-            Places is PathTerm { Path: var path } && RowsOf(path) is not null && RowOf(look, group) is { } row
-                ? Cells(look, path).ElementAtOrDefault(row)
-                : Places.Of(look.Standing.InRow(new(JsonSerializer.SerializeToElement(new { group }))));
+            Places is PathTerm { Path: var path } && RowsOf(path) is not null && RowOf(context, group) is { } row
+                ? Cells(context, path).ElementAtOrDefault(row)
+                : Places.Of(context.Standing.InRow(new(JsonSerializer.SerializeToElement(new { group }))));
         return Math.Max(0, places?.Whole ?? 0);
     }
 
     /// <summary>A choice among the rows of a list has the row's number as its id; a choice from a column has the value.</summary>
-    private int? RowOf(Look look, string group)
+    private int? RowOf(StepContext context, string group)
     {
-        if (Group is not null && FieldAt(look, Group)?.OptionsFrom is { } column && RowsOf(column) is not null)
-            return Cells(look, column).Select(cell => cell.Print()).ToList().IndexOf(group);
+        if (Group is not null && FieldAt(context, Group)?.OptionsFrom is { } column && RowsOf(column) is not null)
+            return Cells(context, column).Select(cell => cell.Print()).ToList().IndexOf(group);
         return int.TryParse(group, out var number) ? number - 1 : null;
     }
 
     /// <summary>The drawn field of a column; null when a step has computed it.</summary>
-    private static Field? FieldAt(Look look, string path) =>
+    private static Field? FieldAt(StepContext context, string path) =>
         path.Split('.') is [var step, var list, var column]
-            ? ColumnsOf(look, step, list).FirstOrDefault(field => field.Id == column)
+            ? ColumnsOf(context, step, list).FirstOrDefault(field => field.Id == column)
             : null;
 
-    private static ImmutableArray<Field> ColumnsOf(Look look, string step, string list) =>
-        (look.Definition.Nodes.GetValueOrDefault(step) as HumanStep)?.Field(list)?.Fields ?? [];
+    private static ImmutableArray<Field> ColumnsOf(StepContext context, string step, string list) =>
+        (context.Definition.Nodes.GetValueOrDefault(step) as HumanStep)?.Field(list)?.Fields ?? [];
 
-    private FieldOption[] GroupsIn(Look look)
+    private FieldOption[] GroupsIn(StepContext context)
     {
         if (Group is null)
             return [];
-        var options = FieldAt(look, Group) is { } field ? OptionsOf(look, field) : [];
-        var handedOn = RowsOf(Group) is { } rows ? Cells(look, $"{rows}.{GroupName}") : [];
+        var options = FieldAt(context, Group) is { } field ? OptionsOf(context, field) : [];
+        var handedOn = RowsOf(Group) is { } rows ? Cells(context, $"{rows}.{GroupName}") : [];
         return
         [
-            .. Cells(look, Group)
+            .. Cells(context, Group)
                 .Select(cell => cell.Print())
                 .Select(
                     (id, row) =>
@@ -142,17 +142,17 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
     }
 
     /// <summary>A row of a list of positions is called by its first column alone, as a paper would print it.</summary>
-    private static ImmutableArray<FieldOption> OptionsOf(Look look, Field group)
+    private static ImmutableArray<FieldOption> OptionsOf(StepContext context, Field group)
     {
-        var options = look.OptionsOf(group);
+        var options = context.OptionsOf(group);
         if (
             group.OptionsFrom?.Split('.') is not [var step, var list]
-            || ColumnsOf(look, step, list) is not [{ Type: FieldType.Text } first, ..]
+            || ColumnsOf(context, step, list) is not [{ Type: FieldType.Text } first, ..]
         )
             return options;
         return
         [
-            .. options.Zip(Cells(look, $"{step}.{list}.{first.Id}"), (option, name) =>
+            .. options.Zip(Cells(context, $"{step}.{list}.{first.Id}"), (option, name) =>
                 option with
                 {
                     Label = new(name.Print()),
@@ -161,9 +161,9 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
         ];
     }
 
-    private string NameOf(Look look, Value cell) =>
-        FieldAt(look, Names) is null or { Type: FieldType.Member } && cell.Whole is { } id
-            ? look.Facts.Member(new(id), look.Today)?.Name ?? ""
+    private string NameOf(StepContext context, Value cell) =>
+        FieldAt(context, Names) is null or { Type: FieldType.Member } && cell.Whole is { } id
+            ? context.Facts.Member(new(id), context.Today)?.Name ?? ""
             : cell.Print();
 
     /// <summary>"apply.rows" of "apply.rows.name"; null for a path that is no column.</summary>

@@ -33,7 +33,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
 
     internal override VotingBody? Voters => Body;
 
-    internal override Seat? Seat(Look look) => Body is null ? null : look.Seat(Body);
+    internal override Seat? Seat(StepContext context) => Body is null ? null : context.Seat(Body);
 
     public override string Kind => "poll";
     public override bool IsConfirmed => true;
@@ -64,35 +64,37 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
             .. Use.Rule<ThresholdRule>("fallback", Fallback),
         ];
 
-    internal override JsonObject Prefill(Look look)
+    internal override JsonObject Prefill(StepContext context)
     {
-        var form = new JsonObject { [PollFields.Counts] = RowsOf(look, _ => null) };
-        if (Body is not null && Look.Try(() => look.Base(Body), out _) is { Size: > 0 } summoned)
+        var form = new JsonObject { [PollFields.Counts] = RowsOf(context, _ => null) };
+        if (Body is not null && StepContext.Try(() => context.Base(Body), out _) is { Size: > 0 } summoned)
             form[PollFields.Summoned] = summoned.Size;
         return form;
     }
 
-    internal override ImmutableArray<Field> Sheet(Look look) =>
+    internal override ImmutableArray<Field> Sheet(StepContext context) =>
         TieChoice.Ask(
             Fields,
-            Look.Try(() => HasQuorum(look, look.Typed) ? Shortlists(look, look.Typed) : null, out _) ?? []
+            StepContext.Try(() => HasQuorum(context, context.Typed) ? Shortlists(context, context.Typed) : null, out _)
+                ?? []
         );
 
     /// <summary>Nine meet, and all are for the first name of each group.</summary>
-    internal override JsonObject Example(Look look)
+    internal override JsonObject Example(StepContext context)
     {
         const int Ballots = 9;
-        var first = Candidates.In(look).DistinctBy(one => one.Group.Id).Select(one => one.Row).ToHashSet();
+        var first = Candidates.In(context).DistinctBy(one => one.Group.Id).Select(one => one.Row).ToHashSet();
         var example = new JsonObject
         {
-            [PollFields.Counts] = RowsOf(look, one => first.Contains(one.Row) ? Ballots : 0),
+            [PollFields.Counts] = RowsOf(context, one => first.Contains(one.Row) ? Ballots : 0),
         };
         foreach (var total in PollFields.Totals)
             example[total] = Ballots;
-        var members = look.OptionsOf(Field(VoteSheetFields.SecondPerson)! with { OptionsFrom = "members" })
+        var members = context
+            .OptionsOf(Field(VoteSheetFields.SecondPerson)! with { OptionsFrom = "members" })
             .Select(one => Value.Of(one.Id).Whole);
         example[VoteSheetFields.SecondPerson] = members
-            .Except([.. MembersIn(look), look.By.Person?.Value, look.Concerned?.Value])
+            .Except([.. MembersIn(context), context.By.Person?.Value, context.Concerned?.Value])
             .FirstOrDefault();
         return example;
     }
@@ -113,23 +115,23 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
         example.Remove(PollFields.Votes);
     }
 
-    internal override OfferedSheet Offer(Look look) =>
+    internal override OfferedSheet Offer(StepContext context) =>
         new()
         {
-            Result = Look.Try(() => Settle(look, look.Typed, new Errors([]))?.Words, out var trouble),
+            Result = StepContext.Try(() => Settle(context, context.Typed, new Errors([]))?.Words, out var trouble),
             Trouble = trouble,
         };
 
-    internal override Settled? Settle(Look look, JsonElement data, Errors errors)
+    internal override Settled? Settle(StepContext context, JsonElement data, Errors errors)
     {
         if (
             Value.At(data, PollFields.Summoned).Whole is not (> 0 and var summoned)
             || Value.At(data, VoteSheetFields.Present).Whole is not { } present
         )
             return null;
-        if (!HasQuorum(look, data))
+        if (!HasQuorum(context, data))
         {
-            var needed = look.Rule(Quorum).Threshold.Threshold.VotesNeeded(summoned);
+            var needed = context.Rule(Quorum).Threshold.Threshold.VotesNeeded(summoned);
             return new(
                 Steps.Outcome.NoMeeting,
                 new(
@@ -141,11 +143,11 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
                 TookPlace = false,
             };
         }
-        CheckCounts(look, data, errors);
-        var winners = errors.IsEmpty ? TieChoice.Winners(Shortlists(look, data), data, errors) : [];
+        CheckCounts(context, data, errors);
+        var winners = errors.IsEmpty ? TieChoice.Winners(Shortlists(context, data), data, errors) : [];
         if (!errors.IsEmpty)
             return null;
-        var members = MembersIn(look);
+        var members = MembersIn(context);
         var passed = winners.Select(one => new
         {
             member = members[one.Row],
@@ -154,12 +156,12 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
             groupName = one.Group.Label.Vi,
             votes = one.Merit.First,
         });
-        return new(winners.Count > 0 ? Passed : Nobody, WordsOf(look, data, winners))
+        return new(winners.Count > 0 ? Passed : Nobody, WordsOf(context, data, winners))
         {
             Record = Settled.Recorded(
                 new
                 {
-                    needed = Threshold is null ? 0 : Needed(look, data, Threshold),
+                    needed = Threshold is null ? 0 : Needed(context, data, Threshold),
                     advises = Threshold is null,
                     passed,
                 }
@@ -167,9 +169,9 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
         };
     }
 
-    private void CheckCounts(Look look, JsonElement data, Errors errors)
+    private void CheckCounts(StepContext context, JsonElement data, Errors errors)
     {
-        var members = MembersIn(look).Where(member => member is not null).ToArray();
+        var members = MembersIn(context).Where(member => member is not null).ToArray();
         var counted = Value.At(data, $"{PollFields.Counts}.{PollFields.Member}").Items.Select(cell => cell.Whole);
         if (
             !counted.SequenceEqual(members)
@@ -188,7 +190,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
                 new("Người có tên trên phiếu không xác nhận số phiếu.", "A candidate does not confirm the count.")
             );
         var valid = Value.At(data, VoteSheetFields.Valid).Whole;
-        var sums = Counted(look, data).Select(group => group.Sum(one => one.Merit.First));
+        var sums = Counted(context, data).Select(group => group.Sum(one => one.Merit.First));
         foreach (var sum in sums.Where(sum => NamesOne && sum > valid))
             errors.Add(
                 PollFields.Counts,
@@ -199,64 +201,65 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
             );
     }
 
-    private bool HasQuorum(Look look, JsonElement data) =>
+    private bool HasQuorum(StepContext context, JsonElement data) =>
         Value.At(data, PollFields.Summoned).Whole is > 0 and var summoned
-        && Value.At(data, VoteSheetFields.Present).Whole >= look.Rule(Quorum).Threshold.Threshold.VotesNeeded(summoned);
+        && Value.At(data, VoteSheetFields.Present).Whole
+            >= context.Rule(Quorum).Threshold.Threshold.VotesNeeded(summoned);
 
-    private Shortlist[] Shortlists(Look look, JsonElement data) =>
-        [.. Counted(look, data).Select(group => ShortlistOf(look, data, group))];
+    private Shortlist[] Shortlists(StepContext context, JsonElement data) =>
+        [.. Counted(context, data).Select(group => ShortlistOf(context, data, group))];
 
-    private Shortlist ShortlistOf(Look look, JsonElement data, IGrouping<string, Contender> group)
+    private Shortlist ShortlistOf(StepContext context, JsonElement data, IGrouping<string, Contender> group)
     {
         // the order of the list stays, so that it does not tell the result
         if (Threshold is null)
             return new([.. group], [], 0);
-        var places = Candidates.PlacesOf(look, group.Key);
+        var places = Candidates.PlacesOf(context, group.Key);
         var reached = Reaching(Threshold);
-        var halves = group.Where(one => one.Merit.First * 2 == BaseOf(look, data, Threshold)).ToArray();
+        var halves = group.Where(one => one.Merit.First * 2 == BaseOf(context, data, Threshold)).ToArray();
         if (reached.Length == 0 && SettlesHalves && halves.Length == 2)
             return Shortlist.Of(halves, Math.Min(1, places));
         return Shortlist.Of(reached.Length == 0 && Fallback is not null ? Reaching(Fallback) : reached, places);
 
-        Contender[] Reaching(string rule) => [.. group.Where(one => one.Merit.First >= Needed(look, data, rule))];
+        Contender[] Reaching(string rule) => [.. group.Where(one => one.Merit.First >= Needed(context, data, rule))];
     }
 
-    private IEnumerable<IGrouping<string, Contender>> Counted(Look look, JsonElement data)
+    private IEnumerable<IGrouping<string, Contender>> Counted(StepContext context, JsonElement data)
     {
         var votes = Value
             .At(data, PollFields.Counts)
             .Items.OfType<ObjectValue>()
             .Select(row => Value.At(row.Json, PollFields.Votes).Whole ?? 0);
         return Candidates
-            .In(look)
+            .In(context)
             .Zip(votes, (one, count) => one with { Merit = (count, 0, 0) })
             .GroupBy(one => one.Group.Id);
     }
 
-    private static int BaseOf(Look look, JsonElement data, string rule) =>
+    private static int BaseOf(StepContext context, JsonElement data, string rule) =>
         Value
             .At(
                 data,
-                look.Rule(rule).Threshold.Base == WhoCounts.Present ? VoteSheetFields.Present : PollFields.Summoned
+                context.Rule(rule).Threshold.Base == WhoCounts.Present ? VoteSheetFields.Present : PollFields.Summoned
             )
             .Whole!.Value;
 
-    private static int Needed(Look look, JsonElement data, string rule) =>
-        look.Rule(rule).Threshold.Threshold.VotesNeeded(BaseOf(look, data, rule));
+    private static int Needed(StepContext context, JsonElement data, string rule) =>
+        context.Rule(rule).Threshold.Threshold.VotesNeeded(BaseOf(context, data, rule));
 
-    private Text WordsOf(Look look, JsonElement data, List<Contender> winners)
+    private Text WordsOf(StepContext context, JsonElement data, List<Contender> winners)
     {
         if (Threshold is null)
             return new(
                 "Phiếu để tham khảo, không công bố tại hội nghị",
                 "The poll only advises and is not announced at the meeting"
             );
-        var needed = $"{Needed(look, data, Threshold)}/{BaseOf(look, data, Threshold)}";
+        var needed = $"{Needed(context, data, Threshold)}/{BaseOf(context, data, Threshold)}";
         var lower = Fallback is null
             ? new Text("", "")
             : new(
-                $" (không ai đạt thì cần {Needed(look, data, Fallback)})",
-                $" ({Needed(look, data, Fallback)} if nobody has them)"
+                $" (không ai đạt thì cần {Needed(context, data, Fallback)})",
+                $" ({Needed(context, data, Fallback)} if nobody has them)"
             );
         var names = string.Join(", ", winners.Select(one => $"{one.Name} ({one.Merit.First})"));
         var result =
@@ -266,15 +269,16 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
         return new($"Cần {needed} phiếu{lower.Vi}; {result.Vi}", $"Needs {needed} votes{lower.En}; {result.En}");
     }
 
-    private int?[] MembersIn(Look look) => [.. ContenderList.Cells(look, Candidates.Names).Select(cell => cell.Whole)];
+    private int?[] MembersIn(StepContext context) =>
+        [.. ContenderList.Cells(context, Candidates.Names).Select(cell => cell.Whole)];
 
-    private JsonArray RowsOf(Look look, Func<Contender, int?> votes)
+    private JsonArray RowsOf(StepContext context, Func<Contender, int?> votes)
     {
-        var members = MembersIn(look);
+        var members = MembersIn(context);
         return
         [
             .. Candidates
-                .In(look)
+                .In(context)
                 .Select(one => new JsonObject
                 {
                     [PollFields.Member] = members[one.Row],

@@ -46,24 +46,24 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
             .. Use.Rule<CountRule>("minimum", Minimum),
         ];
 
-    internal override ImmutableArray<Field> Sheet(Look look) =>
-        TieChoice.Ask(Fields, Look.Try(() => Shortlists(look, Qualified(look)), out _) ?? []);
+    internal override ImmutableArray<Field> Sheet(StepContext context) =>
+        TieChoice.Ask(Fields, StepContext.Try(() => Shortlists(context, Qualified(context)), out _) ?? []);
 
-    internal override JsonObject Example(Look look) =>
-        TieChoice.Example(Look.Try(() => Shortlists(look, Qualified(look)), out _) ?? []);
+    internal override JsonObject Example(StepContext context) =>
+        TieChoice.Example(StepContext.Try(() => Shortlists(context, Qualified(context)), out _) ?? []);
 
-    internal override OfferedSheet Offer(Look look) =>
-        Look.Try(() => Offered(look), out var trouble) ?? new() { Trouble = trouble };
+    internal override OfferedSheet Offer(StepContext context) =>
+        StepContext.Try(() => Offered(context), out var trouble) ?? new() { Trouble = trouble };
 
-    private OfferedSheet Offered(Look look)
+    private OfferedSheet Offered(StepContext context)
     {
-        var qualified = Qualified(look);
-        var lists = Shortlists(look, qualified);
+        var qualified = Qualified(context);
+        var lists = Shortlists(context, qualified);
         var certain = lists.SelectMany(list => list.Certain).ToArray();
         var tied = lists.SelectMany(list => list.Tied).ToArray();
         return new()
         {
-            Result = Settle(look, look.Typed, new Errors([]))?.Words,
+            Result = Settle(context, context.Typed, new Errors([]))?.Words,
             Rows =
             [
                 new("passed", RankingKind.Passed.Label, Shown(certain)),
@@ -73,7 +73,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
                     "failed",
                     new("Không đủ điểm, vắng hoặc đã thôi", "Below the minimum, absent or dropped out"),
                     [
-                        .. Contenders(look)
+                        .. Contenders(context)
                             .ExceptBy(qualified.Select(one => one.Row), one => one.Row)
                             .Select(one => new OfferedRow(one.Label)),
                     ]
@@ -94,13 +94,13 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
         static string Print(decimal number) => Value.Of(number).Print();
     }
 
-    internal override Settled? Settle(Look look, JsonElement data, Errors errors)
+    internal override Settled? Settle(StepContext context, JsonElement data, Errors errors)
     {
-        var qualified = Qualified(look);
-        var winners = TieChoice.Winners(Shortlists(look, qualified), data, errors);
+        var qualified = Qualified(context);
+        var winners = TieChoice.Winners(Shortlists(context, qualified), data, errors);
         if (!errors.IsEmpty)
             return null;
-        var candidates = Candidates.In(look).Length;
+        var candidates = Candidates.In(context).Length;
         // the sentence goes into lists and mails, so it names nobody
         var words = new Text(
             $"Xét {candidates} người: {qualified.Length} đủ điểm, {winners.Count} được chọn",
@@ -114,7 +114,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
                     candidates,
                     passed = winners.Select(Recorded),
                     reserve = qualified.Except(winners).Select(Recorded),
-                    droppedOut = DroppedOut(look),
+                    droppedOut = DroppedOut(context),
                 }
             ),
         };
@@ -132,15 +132,15 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
     }
 
     /// <summary>Who has the minimum: group by group, the best first.</summary>
-    private Contender[] Qualified(Look look)
+    private Contender[] Qualified(StepContext context)
     {
-        var minimum = Minimum is null ? 0 : look.Rule(Minimum).Count;
-        var droppedOut = DroppedOut(look).ToHashSet();
+        var minimum = Minimum is null ? 0 : context.Rule(Minimum).Count;
+        var droppedOut = DroppedOut(context).ToHashSet();
         var points = Numbers(Points);
         var bonus = Numbers(Bonus);
         var tieBreak = Numbers(TieBreak);
         var scored =
-            from one in Contenders(look)
+            from one in Contenders(context)
             where !droppedOut.Contains(one.Code)
             let own = points.ElementAtOrDefault(one.Row)
             where own >= minimum
@@ -157,7 +157,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
                 :
                 [
                     .. ContenderList
-                        .Cells(look, column)
+                        .Cells(context, column)
                         .Select(cell =>
                             cell.Items.Max(item =>
                                 FieldConversion.NumberOf(JsonSerializer.SerializeToElement(item.ToJson()))
@@ -166,35 +166,39 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
                 ];
     }
 
-    private IEnumerable<Contender> Contenders(Look look)
+    private IEnumerable<Contender> Contenders(StepContext context)
     {
-        var codes = Codes is null ? [] : ContenderList.Cells(look, Codes);
+        var codes = Codes is null ? [] : ContenderList.Cells(context, Codes);
         return Candidates
-            .In(look)
+            .In(context)
             .Select(one =>
                 codes.ElementAtOrDefault(one.Row) is { IsEmpty: false } code ? one with { Code = code.Print() } : one
             );
     }
 
-    private string[] DroppedOut(Look look) =>
+    private string[] DroppedOut(StepContext context) =>
         Without is null
             ? []
-            : [.. LastTime(look, "droppedOut").Union(Without.Of(look.Standing).Items.Select(code => code.Print()))];
+            :
+            [
+                .. LastTime(context, "droppedOut")
+                    .Union(Without.Of(context.Standing).Items.Select(code => code.Print())),
+            ];
 
-    private IEnumerable<string> LastTime(Look look, string path) =>
-        look.Visit(Id) is { Lapsed: false, Record: { } record }
+    private IEnumerable<string> LastTime(StepContext context, string path) =>
+        context.Visit(Id) is { Lapsed: false, Record: { } record }
             ? Value.At(record, path).Items.Select(code => code.Print())
             : [];
 
     /// <summary>When somebody has dropped out, the others keep their places: a settled tie is not opened again.</summary>
-    private Shortlist[] Shortlists(Look look, Contender[] qualified)
+    private Shortlist[] Shortlists(StepContext context, Contender[] qualified)
     {
-        var placed = DroppedOut(look).Length > 0 ? LastTime(look, "passed.code").ToHashSet() : [];
+        var placed = DroppedOut(context).Length > 0 ? LastTime(context, "passed.code").ToHashSet() : [];
         return [.. qualified.GroupBy(one => one.Group.Id).Select(OfGroup)];
 
         Shortlist OfGroup(IGrouping<string, Contender> group)
         {
-            var places = Candidates.PlacesOf(look, group.Key);
+            var places = Candidates.PlacesOf(context, group.Key);
             var keeping = group.Where(one => placed.Contains(one.Code)).Take(places).ToArray();
             var others = Shortlist.Of(group.Except(keeping), places - keeping.Length);
             return others with { Certain = [.. keeping, .. others.Certain] };

@@ -7,12 +7,12 @@ using static Procedures.Steps.VoteSheetFields;
 namespace Procedures.Steps;
 
 /// <summary>Fills in the form of a vote from the form of its sitting.</summary>
-/// <param name="look">at the vote, with the sitting's form as what is typed</param>
+/// <param name="context">at the vote, with the sitting's form as what is typed</param>
 /// <param name="number">the item's number on the agenda</param>
 /// <param name="isBefore">the item is restricted: it has no number, and comes before the one with this number</param>
-internal sealed class ItemSheet(Look look, int number, bool isBefore = false)
+internal sealed class ItemSheet(StepContext context, int number, bool isBefore = false)
 {
-    private readonly SittingRoll roll = new(look.Typed);
+    private readonly SittingRoll roll = new(context.Typed);
 
     /// <summary>The day, the people and how many are present.</summary>
     public void FillHead(JsonObject form, Errors errors)
@@ -20,18 +20,18 @@ internal sealed class ItemSheet(Look look, int number, bool isBefore = false)
         foreach (var field in SittingFields.OfAllItems)
             form.Remove(field);
         foreach (var field in (string[])[MeetingDate, Place, MinutesKeptAt, GradedFields.Tellers])
-            form[field] = Value.At(look.Typed, field).ToJson();
+            form[field] = Value.At(context.Typed, field).ToJson();
 
         var inRoom = roll.PresentAt(number, isBefore);
         foreach (var duty in (string[])[Chair, MinutesTaker, SecondPerson])
             form[duty] = HolderOf(duty, inRoom, errors)?.Value;
 
-        var @base = look.Step.BaseOfOwnBallot(look);
+        var @base = context.Step.BaseOfOwnBallot(context);
         form[Present] = @base.Counted.Count(member => inRoom.Contains(member.Member));
 
         // On a shared sheet the person concerned would count, but here he has a ballot of his own.
         if (
-            look.Step.ListsEverybody
+            context.Step.ListsEverybody
             && @base.Excluded.FirstOrDefault(member => member.Reason == ExclusionReasons.PersonConcerned)
                 is { } concerned
         )
@@ -52,7 +52,7 @@ internal sealed class ItemSheet(Look look, int number, bool isBefore = false)
             form[Form] = MemberCard;
             form[For] = form[Present]!.DeepClone();
         }
-        if (look.Step is Vote vote)
+        if (context.Step is Vote vote)
             form[Form] ??= vote.Permits(MemberCard) ? MemberCard : SecretBallot;
         if (form[Form]?.ToString() == WrittenOpinion)
             errors.Add(
@@ -73,10 +73,10 @@ internal sealed class ItemSheet(Look look, int number, bool isBefore = false)
     /// <summary>The person whom the sitting names for a duty, or the stand-in.</summary>
     private PersonId? HolderOf(string duty, HashSet<PersonId> inRoom, Errors errors)
     {
-        var field = look.Step.Field(duty)!;
+        var field = context.Step.Field(duty)!;
         foreach (var named in (string[])[duty, GradedFields.StandIn])
         {
-            if (GradedFields.PersonIn(look.Typed, named) is not { } person || person == look.Concerned)
+            if (GradedFields.PersonIn(context.Typed, named) is not { } person || person == context.Concerned)
                 continue;
             var mayAsGuest = !roll.Lists(person) && field.OptionsFrom is null;
             if (inRoom.Contains(person) || mayAsGuest)

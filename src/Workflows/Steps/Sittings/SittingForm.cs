@@ -10,10 +10,10 @@ namespace Procedures.Steps;
 internal static class SittingForm
 {
     /// <summary>The invitation and the result start with what the agenda says. Everybody is present until somebody is unticked.</summary>
-    public static JsonObject Start(Meeting meeting, Look look, JsonObject ofMeeting)
+    public static JsonObject Start(Meeting meeting, StepContext context, JsonObject ofMeeting)
     {
-        var agenda = new Sitting(look.Case, meeting).AgendaForm;
-        var invitation = look.Finished.LastOrDefault()?.Data ?? MeetingForm.Earlier(meeting, look);
+        var agenda = new Sitting(context.Case, meeting).AgendaForm;
+        var invitation = context.Finished.LastOrDefault()?.Data ?? MeetingForm.Earlier(meeting, context);
         foreach (var field in (string[])[MeetingFields.Time, MeetingFields.Place, MeetingFields.Agenda])
             if (Value.At(invitation, field).IsEmpty && Value.At(agenda, field) is { IsEmpty: false } planned)
                 ofMeeting[field] = planned.ToJson();
@@ -22,7 +22,7 @@ internal static class SittingForm
             return ofMeeting;
         foreach (var row in roll.OfType<JsonObject>())
             row[MeetingFields.State] ??= RollStates.Present;
-        ofMeeting[MeetingFields.MinutesTaker] ??= look.By.Person?.Value;
+        ofMeeting[MeetingFields.MinutesTaker] ??= context.By.Person?.Value;
         return ofMeeting;
     }
 
@@ -36,9 +36,9 @@ internal static class SittingForm
     }
 
     /// <summary>The sitting is held when any item had its quorum. When no item came to a vote, the roll decides.</summary>
-    public static MeetingCount Counted(MeetingCount byRoll, Look look)
+    public static MeetingCount Counted(MeetingCount byRoll, StepContext context)
     {
-        ItemResult[] results = [.. (look.Case.Agenda ?? []).Select(item => item.Result).OfType<ItemResult>()];
+        ItemResult[] results = [.. (context.Case.Agenda ?? []).Select(item => item.Result).OfType<ItemResult>()];
         if (!results.Any(result => result.HadQuorum || result.Fate == ItemResult.NoQuorum))
             return byRoll;
 
@@ -61,12 +61,12 @@ internal static class SittingForm
     }
 
     /// <summary>Adds the items to what the invitation or the result records, and names the case by body and day.</summary>
-    public static Settled WithAgenda(Settled settled, Meeting meeting, Look look, JsonElement data)
+    public static Settled WithAgenda(Settled settled, Meeting meeting, StepContext context, JsonElement data)
     {
         var isResult = settled.Next is null;
         var record = JsonNode.Parse((settled.Record ?? CaseJson.Empty).GetRawText())!.AsObject();
         record[SittingFields.Items] = new JsonArray([
-            .. (look.Case.Agenda ?? []).Select(
+            .. (context.Case.Agenda ?? []).Select(
                 (item, index) =>
                     new JsonObject
                     {
@@ -80,11 +80,11 @@ internal static class SittingForm
             ),
         ]);
 
-        var body = look.Facts.Organisations.Bodies.NameOf(look.Seat(meeting.Body).Body);
+        var body = context.Facts.Organisations.Bodies.NameOf(context.Seat(meeting.Body).Body);
         var day = Value.At(data, isResult ? MeetingFields.MeetingDate : MeetingFields.PlannedOn).Print();
         var title = $"{body} họp ngày {day}";
         var brings = settled.Brings;
-        if (title != look.Case.Title)
+        if (title != context.Case.Title)
             brings = brings.Add(new CaseNamed(title));
         if (isResult)
             brings = brings.Add(new SittingRecorded());

@@ -28,7 +28,7 @@ internal sealed class ContentViews(
         return new ContentView(
             Attention.Of(recorded, words, context),
             Person(),
-            [.. told[true].Select(step => Tell(step))],
+            [.. told[true].Select(step => Describe(step))],
             [
                 .. told[false]
                     .Reverse()
@@ -43,12 +43,12 @@ internal sealed class ContentViews(
     private RecordedStep? Opening => recorded.Steps.LastOrDefault(step => step.Last.Node is { Opens: true });
 
     private ContentSubjectView Person(bool brief = false) =>
-        new(Heading(), Register(Opening), Opening is { } opening ? Tell(opening, brief) : null);
+        new(Heading(), Register(Opening), Opening is { } opening ? Describe(opening, brief) : null);
 
     /// <summary>What was sent with one work item, as it was sent then.</summary>
     public ContentStepView? Sent(int workItem) =>
         recorded.Steps.SelectMany(step => step.Rounds).LastOrDefault(round => round.WorkItem == workItem) is { } round
-            ? Tell(new RecordedStep(round.Step, [round]))
+            ? Describe(new RecordedStep(round.Step, [round]))
             : null;
 
     /// <summary>What somebody should read before he decides at a step.</summary>
@@ -66,7 +66,7 @@ internal sealed class ContentViews(
             );
         var attached = recorded.Steps.SelectMany(step =>
             step.Last.Fields.Where(asked => asked is { Type: FieldType.File, Private: false })
-                .SelectMany(asked => Tell(asked, step.Last.Data, step.Last, []).Files)
+                .SelectMany(asked => Describe(asked, step.Last.Data, step.Last, []).Files)
         );
         return new DecisionView(
             KeyFacts.Of(recorded, @case, deciding, words, context),
@@ -82,7 +82,7 @@ internal sealed class ContentViews(
             dossier.Checked,
             dossier.Required,
             Person(brief: true),
-            Told(deciding),
+            KeyStepViews(deciding),
             string.Join(" → ", last)
         )
         {
@@ -91,7 +91,7 @@ internal sealed class ContentViews(
                 .Steps.Select(step => step.Last)
                 .LastOrDefault(round => round.Step != deciding && round.Entry.Person is not null)
                 is { } sent
-                ? Tell(sent)
+                ? Describe(sent)
                 : null,
         };
     }
@@ -99,18 +99,18 @@ internal sealed class ContentViews(
     /// <summary>What was filled in before the case came to a step where nobody decides but somebody goes on with it; null: nothing was.</summary>
     public EarlierView? Earlier(string step)
     {
-        var (subject, told) = (Person(brief: true), Told(step));
+        var (subject, told) = (Person(brief: true), KeyStepViews(step));
         // whoever fills in the opening form anew has it before him
         if (subject.Opening?.Step.Id == step)
             subject = subject with { Opening = null };
         return told.Count == 0 && subject.Opening is null ? null : new EarlierView(subject, told);
     }
 
-    private IReadOnlyList<ContentStepView> Told(string at) =>
-        [.. Telling(at).Select(step => Tell(step, brief: true)).Where(step => !step.Lapsed)];
+    private IReadOnlyList<ContentStepView> KeyStepViews(string at) =>
+        [.. KeySteps(at).Select(step => Describe(step, brief: true)).Where(step => !step.Lapsed)];
 
     /// <summary>The steps that the drawing marks as key, or in which it marks a field: what was typed there is what the decision rests on. A drawing that marks none means all of them.</summary>
-    private IEnumerable<RecordedStep> Telling(string at) =>
+    private IEnumerable<RecordedStep> KeySteps(string at) =>
         Marks(at) is var marked && marked.Any(step => step.Last.Node is not Consultation) ? marked : StepsBefore(at);
 
     private IEnumerable<RecordedStep> Marks(string at) =>
@@ -125,7 +125,7 @@ internal sealed class ContentViews(
             .Where(step => step is { Says: true, Last.Node: { Opens: false } node } && node.Id != at);
 
     /// <param name="brief">without what identifies a person, and without private fields: nobody decides by them</param>
-    public ContentStepView Tell(RecordedStep step, bool brief = false)
+    public ContentStepView Describe(RecordedStep step, bool brief = false)
     {
         var last = step.Last;
         var replaced =
@@ -137,11 +137,11 @@ internal sealed class ContentViews(
         return new ContentStepView(
             step.Id,
             Words.Step(last.Step, last.Drawn, context),
-            [.. step.Rounds.Reverse().Select(Tell)],
+            [.. step.Rounds.Reverse().Select(Describe)],
             [
                 .. last
                     .Fields.Where(field => !brief || field is { Identity: false, Private: false })
-                    .Select(field => Tell(field, step))
+                    .Select(field => Describe(field, step))
                     .OfType<ContentFieldView>(),
                 .. AnswersOf(step),
             ],
@@ -175,7 +175,7 @@ internal sealed class ContentViews(
         static ContentValueView Cell(string? text) => new(text ?? "", null, []);
     }
 
-    private ContentRoundView Tell(Round round) =>
+    private ContentRoundView Describe(Round round) =>
         new(
             round.Entry.At.Day,
             round.Entry.Person is null ? context.Say(round.Entry.PersonName, "System") : round.Entry.PersonName,
@@ -186,14 +186,14 @@ internal sealed class ContentViews(
             round.ReturnTo is { } to ? Words.Step(to, round.Drawn, context).Name : null
         );
 
-    private ContentFieldView? Tell(Field field, RecordedStep step)
+    private ContentFieldView? Describe(Field field, RecordedStep step)
     {
         var (last, earlier) = (step.Last, step.Rounds.Reverse().Skip(1));
         var type = FieldViews.TypeName(field.Type);
         var label = context.Say(context.Worded(field, @case, last.Drawn).Label);
         if (field.Type != FieldType.Repeat)
         {
-            var value = Tell(field, last.Data, last, earlier.Select(round => words.Of(field, round.Data, round)));
+            var value = Describe(field, last.Data, last, earlier.Select(round => words.Of(field, round.Data, round)));
             return value.IsNothing ? null : new ContentFieldView(field.Id, type, label, value, [], []);
         }
         if (field.Private && !PrivateFields.MaySee(context.Viewer.Person, last.Entry.Person, @case))
@@ -216,7 +216,7 @@ internal sealed class ContentViews(
     }
 
     /// <param name="before">what stood there in earlier rounds, the last one first</param>
-    private ContentValueView Tell(Field field, JsonElement data, Round round, IEnumerable<string> before)
+    private ContentValueView Describe(Field field, JsonElement data, Round round, IEnumerable<string> before)
     {
         var said = words.Of(field, data, round);
         var old = before.FirstOrDefault(earlier => earlier != said);
@@ -269,7 +269,7 @@ internal sealed class ContentViews(
                 new ContentRowView(
                     [
                         .. repeat.Fields.Select(
-                            (column, at) => Tell(column, row, last, was.Cells is null ? [] : [was.Cells[at]])
+                            (column, at) => Describe(column, row, last, was.Cells is null ? [] : [was.Cells[at]])
                         ),
                     ],
                     false
@@ -278,7 +278,7 @@ internal sealed class ContentViews(
         }
         told.AddRange(
             old.Select(one => new ContentRowView(
-                [.. repeat.Fields.Select(column => Tell(column, one.Row, earlier!, []))],
+                [.. repeat.Fields.Select(column => Describe(column, one.Row, earlier!, []))],
                 true
             ))
         );

@@ -18,7 +18,7 @@ internal sealed class FieldWords(
     CaseState @case
 )
 {
-    private const int Told = 4;
+    private const int MostShown = 4;
 
     /// <summary>Empty when nothing stands there.</summary>
     public string Of(Field field, JsonElement data, Round round)
@@ -42,7 +42,7 @@ internal sealed class FieldWords(
     /// <summary>Enough to tell two papers apart: "••••0014".</summary>
     private static string Masked(string words) =>
         words.Length == 0 ? ""
-        : words.Length > 2 * Told ? $"••••{words[^Told..]}"
+        : words.Length > 2 * MostShown ? $"••••{words[^MostShown..]}"
         : "••••";
 
     /// <summary>The members whom it may have to name and whom the directory does not know.</summary>

@@ -16,7 +16,7 @@ public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore
     {
         var current = await referenceData.RefreshAsync(cancel);
         var drawing = new Drawing(document, ReferenceDataCache.CheckFacts(current, null));
-        var entries = NeededBy(drawing, current.Look(clock.Today)).SelectMany(thing => thing.Standing);
+        var entries = NeededBy(drawing, current.ContextOn(clock.Today)).SelectMany(thing => thing.Standing);
         var office = current.Directory.NameOf(current.Directory.Root);
         var saved = (await scenarios.OfAsync(drawing.Definition.Id, cancel)).Where(file => !file.IsShipped);
         return new(

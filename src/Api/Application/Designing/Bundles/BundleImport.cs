@@ -120,7 +120,7 @@ public sealed class BundleImport(
         );
         if (read is not { } lines)
             return null;
-        var look = current.Look(clock.Today);
+        var look = current.ContextOn(clock.Today);
         var items = lines.OrderBy(line => line.From).GroupBy(BundledOverride.IdOf);
         var here = (await scenarios.OfAsync(procedure, cancel)).ToDictionary(file => file.Name);
         return new(

@@ -137,10 +137,10 @@ public sealed class ScenarioReview(
         var changes = new List<TextView>();
         while (changes.Count <= MostUpdates)
         {
-            var (told, _) = await RunAsync(Scenario.Read(file.ToJsonString()), variant, after, cancel);
-            if (told is { Run.Failures: [] })
+            var (simulation, _) = await RunAsync(Scenario.Read(file.ToJsonString()), variant, after, cancel);
+            if (simulation is { Run.Failures: [] })
                 return [.. changes.Distinct()];
-            if (told is null || update.Apply(told.Run) is not { } change)
+            if (simulation is null || update.Apply(simulation.Run) is not { } change)
                 break;
             changes.Add(WithRemovedNames(change, before, after));
         }
@@ -158,14 +158,14 @@ public sealed class ScenarioReview(
 
     private async Task<Text?> FailureAsync(Scenario scenario, int variant, Definition drawing, CancellationToken cancel)
     {
-        var (told, refusal) = await RunAsync(scenario, variant, drawing, cancel);
-        return refusal?.Sentence ?? told!.FirstFailure;
+        var (simulation, refusal) = await RunAsync(scenario, variant, drawing, cancel);
+        return refusal?.Sentence ?? simulation!.FirstFailure;
     }
 
-    private Task<(Simulations.Told? Told, Refusal? Refusal)> RunAsync(
+    private Task<(Simulations.Simulation? Simulation, Refusal? Refusal)> RunAsync(
         Scenario scenario,
         int variant,
         Definition drawing,
         CancellationToken cancel
-    ) => simulations.TellAsync(scenario with { Procedure = drawing.Id }, scenario.Cases[variant], drawing, cancel);
+    ) => simulations.RunAsync(scenario with { Procedure = drawing.Id }, scenario.Cases[variant], drawing, cancel);
 }

@@ -36,7 +36,7 @@ public sealed class SimulationViews(
         .OfType<MemberRecord>()
         .ToDictionary(member => member.Id, member => member.Name);
 
-    private SimulatedProvince Told => run.Province;
+    private SimulatedProvince Simulated => run.Province;
 
     public SimulationView Show(IEnumerable<DefinitionProblem> problems)
     {
@@ -44,7 +44,7 @@ public sealed class SimulationViews(
         var @case = run.Case;
         return new SimulationView
         {
-            Now = Told.Now.InVietnam,
+            Now = Simulated.Now.InVietnam,
             Case = @case is null ? null : Case(@case, context),
             WorkItems =
                 @case is null || @case.Definition != definition
@@ -52,8 +52,8 @@ public sealed class SimulationViews(
                     : [.. @case.State.WorkItems.Values.Select(item => WorkItem(@case, item))],
             Mails =
             [
-                .. Told.Mails.SelectMany(Mails),
-                .. Told.Cases.SelectMany(told => SimulatedMessages.Of(told, language)),
+                .. Simulated.Mails.SelectMany(Mails),
+                .. Simulated.Cases.SelectMany(told => SimulatedMessages.Of(told, language)),
             ],
             Papers = @case is null ? [] : Papers(@case, context),
             History = @case is null
@@ -85,7 +85,8 @@ public sealed class SimulationViews(
                 ? []
                 :
                 [
-                    .. Told.Interrupts(@case)
+                    .. Simulated
+                        .Interrupts(@case)
                         .Select(one => new SimulatedInterruptView(
                             one.Id,
                             one.Command,
@@ -108,7 +109,7 @@ public sealed class SimulationViews(
             Coverage = Cover(
                 Coverage.Of(
                     definition,
-                    Told.Cases.Where(one => one.Definition == definition).SelectMany(one => one.Events)
+                    Simulated.Cases.Where(one => one.Definition == definition).SelectMany(one => one.Events)
                 )
             ),
             Refused = Refusal(context),
@@ -123,11 +124,11 @@ public sealed class SimulationViews(
         new(
             viewer,
             language,
-            Told.Now,
-            Told.Organisations,
-            Told.Competence,
-            Told.Rules,
-            Calendars.Of(Told.Calendar),
+            Simulated.Now,
+            Simulated.Organisations,
+            Simulated.Competence,
+            Simulated.Rules,
+            Calendars.Of(Simulated.Calendar),
             userNames
         )
         {
@@ -140,8 +141,8 @@ public sealed class SimulationViews(
             one.Person,
             userNames.GetValueOrDefault(one.Person, ""),
             one.Name,
-            Told.Organisations,
-            Told.Today
+            Simulated.Organisations,
+            Simulated.Today
         );
 
     private static SimulatedCaseView Case(SimulatedCase @case, ViewContext context)
@@ -177,7 +178,7 @@ public sealed class SimulationViews(
     {
         var by = item.Assignees.FirstOrDefault(one => item.ClaimedBy is null || one.Person == item.ClaimedBy);
         var viewer = by is null ? administrator : Of(by);
-        var offer = Told.Look(@case, item.Id, by is null ? Actor.Clock : SimulatedProvince.ActorOf(by));
+        var offer = Simulated.Look(@case, item.Id, by is null ? Actor.Clock : SimulatedProvince.ActorOf(by));
         var shown = WorkItemViews.Of(
             @case.State,
             item,
@@ -222,10 +223,10 @@ public sealed class SimulationViews(
     {
         var referenceData = new ReferenceData(
             0,
-            Told.Organisations,
-            Calendars.Of(Told.Calendar),
-            Told.Rules,
-            Told.Competence,
+            Simulated.Organisations,
+            Calendars.Of(Simulated.Calendar),
+            Simulated.Rules,
+            Simulated.Competence,
             DefinitionBook.Empty,
             current.Province
         )
@@ -287,14 +288,14 @@ public sealed class SimulationViews(
     }
 
     private string Post(Recipient to) =>
-        Told.Organisations.PostsOf(to.Person, Told.Today).FirstOrDefault() is { } post
-            ? $" ({Told.Organisations.Roles.NameOf(post.Role, language == Language.English)}, {Told.Organisations.NameOf(post.Organisation, language == Language.English)})"
+        Simulated.Organisations.PostsOf(to.Person, Simulated.Today).FirstOrDefault() is { } post
+            ? $" ({Simulated.Organisations.Roles.NameOf(post.Role, language == Language.English)}, {Simulated.Organisations.NameOf(post.Organisation, language == Language.English)})"
             : "";
 
     private SimulatedPaperView[] Papers(SimulatedCase @case, ViewContext context)
     {
         var printed = SimulatedPapers
-            .Of(Told, press.Citations, @case)
+            .Of(Simulated, press.Citations, @case)
             .ToLookup(one => (one.Paper.Step, one.Paper.Number, one.Paper.Date));
         return [.. @case.State.Papers.Select(paper => Paper(paper, HtmlOf(paper), @case.Definition, context))];
 

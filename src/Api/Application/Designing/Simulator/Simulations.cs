@@ -34,7 +34,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
     private const int MostSteps = 500;
     private const int MostLoads = 40;
 
-    public sealed record Told(ScenarioRun Run, IReadOnlyDictionary<PersonId, string> UserNames)
+    public sealed record Simulation(ScenarioRun Run, IReadOnlyDictionary<PersonId, string> UserNames)
     {
         /// <summary>Where and why the story first fails. Null: it holds.</summary>
         public Text? FirstFailure
@@ -53,7 +53,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
     }
 
     /// <summary>Tells one variant. Refused: the place or person does not fit, or it takes too long.</summary>
-    public async Task<(Told? Told, Refusal? Refusal)> TellAsync(
+    public async Task<(Simulation? Simulation, Refusal? Refusal)> RunAsync(
         Scenario scenario,
         ScenarioCase variant,
         Definition tried,
@@ -83,7 +83,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
                     null
                 );
             }
-            return await TellInAsync(new OrganisationId(unit), scenario, variant, definitions, current, limit.Token);
+            return await RunInCellAsync(new OrganisationId(unit), scenario, variant, definitions, current, limit.Token);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
@@ -108,7 +108,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
     }
 
     /// <summary>In a real cell: who is needed beyond it and the committees above is loaded when the story asks, and the story told again.</summary>
-    private async Task<(Told? Told, Refusal? Refusal)> TellInAsync(
+    private async Task<(Simulation? Simulation, Refusal? Refusal)> RunInCellAsync(
         OrganisationId cell,
         Scenario scenario,
         ScenarioCase variant,

@@ -34,7 +34,7 @@ public sealed class HalfYearPapers(
         if (tree.Find(unit) is null || !viewer.Sees(tree.PathAt(unit, now.Day)))
             return null;
         var lines = (await board.LinesAsync(unit, period, cancel)).Where(line =>
-            line.Figure.Id != Figure.Disciplined || MayTell(line, viewer, unit, current, now.Day)
+            line.Figure.Id != Figure.Disciplined || MayShow(line, viewer, unit, current, now.Day)
         );
         var groups = FigureSentences
             .Of([.. lines])
@@ -60,7 +60,7 @@ public sealed class HalfYearPapers(
     }
 
     /// <summary>Discipline is told to who is told of sanctions; to others over the whole province alone, and only where so many cannot be somebody.</summary>
-    private static bool MayTell(
+    private static bool MayShow(
         FigureLine line,
         Viewer viewer,
         OrganisationId unit,

@@ -146,10 +146,10 @@ internal static class SimulatorEndpoints
             var (tried, unknown) = await desk.DefinitionAsync(id, side?.Definition, side?.Version, http.RequestAborted);
             if (unknown is not null)
                 return Problems.Of(unknown, http);
-            var (told, refused) = await desk.TellAsync(scenario!, scenario!.Cases[0], tried!, http.RequestAborted);
+            var (simulation, refused) = await desk.RunAsync(scenario!, scenario!.Cases[0], tried!, http.RequestAborted);
             if (refused is not null)
                 return Problems.Of(refused, http);
-            sides.Add((desk.Show(told!, tried!, asking), told!.Run.Moments));
+            sides.Add((desk.Show(simulation!, tried!, asking), simulation!.Run.Moments));
         }
         return TypedResults.Ok(
             new CompareAnswer(sides[0].View, sides[1].View, [.. Parts(sides[0].Moments, sides[1].Moments)])
@@ -232,19 +232,19 @@ internal static class SimulatorEndpoints
             }
             foreach (var variant in scenario.Cases)
             {
-                var (told, refused) = await desk.TellAsync(scenario, variant, tried!, http.RequestAborted);
+                var (simulation, refused) = await desk.RunAsync(scenario, variant, tried!, http.RequestAborted);
                 var failure = refused is not null
                     ? refused.Sentence.In(http.Language())
-                    : (told!.Run.Failures is [var first, ..] ? first.ToString() : null);
-                var explanation = told?.FirstFailure?.In(http.Language()) ?? failure;
+                    : (simulation!.Run.Failures is [var first, ..] ? first.ToString() : null);
+                var explanation = simulation?.FirstFailure?.In(http.Language()) ?? failure;
                 items.Add(
                     new(file.Name, scenario.Name, variant.Name, failure is null, failure, file.IsShipped)
                     {
                         Explanation = explanation,
                     }
                 );
-                if (told is not null)
-                    coverage = told
+                if (simulation is not null)
+                    coverage = simulation
                         .Run.Province.Cases.Where(one => one.Definition == tried!.Definition)
                         .Aggregate(coverage, (sum, one) => sum.With(Coverage.Of(tried!.Definition, one.Events)));
             }
@@ -384,12 +384,12 @@ internal sealed class SimulatorDesk(
         return definition.Nodes.Count == 0 ? (null, Empty) : (new(definition, document.Problems), null);
     }
 
-    public Task<(Simulations.Told? Told, Refusal? Refusal)> TellAsync(
+    public Task<(Simulations.Simulation? Simulation, Refusal? Refusal)> RunAsync(
         Scenario scenario,
         ScenarioCase variant,
         Tried tried,
         CancellationToken cancel
-    ) => simulations.TellAsync(scenario with { Procedure = tried.Definition.Id }, variant, tried.Definition, cancel);
+    ) => simulations.RunAsync(scenario with { Procedure = tried.Definition.Id }, variant, tried.Definition, cancel);
 
     public async Task<(SimulationView? View, Refusal? Refusal)> ShowAsync(
         Scenario scenario,
@@ -399,15 +399,15 @@ internal sealed class SimulatorDesk(
         CancellationToken cancel
     )
     {
-        var (told, refused) = await TellAsync(scenario, variant, tried, cancel);
-        return refused is null ? (Show(told!, tried, asking), null) : (null, refused);
+        var (simulation, refused) = await RunAsync(scenario, variant, tried, cancel);
+        return refused is null ? (Show(simulation!, tried, asking), null) : (null, refused);
     }
 
-    public SimulationView Show(Simulations.Told told, Tried tried, Asking asking) =>
+    public SimulationView Show(Simulations.Simulation simulation, Tried tried, Asking asking) =>
         new SimulationViews(
-            told.Run,
+            simulation.Run,
             tried.Definition,
-            told.UserNames,
+            simulation.UserNames,
             asking.Viewer,
             asking.Language,
             addresses,

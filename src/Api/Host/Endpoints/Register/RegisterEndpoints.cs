@@ -135,7 +135,7 @@ internal static class RegisterEndpoints
             return Problems.Of(unread, http);
         var result =
             preview == true
-                ? await acts.LookAsync(asking.Viewer, act)
+                ? await acts.PreviewAsync(asking.Viewer, act)
                 : await acts.DoAsync(asking.Viewer, act, http.IdempotencyOf(asking.Viewer));
         return result.Refusal is { } refusal
             ? Problems.Of(refusal, http)

@@ -46,7 +46,7 @@ internal static class OverrideEndpoints
             .Describe("ExportOverrides", "All overrides as one file")
             .RequireAuthorization(Policies.Rules);
         rules
-            .MapPost("import/preview", Look)
+            .MapPost("import/preview", PreviewImport)
             .Describe("PreviewOverrideImport", "What a file of overrides would bring")
             .RequireAuthorization(Policies.Rules);
         rules
@@ -178,14 +178,14 @@ internal static class OverrideEndpoints
             ? Problems.Of(refusal, http)
             : TypedResults.NoContent();
 
-    private static async Task<Results<Ok<IReadOnlyList<OverrideLineView>>, ProblemHttpResult>> Look(
+    private static async Task<Results<Ok<IReadOnlyList<OverrideLineView>>, ProblemHttpResult>> PreviewImport(
         OverrideFileRequest request,
         Asking asking,
         OverrideExchange exchange,
         HttpContext http
     )
     {
-        var (lines, refusal) = await exchange.LookAsync(
+        var (lines, refusal) = await exchange.PreviewAsync(
             asking.Viewer,
             request.Name ?? "",
             request.Text ?? "",

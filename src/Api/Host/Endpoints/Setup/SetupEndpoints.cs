@@ -38,7 +38,7 @@ internal static class SetupEndpoints
             .Describe("PutSetupOff", "Go on with the setup later");
         begin.MapPost("trial-mail", Try).Describe("SendTrialMail", "Send a trial mail");
         begin
-            .MapGet("first-days/{procedure}", Look)
+            .MapGet("first-days/{procedure}", Preview)
             .Describe("GetFirstDay", "From which day a procedure opens cases by itself");
         begin.MapPost("first-days/{procedure}", Set).Describe("SetFirstDay", "Set the first day of a procedure");
         begin
@@ -101,7 +101,7 @@ internal static class SetupEndpoints
             ? Problems.Of(refusal, http)
             : TypedResults.Ok(acts.List(asking.Language));
 
-    private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Look(
+    private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Preview(
         string procedure,
         DateOnly? day,
         bool? fromNextPeriod,
@@ -113,7 +113,7 @@ internal static class SetupEndpoints
     {
         var isChosen = fromNextPeriod is not null || pilots is { Length: > 0 };
         var choice = isChosen ? new FirstDayChoice(fromNextPeriod ?? false, pilots ?? []) : null;
-        return await acts.LookAsync(procedure, day, asking.Language, choice) is { } found
+        return await acts.PreviewAsync(procedure, day, asking.Language, choice) is { } found
             ? TypedResults.Ok(found)
             : Problems.Of(Refusals.NotFound, http);
     }
@@ -129,6 +129,6 @@ internal static class SetupEndpoints
         var choice = new FirstDayChoice(request.FromNextPeriod, request.Pilots ?? []);
         return await acts.SetAsync(ActingUser.Of(asking.Viewer), procedure, request.Day, choice) is { } refusal
             ? Problems.Of(refusal, http)
-            : TypedResults.Ok((await acts.LookAsync(procedure, request.Day, asking.Language))!);
+            : TypedResults.Ok((await acts.PreviewAsync(procedure, request.Day, asking.Language))!);
     }
 }

@@ -19,7 +19,7 @@ public abstract class BulkCompletionPageBase : PortalPage
     private const string All = "all";
 
     /// <summary>So many rows are told what is wrong with them at once.</summary>
-    private const int MostTold = 50;
+    private const int MostRowsWithErrors = 50;
 
     /// <summary>The drawn sheet; null: the work was ticked.</summary>
     [Parameter]
@@ -217,7 +217,7 @@ public abstract class BulkCompletionPageBase : PortalPage
                     .Rows.Index()
                     .Where(row => row.Item.IsOpen && Typed?.IsTaken(Sheet.LineOf(row.Item)) == true)
                     .Select(row => row.Index)
-                    .Take(MostTold),
+                    .Take(MostRowsWithErrors),
             ]
             :
             [

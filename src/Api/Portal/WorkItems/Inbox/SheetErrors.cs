@@ -11,7 +11,7 @@ internal static class SheetErrors
     public static FormErrors Of(BulkCompletionView sheet, IReadOnlyDictionary<int, Refusal> wrong, Language language)
     {
         var told = new Dictionary<string, IReadOnlyList<string>>();
-        void Tell(string path, IEnumerable<string> words) =>
+        void AddAt(string path, IEnumerable<string> words) =>
             told[path] = [.. told.GetValueOrDefault(path, []).Concat(words).Distinct()];
         foreach (var (at, refusal) in wrong)
         {
@@ -19,21 +19,21 @@ internal static class SheetErrors
             var name = row.Item!.Case.Subject.Name;
             string Named(string word) => word.StartsWith(name, StringComparison.Ordinal) ? word : $"{name}: {word}";
             if (refusal.Errors.Count == 0)
-                Tell($"row-{line.Key}", [Named(refusal.Sentence.In(language))]);
+                AddAt($"row-{line.Key}", [Named(refusal.Sentence.In(language))]);
             foreach (var (path, sentences) in refusal.Errors)
             {
                 var words = sentences.Select(sentence => sentence.In(language)).ToArray();
                 // "tellers[0].member" belongs to the field "tellers"
                 var field = path.Split('.', '[')[0];
                 if (sheet.Shared.Any(one => one.Id == field) || path is "comment" or "outcome" && sheet.Sheet is null)
-                    Tell(path, words);
+                    AddAt(path, words);
                 else if (sheet.Own.Concat(line.More).Any(one => one.Id == field))
-                    Tell(
+                    AddAt(
                         SheetForm.Path(line, path.Contains('[', StringComparison.Ordinal) ? field : path),
                         words.Select(Named)
                     );
                 else
-                    Tell($"row-{line.Key}", words.Select(Named));
+                    AddAt($"row-{line.Key}", words.Select(Named));
             }
         }
         return new FormErrors(
