@@ -17,9 +17,9 @@ public static class Allowance
                 .ThenBy(group => group.Key, StringComparer.Ordinal)
                 .Select(group => group.Value),
         ];
-        return cap.Together(ordered).Sum(joined => cap.Allowed(joined.Sum(one => ordered[one])));
+        return cap.Together(ordered).Sum(joined => cap.Allowed(joined.Sum(number => ordered[number])));
 
         int Place(string group) =>
-            order.Index().FirstOrDefault(one => one.Item == group, (Index: int.MaxValue, Item: group)).Index;
+            order.Index().FirstOrDefault(indexed => indexed.Item == group, (Index: int.MaxValue, Item: group)).Index;
     }
 }

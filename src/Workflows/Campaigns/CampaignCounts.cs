@@ -68,17 +68,17 @@ public sealed record GivenAnswer(string Who, JsonElement Said)
     /// <summary>What they come to beside the counts of the scope.</summary>
     public static CampaignCounts Add(CampaignCounts counts, IReadOnlyCollection<GivenAnswer> answers)
     {
-        var said = answers.Where(one => Value.TextAt(one.Said, Answer) is not null).ToArray();
+        var said = answers.Where(answer => Value.TextAt(answer.Said, Answer) is not null).ToArray();
         return counts with
         {
-            Count = said.GroupBy(one => Value.TextAt(one.Said, Answer)!)
+            Count = said.GroupBy(answer => Value.TextAt(answer.Said, Answer)!)
                 .ToImmutableSortedDictionary(same => same.Key, same => same.Count()),
             Sum = answers
-                .SelectMany(one => one.Said.EnumerateObject())
+                .SelectMany(answer => answer.Said.EnumerateObject())
                 .Where(field => field.Value.ValueKind == JsonValueKind.Number)
                 .GroupBy(field => field.Name)
                 .ToImmutableSortedDictionary(same => same.Key, same => same.Sum(field => field.Value.GetDecimal())),
-            Answers = [.. said.Take(MostKept).Select(one => one.Row)],
+            Answers = [.. said.Take(MostKept).Select(answer => answer.Row)],
         };
     }
 

@@ -41,7 +41,7 @@ internal static class CampaignReader
                     $"Nhiều nhất {Campaign.MostOfStructure} mục cơ cấu.",
                     $"There may be {Campaign.MostOfStructure} conditions of the structure at most."
                 );
-        if (campaign.Structure.Count(one => one.People is not null) > StructureMark.MostOfPeople)
+        if (campaign.Structure.Count(named => named.People is not null) > StructureMark.MostOfPeople)
             activity["structure"]
                 .Error(
                     $"Nhiều nhất {StructureMark.MostOfPeople} mục cơ cấu đếm số người.",

@@ -48,9 +48,9 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
     public IValues InRow(ObjectValue row) => new GivenValues(own.InRow(row), given);
 
     internal static bool AreSame(
-        ImmutableSortedDictionary<string, JsonElement>? one,
+        ImmutableSortedDictionary<string, JsonElement>? first,
         ImmutableSortedDictionary<string, JsonElement>? other
-    ) => Written(one).SequenceEqual(Written(other));
+    ) => Written(first).SequenceEqual(Written(other));
 
     private static IEnumerable<(string, string)> Written(ImmutableSortedDictionary<string, JsonElement>? given) =>
         (given ?? ImmutableSortedDictionary<string, JsonElement>.Empty).Select(pair =>

@@ -40,7 +40,7 @@ internal static class Launch
     {
         var references = campaign
             .Opens.SelectMany(opens => opens.For.References)
-            .Concat(campaign.Excluded.SelectMany(one => one.When.References))
+            .Concat(campaign.Excluded.SelectMany(named => named.When.References))
             .Concat(campaign.Looks)
             .Concat(campaign.Until?.References ?? []);
         return new CampaignLaunched(

@@ -16,5 +16,5 @@ public static class ScopeGrounds
     ];
 
     /// <summary>The name shown; an unknown ground shows as its id.</summary>
-    public static Text NameOf(string id) => All.FirstOrDefault(one => one.Id == id).Name ?? new Text(id);
+    public static Text NameOf(string id) => All.FirstOrDefault(entry => entry.Id == id).Name ?? new Text(id);
 }

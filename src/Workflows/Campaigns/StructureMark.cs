@@ -18,12 +18,12 @@ public static class StructureMark
     internal static int Of(ImmutableArray<Named> structure, Func<Condition, bool> holds, Func<Term, int> count)
     {
         var (mark, place) = (0, Campaign.MostOfStructure);
-        foreach (var (at, one) in structure.Index())
+        foreach (var (at, named) in structure.Index())
         {
-            var applies = holds(one.When);
+            var applies = holds(named.When);
             if (applies)
                 mark |= 1 << at;
-            if (one.People is not { } people)
+            if (named.People is not { } people)
                 continue;
             if (applies)
                 mark |= Math.Clamp(count(people), 0, MostPeople) << place;
@@ -36,9 +36,9 @@ public static class StructureMark
     public static IEnumerable<int> Read(int mark, ImmutableArray<Named> structure)
     {
         var place = Campaign.MostOfStructure;
-        foreach (var (at, one) in structure.Index())
+        foreach (var (at, named) in structure.Index())
         {
-            if (one.People is null)
+            if (named.People is null)
             {
                 yield return mark >> at & 1;
                 continue;

@@ -15,7 +15,7 @@ internal sealed class AgendaWithoutWork : DefinitionCheck
         if (drawing.Facts.Sheets.Count == 0)
             yield break;
         var sheets = drawing
-            .Facts.Sheets.Select(one => one.Sheet.Sheet)
+            .Facts.Sheets.Select(sheet => sheet.Sheet.Sheet)
             .Concat(drawing.Steps.Select(step => step.Together?.Sheet))
             .ToHashSet();
         foreach (var step in drawing.Steps.Where(step => step.Agenda is { } agenda && !sheets.Contains(agenda)))

@@ -67,7 +67,7 @@ internal sealed class BodyNotCompetent : DefinitionCheck
 
     /// <summary>Whether a case would ask the table: a post, a body, a place or the issuer of a paper by competence.</summary>
     private static bool Asks(Drawing drawing) =>
-        drawing.Uses.Any(one => one.Use is MatterUse or PlaceUse { Word: Places.Proposer or Places.Decider })
+        drawing.Uses.Any(use => use.Use is MatterUse or PlaceUse { Word: Places.Proposer or Places.Decider })
         || UnknownRoleOrPlace.Named(drawing).Any(each => each.Who.Of is Places.Proposer or Places.Decider)
         || drawing.Papers.Any(each => each.Paper.Issuer is Places.Proposer or Places.Decider);
 

@@ -38,5 +38,5 @@ public sealed record CheckFacts(
     internal RuleValue? Rule(string? id) =>
         id is null || Rules is null ? null
         : Today is { } day && Rules.TryAt(id, day, out var value) ? value
-        : Rules.All.LastOrDefault(one => one.Id == id);
+        : Rules.All.LastOrDefault(rule => rule.Id == id);
 }

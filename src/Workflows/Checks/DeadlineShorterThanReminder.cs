@@ -62,7 +62,15 @@ internal sealed class DeadlineShorterThanReminder : DefinitionCheck
         var rungs = deadline.Remind is { } days ? Ladder.Of(days).Rungs : RungsOf(drawing, deadline.Ladder);
         return deadline.Lasts.IsEmpty
             ? [(step.Id, "deadline.rule", LengthOf(drawing, deadline.Rule), rungs)]
-            : [(step.Id, "deadline.lasts", deadline.Lasts.Select(one => one.Length).MinBy(WorkingDays.Of), rungs)];
+            :
+            [
+                (
+                    step.Id,
+                    "deadline.lasts",
+                    deadline.Lasts.Select(length => length.Length).MinBy(WorkingDays.Of),
+                    rungs
+                ),
+            ];
     }
 
     private static Duration? LengthOf(Drawing drawing, string? rule) =>

@@ -54,7 +54,7 @@ public sealed class Drawing
             .. Definition
                 .Papers.Skip(Steps.Count(step => step.Issues is not null))
                 .Index()
-                .Select(one => ((string?)null, $"papers[#{one.Index}]", one.Item)),
+                .Select(indexed => ((string?)null, $"papers[#{indexed.Index}]", indexed.Item)),
         ];
 
     /// <summary>Nodes to which a token can come: by lines, returns, expiry, votes that are rerouted, and interrupts.</summary>
@@ -71,7 +71,7 @@ public sealed class Drawing
     /// <summary>Every mail that a step sends.</summary>
     internal IEnumerable<(Node Node, MailUse Mail)> Mails =>
         [
-            .. Uses.Where(one => one.Use is MailUse).Select(one => (one.Node, (MailUse)one.Use)),
+            .. Uses.Where(use => use.Use is MailUse).Select(use => (use.Node, (MailUse)use.Use)),
             .. Steps.SelectMany(step =>
                 step.Reminders.Select(reminder =>
                     (

@@ -68,7 +68,7 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
         IEnumerable<ImmutableArray<string>> Of(Term term) =>
             term switch
             {
-                PathTerm one => Terms(definition, one.Path, asked.Add(path)),
+                PathTerm otherTerm => Terms(definition, otherTerm.Path, asked.Add(path)),
                 LatestTerm several => [several.Paths],
                 Least or Greatest => [],
                 ComputedTerm computed => computed.Parts.SelectMany(Of),
@@ -83,8 +83,8 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
     ) =>
         terms
             .Select(paths => paths.Select(path => Source(definition, path)).ToArray())
-            .Where(found => found.All(one => one is not null))
-            .Select(found => found.Select(one => one!.Value).ToImmutableArray());
+            .Where(found => found.All(filled => filled is not null))
+            .Select(found => found.Select(filled => filled!.Value).ToImmutableArray());
 
     private static Filled? Source(Definition definition, string path)
     {
@@ -134,7 +134,7 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
             || step.Parts.Any(part => part.Id != step.Parts[^1].Id && part.Fields.Contains(field))
         )
             return true;
-        var ends = step.Outcomes.First(one => one.Id == outcome);
+        var ends = step.Outcomes.First(otherOutcome => otherOutcome.Id == outcome);
         return Holds(field.ShownWhen, otherwise: true)
             && (field.Required && !ends.Unfinished || Holds(field.RequiredWhen, otherwise: false));
 

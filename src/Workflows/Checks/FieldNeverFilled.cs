@@ -15,8 +15,8 @@ internal sealed class FieldNeverFilled : DefinitionCheck
             ),
             .. drawing
                 .Definition.Interrupts.Index()
-                .SelectMany(one =>
-                    Empty($"interrupts[#{one.Index}].fields", one.Item.Fields)
+                .SelectMany(indexed =>
+                    Empty($"interrupts[#{indexed.Index}].fields", indexed.Item.Fields)
                         .Select(found => Problem(null, found.Path, found.Field))
                 ),
         ];

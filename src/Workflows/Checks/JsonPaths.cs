@@ -73,8 +73,8 @@ internal sealed class JsonPaths(WorkflowDocument document)
             key[0] == '#'
                 ? int.Parse(key[1..], CultureInfo.InvariantCulture)
                 : items.FindIndex(item =>
-                    item is JsonObject one
-                        ? Keys.Any(name => Property(one, name)?.ToString() == key)
+                    item is JsonObject node
+                        ? Keys.Any(name => Property(node, name)?.ToString() == key)
                         : item?.ToString() == key
                 );
         return index >= 0 && index < items.Count ? (index, items[index]) : (-1, null);
@@ -84,11 +84,11 @@ internal sealed class JsonPaths(WorkflowDocument document)
         list switch
         {
             JsonArray array => array,
-            JsonObject one when Property(one, "$values") is JsonArray values => values,
-            JsonObject one when Property(one, "expression") is JsonObject expression => Items(
+            JsonObject other when Property(other, "$values") is JsonArray values => values,
+            JsonObject otherNode when Property(otherNode, "expression") is JsonObject expression => Items(
                 Property(expression, "value")
             ),
-            JsonObject one => [one],
+            JsonObject node => [node],
             _ => [],
         };
 

@@ -60,16 +60,16 @@ internal static class Mentions
                 .Interrupts.Index()
                 .SelectMany(interrupt => OfInterrupt(interrupt.Item, $"interrupts[#{interrupt.Index}]")),
             .. drawing
-                .Uses.Where(one => one.Use is RuleUse)
-                .Select(one => new Mention(
-                    one.Node.Id,
-                    one.Use.Path,
-                    [.. drawing.Facts.Rule(((RuleUse)one.Use).Id)?.Content.References ?? []],
-                    one.Node is HumanStep step ? step.Fields : []
+                .Uses.Where(use => use.Use is RuleUse)
+                .Select(use => new Mention(
+                    use.Node.Id,
+                    use.Use.Path,
+                    [.. drawing.Facts.Rule(((RuleUse)use.Use).Id)?.Content.References ?? []],
+                    use.Node is HumanStep step ? step.Fields : []
                 ))
                 .Where(mention => !mention.References.IsEmpty),
             .. definition.Nodes.Values.SelectMany(OfNode),
-            .. drawing.Uses.SelectMany(one => OfUse(one.Node.Id, one.Use)),
+            .. drawing.Uses.SelectMany(use => OfUse(use.Node.Id, use.Use)),
         ];
     }
 
@@ -194,8 +194,8 @@ internal static class Mentions
                 .. (step.Together?.Same ?? [])
                     .Index()
                     .SelectMany(same =>
-                        same.Item.Set.SelectMany(one =>
-                            Of(step.Id, $"together.same[#{same.Index}].set.{one.Key}", one.Value, step.Fields)
+                        same.Item.Set.SelectMany(pair =>
+                            Of(step.Id, $"together.same[#{same.Index}].set.{pair.Key}", pair.Value, step.Fields)
                         )
                     ),
                 .. (step.Together?.Marks ?? []).SelectMany(mark =>
@@ -313,15 +313,15 @@ internal static class Mentions
         ImmutableArray<Field> fields
     ) =>
         all.Index()
-            .SelectMany(one =>
-                Of(node, $"{path}[#{one.Index}].when", one.Item.When, fields)
-                    .Concat(Of(node, $"{path}[#{one.Index}].of", one.Item.Of, fields))
+            .SelectMany(indexed =>
+                Of(node, $"{path}[#{indexed.Index}].when", indexed.Item.When, fields)
+                    .Concat(Of(node, $"{path}[#{indexed.Index}].of", indexed.Item.Of, fields))
                     .Concat(
-                        one.Item.Data.SelectMany(given =>
-                            Of(node, $"{path}[#{one.Index}].data.{given.Key}", given.Value, fields)
+                        indexed.Item.Data.SelectMany(given =>
+                            Of(node, $"{path}[#{indexed.Index}].data.{given.Key}", given.Value, fields)
                         )
                     )
-                    .Select(mention => one.Item.Each is { } rows ? InRow(mention, rows) : mention)
+                    .Select(mention => indexed.Item.Each is { } rows ? InRow(mention, rows) : mention)
             );
 
     private static IEnumerable<Mention> Posts(string? node, string path, ImmutableArray<Who> all) =>

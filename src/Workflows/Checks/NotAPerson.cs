@@ -10,16 +10,16 @@ internal sealed class NotAPerson : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         drawing
-            .Uses.Where(one =>
-                one.Use is MemberUse { Of: var path } && TypeOf(drawing, path) is not (null or RecordPath.Member)
+            .Uses.Where(use =>
+                use.Use is MemberUse { Of: var path } && TypeOf(drawing, path) is not (null or RecordPath.Member)
             )
-            .Select(one => (one.Node, Use: (MemberUse)one.Use))
-            .Select(one =>
+            .Select(use => (use.Node, Use: (MemberUse)use.Use))
+            .Select(entry =>
                 Error(
-                    one.Node.Id,
-                    one.Use.Path,
-                    $"{At(one.Node).Vi}: “{one.Use.Of}” không phải là một đảng viên.",
-                    $"{At(one.Node).En}: “{one.Use.Of}” is no member."
+                    entry.Node.Id,
+                    entry.Use.Path,
+                    $"{At(entry.Node).Vi}: “{entry.Use.Of}” không phải là một đảng viên.",
+                    $"{At(entry.Node).En}: “{entry.Use.Of}” is no member."
                 )
             );
 

@@ -23,7 +23,9 @@ internal sealed class OpenedProcedure : DefinitionCheck
             ),
             .. drawing
                 .Definition.Interrupts.Index()
-                .SelectMany(one => Sequels(drawing, null, $"interrupts[#{one.Index}].opens", one.Item.Opens)),
+                .SelectMany(indexed =>
+                    Sequels(drawing, null, $"interrupts[#{indexed.Index}].opens", indexed.Item.Opens)
+                ),
         ];
 
     private IEnumerable<DefinitionProblem> Sequels(
@@ -36,12 +38,16 @@ internal sealed class OpenedProcedure : DefinitionCheck
             ? []
             : opens
                 .Index()
-                .SelectMany(one =>
+                .SelectMany(indexed =>
                     // a case may call for the next one of its own procedure
-                    (one.Item.Procedure == drawing.Definition.Id ? drawing.Definition : latest(one.Item.Procedure))
+                    (
+                        indexed.Item.Procedure == drawing.Definition.Id
+                            ? drawing.Definition
+                            : latest(indexed.Item.Procedure)
+                    )
                         is not { } opened
-                        ? [NotPublished(drawing, node, $"{path}[#{one.Index}].procedure", one.Item.Procedure)]
-                        : Unasked(drawing, node, $"{path}[#{one.Index}]", opened, one.Item.Data.Keys)
+                        ? [NotPublished(drawing, node, $"{path}[#{indexed.Index}].procedure", indexed.Item.Procedure)]
+                        : Unasked(drawing, node, $"{path}[#{indexed.Index}]", opened, indexed.Item.Data.Keys)
                 );
 
     private DefinitionProblem NotPublished(Drawing drawing, string? node, string path, string procedure) =>
@@ -84,8 +90,8 @@ internal sealed class OpenedProcedure : DefinitionCheck
             );
         foreach (
             var (path, of) in campaign
-                .Milestones.Select(one => ($"milestones[{one.Id}].of", one.Of))
-                .Concat(campaign.Results.Select(one => ($"results[{one.Id}].of", one.Of)))
+                .Milestones.Select(milestone => ($"milestones[{milestone.Id}].of", milestone.Of))
+                .Concat(campaign.Results.Select(named => ($"results[{named.Id}].of", named.Of)))
         )
             if (of is not null && campaign.Opens.All(opens => opens.Procedure != of))
                 yield return Error(
@@ -132,7 +138,7 @@ internal sealed class OpenedProcedure : DefinitionCheck
                     .Table?.Columns.SelectMany(column =>
                         new[] { column.Of, column.Typed }.Distinct().Select(path => (column, path))
                     )
-                    .Where(one => !IsFilled(one.path, opened, drawing.Facts.Known.Roles))
+                    .Where(entry => !IsFilled(entry.path, opened, drawing.Facts.Known.Roles))
                     ?? []
             )
                 yield return Error(

@@ -11,8 +11,8 @@ internal sealed class OtherSheetHeader : DefinitionCheck
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var header = drawing
-            .Facts.Sheets.Where(one => one.Procedure != drawing.Definition.Id)
-            .Select(one => one.Sheet)
+            .Facts.Sheets.Where(sheet => sheet.Procedure != drawing.Definition.Id)
+            .Select(sheet => sheet.Sheet)
             .GroupBy(sheet => sheet.Sheet)
             .ToDictionary(same => same.Key, same => same.First().Header);
         foreach (var step in drawing.Steps)

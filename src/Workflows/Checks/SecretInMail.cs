@@ -38,12 +38,12 @@ internal sealed class SecretInMail : DefinitionCheck
                 node.Texts.Where(text => text.Words is not null).Select(text => (node, text.Path, text.Words!))
             ),
             .. drawing
-                .Mails.Where(one => one.Node is HumanStep)
-                .SelectMany(one =>
+                .Mails.Where(mail => mail.Node is HumanStep)
+                .SelectMany(mail =>
                     new[]
                     {
-                        (one.Node, $"{one.Mail.Path}.subject", one.Mail.Subject!),
-                        (one.Node, $"{one.Mail.Path}.text", one.Mail.Words!),
+                        (mail.Node, $"{mail.Mail.Path}.subject", mail.Mail.Subject!),
+                        (mail.Node, $"{mail.Mail.Path}.text", mail.Mail.Words!),
                     }
                 )
                 .Where(text => text.Item3 is not null),

@@ -183,15 +183,15 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         var around = scope;
         var open = others
             .SelectMany(other => Around(other.Scope))
-            .Where(one =>
-                !ReferenceEquals(one, around)
-                && one.IsWithin(around)
-                && token.Scope?.IsWithin(one) != true
-                && forks.IsBefore(target, one.Fork, around?.Fork)
+            .Where(otherScope =>
+                !ReferenceEquals(otherScope, around)
+                && otherScope.IsWithin(around)
+                && token.Scope?.IsWithin(otherScope) != true
+                && forks.IsBefore(target, otherScope.Fork, around?.Fork)
             )
             .ToArray();
-        foreach (var one in open)
-            others = others.RemoveAll(other => IsIn(other, one));
+        foreach (var otherScope in open)
+            others = others.RemoveAll(other => IsIn(other, otherScope));
         return Settle(others, [new(target, around, null)], host);
     }
 

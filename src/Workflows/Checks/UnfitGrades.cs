@@ -14,8 +14,8 @@ internal sealed class UnfitGrades : DefinitionCheck
     {
         foreach (
             var (node, ballot) in drawing
-                .Uses.Where(one => one.Use is BallotUse)
-                .Select(one => (one.Node, (BallotUse)one.Use))
+                .Uses.Where(use => use.Use is BallotUse)
+                .Select(use => (use.Node, (BallotUse)use.Use))
         )
         {
             if (drawing.Facts.Rule(ballot.Grades)?.Content is not GradesRule grades)
@@ -76,9 +76,9 @@ internal sealed class UnfitGrades : DefinitionCheck
     }
 
     /// <summary>A smaller share; of equal ones "at least" is lower than "more than".</summary>
-    private static bool IsLower(Threshold one, Threshold other)
+    private static bool IsLower(Threshold threshold, Threshold other)
     {
-        var beyond = (long)one.Part * other.Whole - (long)other.Part * one.Whole;
-        return beyond < 0 || beyond == 0 && other.Strict && !one.Strict;
+        var beyond = (long)threshold.Part * other.Whole - (long)other.Part * threshold.Whole;
+        return beyond < 0 || beyond == 0 && other.Strict && !threshold.Strict;
     }
 }

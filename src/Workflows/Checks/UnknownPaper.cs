@@ -34,12 +34,14 @@ internal sealed class UnknownPaper : DefinitionCheck
             ),
             .. definition
                 .Interrupts.Index()
-                .SelectMany(one =>
-                    one.Item.Lapse.Select(code => ((string?)null, $"interrupts[#{one.Index}].lapse", code, either))
+                .SelectMany(indexed =>
+                    indexed.Item.Lapse.Select(code =>
+                        ((string?)null, $"interrupts[#{indexed.Index}].lapse", code, either)
+                    )
                 ),
             .. drawing
-                .Uses.Where(one => one.Use is PaperUse)
-                .Select(one => ((string?)one.Node.Id, one.Use.Path, ((PaperUse)one.Use).Code, either)),
+                .Uses.Where(use => use.Use is PaperUse)
+                .Select(use => ((string?)use.Node.Id, use.Use.Path, ((PaperUse)use.Use).Code, either)),
             .. drawing.Mentions.SelectMany(mention =>
                 mention.References.Select(reference => (mention.Node, mention.Path, Code(reference, "dossier."), lines))
             ),

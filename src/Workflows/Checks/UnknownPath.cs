@@ -138,7 +138,7 @@ internal sealed class UnknownPath : DefinitionCheck
             // the milestones are those of whoever launches it
             "campaign" => !rest.Contains('.', StringComparison.Ordinal),
             "related" => rest.Split('.') is [var id, .. var asked]
-                && definition.Related.Any(one => one.Id == id)
+                && definition.Related.Any(related => related.Id == id)
                 && Campaigns.Related.Answers(asked),
             "place" when rest.EndsWith(CaseValues.NameOfPlace, StringComparison.Ordinal) => Words[head]
                 .Contains(rest[..^CaseValues.NameOfPlace.Length]),

@@ -100,10 +100,12 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
             (null, "start.who", definition.Start.Who),
             .. definition
                 .Start.Openings.Index()
-                .Select(one => ((string?)null, $"start.openings[#{one.Index}].alert.to", one.Item.AlertTo)),
+                .Select(indexed => ((string?)null, $"start.openings[#{indexed.Index}].alert.to", indexed.Item.AlertTo)),
             .. definition
                 .Start.Openings.Index()
-                .Select(one => ((string?)null, $"start.openings[#{one.Index}].suggest.to", one.Item.Suggest?.To ?? [])),
+                .Select(indexed =>
+                    ((string?)null, $"start.openings[#{indexed.Index}].suggest.to", indexed.Item.Suggest?.To ?? [])
+                ),
             .. definition
                 .Spans.Index()
                 .SelectMany(span =>
@@ -115,14 +117,14 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
                 ),
             .. definition
                 .Interrupts.Index()
-                .Select(one => ((string?)null, $"interrupts[#{one.Index}].who", one.Item.Who)),
+                .Select(indexed => ((string?)null, $"interrupts[#{indexed.Index}].who", indexed.Item.Who)),
             .. drawing.Steps.Select(step => ((string?)step.Id, "who", step.Who)),
             .. drawing.Steps.SelectMany(step =>
                 step.Reminders.Select(reminder => ((string?)step.Id, $"reminders[{reminder.Id}].to", reminder.To))
             ),
             .. drawing
-                .Uses.Where(one => one.Use is PostsUse)
-                .Select(one => ((string?)one.Node.Id, one.Use.Path, ((PostsUse)one.Use).Who)),
+                .Uses.Where(use => use.Use is PostsUse)
+                .Select(use => ((string?)use.Node.Id, use.Use.Path, ((PostsUse)use.Use).Who)),
         ];
         foreach (var (node, path, all) in lists)
         foreach (var (index, first) in all.Index())

@@ -25,17 +25,17 @@ internal sealed class UnknownRule : DefinitionCheck
                         )
                     ),
                 .. drawing
-                    .Uses.Where(one =>
-                        one.Use is RuleUse needed
+                    .Uses.Where(use =>
+                        use.Use is RuleUse needed
                         && drawing.Facts.Rule(needed.Id) is { } value
                         && !needed.Content.IsInstanceOfType(value.Content)
                     )
-                    .Select(one =>
+                    .Select(use =>
                         Error(
-                            one.Node.Id,
-                            one.Use.Path,
-                            $"{At(one.Node).Vi}: quy định “{((RuleUse)one.Use).Id}” có nội dung khác loại, không dùng được ở đây.",
-                            $"{At(one.Node).En}: the rule “{((RuleUse)one.Use).Id}” holds something else than is needed here."
+                            use.Node.Id,
+                            use.Use.Path,
+                            $"{At(use.Node).Vi}: quy định “{((RuleUse)use.Use).Id}” có nội dung khác loại, không dùng được ở đây.",
+                            $"{At(use.Node).En}: the rule “{((RuleUse)use.Use).Id}” holds something else than is needed here."
                         )
                     ),
             ];
@@ -58,12 +58,12 @@ internal sealed class UnknownRule : DefinitionCheck
                 ),
             .. drawing
                 .Definition.Start.Openings.Index()
-                .SelectMany(one =>
+                .SelectMany(indexed =>
                     new[]
                     {
-                        ((string?)null, $"start.openings[#{one.Index}].minDays", one.Item.MinDays),
-                        (null, $"start.openings[#{one.Index}].alert.after", one.Item.AlertAfter),
-                        (null, $"start.openings[#{one.Index}].every.rule", one.Item.Every?.Rounds),
+                        ((string?)null, $"start.openings[#{indexed.Index}].minDays", indexed.Item.MinDays),
+                        (null, $"start.openings[#{indexed.Index}].alert.after", indexed.Item.AlertAfter),
+                        (null, $"start.openings[#{indexed.Index}].every.rule", indexed.Item.Every?.Rounds),
                     }
                 ),
             .. drawing.Steps.SelectMany(step =>
@@ -79,11 +79,12 @@ internal sealed class UnknownRule : DefinitionCheck
                 )
             ),
             .. drawing
-                .Uses.Where(one => one.Use is RuleUse)
-                .Select(one => ((string?)one.Node.Id, one.Use.Path, (string?)((RuleUse)one.Use).Id)),
-            .. drawing.Papers.SelectMany(one =>
-                one.Paper.Grounds.Where(id => id != PrintedPaper.ByCompetence)
-                    .Select(id => (one.Node, $"{one.Path}.grounds", (string?)id))
+                .Uses.Where(use => use.Use is RuleUse)
+                .Select(use => ((string?)use.Node.Id, use.Use.Path, (string?)((RuleUse)use.Use).Id)),
+            .. drawing.Papers.SelectMany(paper =>
+                paper
+                    .Paper.Grounds.Where(id => id != PrintedPaper.ByCompetence)
+                    .Select(id => (paper.Node, $"{paper.Path}.grounds", (string?)id))
             ),
             .. drawing.Mentions.SelectMany(mention =>
                 mention

@@ -25,8 +25,8 @@ internal sealed class UnknownTarget : DefinitionCheck
                 )
             ),
             .. drawing
-                .Uses.Where(one => one.Use is StepUse)
-                .Select(one => ((string?)one.Node.Id, one.Use.Path, (string?)((StepUse)one.Use).Id, steps)),
+                .Uses.Where(use => use.Use is StepUse)
+                .Select(use => ((string?)use.Node.Id, use.Use.Path, (string?)((StepUse)use.Use).Id, steps)),
             .. definition
                 .Spans.Index()
                 .SelectMany(span =>
@@ -43,15 +43,15 @@ internal sealed class UnknownTarget : DefinitionCheck
                 ),
             .. definition
                 .Interrupts.Index()
-                .SelectMany(one =>
+                .SelectMany(indexed =>
                     (IEnumerable<(string?, string, string?, HashSet<string>)>)
                         [
-                            .. one.Item.At.Select(step =>
-                                ((string?)null, $"interrupts[#{one.Index}].at", (string?)step, steps)
+                            .. indexed.Item.At.Select(step =>
+                                ((string?)null, $"interrupts[#{indexed.Index}].at", (string?)step, steps)
                             ),
-                            (null, $"interrupts[#{one.Index}].goTo", one.Item.GoTo, steps),
-                            (null, $"interrupts[#{one.Index}].after", one.Item.After, done),
-                            (null, $"interrupts[#{one.Index}].before", one.Item.Before, done),
+                            (null, $"interrupts[#{indexed.Index}].goTo", indexed.Item.GoTo, steps),
+                            (null, $"interrupts[#{indexed.Index}].after", indexed.Item.After, done),
+                            (null, $"interrupts[#{indexed.Index}].before", indexed.Item.Before, done),
                         ]
                 ),
             .. drawing.Steps.Select(step => ((string?)step.Id, "class.until", step.SecretUntil?.Split('.')[0], steps)),
@@ -72,7 +72,7 @@ internal sealed class UnknownTarget : DefinitionCheck
                     $"{At(drawing, node).En}: there is no step “{target}”."
                 );
 
-        foreach (var (node, use) in drawing.Uses.Select(one => (one.Node, Use: one.Use as StepUse)))
+        foreach (var (node, use) in drawing.Uses.Select(use => (use.Node, Use: use.Use as StepUse)))
             if (
                 use is { Kinds.IsEmpty: false }
                 && definition.Nodes.TryGetValue(use.Id, out var other)
@@ -135,8 +135,10 @@ internal sealed class UnknownTarget : DefinitionCheck
     /// <summary>What the designer calls a kind: "sub-cases" is Procedures.SubCases.</summary>
     private static Text? NameOf(string kind) =>
         StepKinds
-            .All.FirstOrDefault(one =>
-                JsonNamingPolicy.KebabCaseLower.ConvertName(one.TypeName[(one.TypeName.LastIndexOf('.') + 1)..]) == kind
+            .All.FirstOrDefault(stepKind =>
+                JsonNamingPolicy.KebabCaseLower.ConvertName(
+                    stepKind.TypeName[(stepKind.TypeName.LastIndexOf('.') + 1)..]
+                ) == kind
             )
             ?.Name;
 }

@@ -19,31 +19,34 @@ internal sealed class UnknownTemplate : DefinitionCheck
         var definition = drawing.Definition;
         return
         [
-            .. drawing.Papers.SelectMany(one =>
-                one.Paper.Of.Where(of =>
+            .. drawing.Papers.SelectMany(paper =>
+                paper
+                    .Paper.Of.Where(of =>
                         !definition.Nodes.ContainsKey(of) && definition.Interrupts.All(interrupt => interrupt.Id != of)
                     )
                     .Select(of =>
                         Error(
-                            one.Node,
-                            $"{one.Path}.of",
-                            $"Văn bản “{one.Paper.Code}” in từ bước không có: “{of}”.",
-                            $"The paper “{one.Paper.Code}” is printed from a step that does not exist: “{of}”."
+                            paper.Node,
+                            $"{paper.Path}.of",
+                            $"Văn bản “{paper.Paper.Code}” in từ bước không có: “{of}”.",
+                            $"The paper “{paper.Paper.Code}” is printed from a step that does not exist: “{of}”."
                         )
                     )
             ),
             .. drawing
-                .Papers.Where(one => one.Paper.Template is not null)
-                .SelectMany(one =>
+                .Papers.Where(paper => paper.Paper.Template is not null)
+                .SelectMany(paper =>
                     InTemplate(
                         drawing,
-                        (one.Node, $"{one.Path}.template", one.Paper),
-                        one.Paper.Template!,
+                        (paper.Node, $"{paper.Path}.template", paper.Paper),
+                        paper.Paper.Template!,
                         templates,
                         []
                     )
                 ),
-            .. drawing.Papers.SelectMany(one => InWording(definition, one.Node, $"{one.Path}.wording.text", one.Paper)),
+            .. drawing.Papers.SelectMany(paper =>
+                InWording(definition, paper.Node, $"{paper.Path}.wording.text", paper.Paper)
+            ),
             .. Sent(definition)
                 .Where(sent =>
                     !definition.Papers.Any(paper => paper.Code == sent.Code && paper.IsOf(sent.Of, sent.Outcome))
@@ -79,9 +82,15 @@ internal sealed class UnknownTemplate : DefinitionCheck
                 ),
             .. definition
                 .Interrupts.Index()
-                .Where(one => one.Item.Document is not null)
-                .Select(one =>
-                    ((string?)null, $"interrupts[#{one.Index}].document", one.Item.Id, one.Item.Id, one.Item.Document!)
+                .Where(indexed => indexed.Item.Document is not null)
+                .Select(indexed =>
+                    (
+                        (string?)null,
+                        $"interrupts[#{indexed.Index}].document",
+                        indexed.Item.Id,
+                        indexed.Item.Id,
+                        indexed.Item.Document!
+                    )
                 ),
         ];
 

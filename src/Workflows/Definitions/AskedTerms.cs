@@ -47,20 +47,20 @@ public sealed record NeededTerm(string Rule, Term Number) : Term
 public sealed record FirstTerm(ImmutableArray<(Condition? When, Term Is)> Cases) : Term
 {
     public override Value Of(IValues values) =>
-        Cases.Where(one => one.When?.Holds(values) != false).Select(one => one.Is.Of(values)).FirstOrDefault()
+        Cases.Where(@case => @case.When?.Holds(values) != false).Select(@case => @case.Is.Of(values)).FirstOrDefault()
         ?? Value.Empty;
 
     public override IEnumerable<Reference> References =>
-        Cases.SelectMany(one => one.Is.References.Concat(one.When?.References ?? []));
+        Cases.SelectMany(@case => @case.Is.References.Concat(@case.When?.References ?? []));
 
     public override JsonNode ToJson() =>
         new JsonObject
         {
             ["first"] = new JsonArray([
-                .. Cases.Select(one =>
-                    one.When is { } when
-                        ? new JsonObject { ["when"] = when.ToJson(), ["is"] = one.Is.ToJson() }
-                        : new JsonObject { ["is"] = one.Is.ToJson() }
+                .. Cases.Select(@case =>
+                    @case.When is { } when
+                        ? new JsonObject { ["when"] = when.ToJson(), ["is"] = @case.Is.ToJson() }
+                        : new JsonObject { ["is"] = @case.Is.ToJson() }
                 ),
             ]),
         };

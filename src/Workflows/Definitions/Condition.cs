@@ -180,7 +180,7 @@ public sealed record Compare(Term Field, Operator Operator, Term? Value) : Condi
                 && (
                     left.Items.Length == right.Items.Length
                         && left.Items.Zip(right.Items).All(pair => pair.First.IsSameAs(pair.Second))
-                    || right.Items is [var one] && left.Items.Any(item => item.IsSameAs(one))
+                    || right.Items is [var value] && left.Items.Any(item => item.IsSameAs(value))
                 );
 
     private static bool Within(Value left, Value right) =>

@@ -103,9 +103,12 @@ public sealed record Definition
 
     /// <summary>Whether only posts of this place do a step or raise an interrupt: then whoever has handled it is that place.</summary>
     public bool IsHandledAt(string id, string place) =>
-        ((Nodes.GetValueOrDefault(id) as HumanStep)?.Who ?? Interrupts.FirstOrDefault(one => one.Id == id)?.Who)
+        (
+            (Nodes.GetValueOrDefault(id) as HumanStep)?.Who
+            ?? Interrupts.FirstOrDefault(interrupt => interrupt.Id == id)?.Who
+        )
             is { IsEmpty: false } who
-        && who.All(one => one.Of == place);
+        && who.All(otherWho => otherWho.Of == place);
 
     public DossierLine? DossierLine(string code) => Dossier.FirstOrDefault(line => line.Code == code);
 
@@ -148,7 +151,9 @@ public sealed record DailyStart(Condition Members, Term On, ImmutableArray<strin
 public sealed record RulesOn(ImmutableArray<string> Rules, Term On)
 {
     public bool Names(string rule) =>
-        Rules.Any(one => one.EndsWith('*') ? rule.StartsWith(one[..^1], StringComparison.Ordinal) : rule == one);
+        Rules.Any(pattern =>
+            pattern.EndsWith('*') ? rule.StartsWith(pattern[..^1], StringComparison.Ordinal) : rule == pattern
+        );
 }
 
 /// <summary>A connection: from a port of a node to another node.</summary>

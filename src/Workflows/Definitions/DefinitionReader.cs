@@ -91,11 +91,11 @@ internal sealed class DefinitionReader(Source source)
             Related =
             [
                 .. Procedure["related"]
-                    .Items.Select(one => new Campaigns.Related(
-                        one["id"].RequiredText("id"),
-                        one["procedure"].RequiredText("procedure"),
-                        one["of"].RequiredText("of"),
-                        one["when"].Condition
+                    .Items.Select(item => new Campaigns.Related(
+                        item["id"].RequiredText("id"),
+                        item["procedure"].RequiredText("procedure"),
+                        item["of"].RequiredText("of"),
+                        item["when"].Condition
                     )),
             ],
             Papers =

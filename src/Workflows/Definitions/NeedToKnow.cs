@@ -28,9 +28,9 @@ public static class NeedToKnow
     public static ImmutableHashSet<string> SecretSteps(this Definition definition) =>
         definition.Class.IsNeedToKnow()
             ? []
-            : Secret.GetValue(definition, one =>
+            : Secret.GetValue(definition, otherDefinition =>
                 [
-                    .. one
+                    .. otherDefinition
                         .Nodes.Values.OfType<HumanStep>()
                         .Where(step => step.Class.IsNeedToKnow())
                         .Select(step => step.Id),
@@ -91,7 +91,10 @@ public static class NeedToKnow
                         .. definition.Dossier.Select(line =>
                             steps.Any(id =>
                                 definition.Nodes.GetValueOrDefault(id) is HumanStep step
-                                && (step.Issues?.Code == line.Code || step.Dossier.Any(one => one.Code == line.Code))
+                                && (
+                                    step.Issues?.Code == line.Code
+                                    || step.Dossier.Any(otherLine => otherLine.Code == line.Code)
+                                )
                             )
                                 ? line
                                 : line with
@@ -199,8 +202,10 @@ public static class NeedToKnow
             Interrupts =
             [
                 .. whole
-                    .Interrupts.Where(one => Open(one.GoTo ?? "") && (one.At.IsEmpty || one.At.Any(Open)))
-                    .Select(one => one with { At = [.. one.At.Where(Open)] }),
+                    .Interrupts.Where(interrupt =>
+                        Open(interrupt.GoTo ?? "") && (interrupt.At.IsEmpty || interrupt.At.Any(Open))
+                    )
+                    .Select(interrupt => interrupt with { At = [.. interrupt.At.Where(Open)] }),
             ],
             Papers =
             [

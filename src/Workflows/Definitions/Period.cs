@@ -114,10 +114,10 @@ public sealed record Recurrence(string? Unit, string? Rounds = null)
             .ToArray();
         if (ends.Length == 0)
             return null;
-        var end = ends.First(one => one >= day);
+        var end = ends.First(otherDay => otherDay >= day);
         return new(
             end.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
-            ends.Last(one => one < day).AddDays(1),
+            ends.Last(otherDay => otherDay < day).AddDays(1),
             end
         );
     }

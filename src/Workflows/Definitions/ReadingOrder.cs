@@ -64,7 +64,7 @@ internal sealed class ReadingOrder(
         var trunk = new List<Node>();
         for (var id = first; id is not null && nodes.TryGetValue(id, out var node) && met.Add(id); id = Onward(node))
             trunk.Add(node);
-        foreach (var (index, node) in trunk.Index().Where(one => one.Item is not StartNode))
+        foreach (var (index, node) in trunk.Index().Where(indexed => indexed.Item is not StartNode))
         {
             steps.Add(new(node.Id, NextNumber(branch is null), trunk.ElementAtOrDefault(index + 1)?.Id, branch));
             foreach (var exit in Exits(node).OfType<Line>())

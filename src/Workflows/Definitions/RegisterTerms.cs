@@ -26,9 +26,9 @@ public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDic
                     rows.Add(Row(member));
             }
             // what all of them lack is asked for at once
-            catch (FactMissing one)
+            catch (FactMissing otherMissing)
             {
-                missing.AddRange(one.Keys);
+                missing.AddRange(otherMissing.Keys);
             }
         return missing.Count == 0 ? Value.Of(rows.ToImmutable()) : throw new FactMissing([.. missing.Distinct()]);
     }
@@ -69,8 +69,8 @@ public sealed record WithinTerm(Term Organisation, Term Other) : ComputedTerm
     internal override ImmutableArray<Term> Parts => [Organisation, Other];
 
     public override Value Of(IValues values) =>
-        Whole(Organisation.Of(values)) is { } one && Whole(Other.Of(values)) is { } other
-            ? Value.Of(values.IsWithin(one, other))
+        Whole(Organisation.Of(values)) is { } first && Whole(Other.Of(values)) is { } other
+            ? Value.Of(values.IsWithin(first, other))
             : Value.Empty;
 }
 

@@ -118,8 +118,8 @@ internal static class TermJson
                 .. Many(part, at)
                     .Select(
                         (item, i) =>
-                            item is PathTerm one
-                                ? one.Path
+                            item is PathTerm term
+                                ? term.Path
                                 : throw new DefinitionException($"{at}[{i}]", "Cần một đường dẫn.", "A path is needed.")
                     ),
             ]),
@@ -146,7 +146,7 @@ internal static class TermJson
             ),
             "first" => new FirstTerm(
                 part.ValueKind == JsonValueKind.Array
-                    ? [.. part.EnumerateArray().Select((one, i) => Case(one, $"{at}[{i}]"))]
+                    ? [.. part.EnumerateArray().Select((element, i) => Case(element, $"{at}[{i}]"))]
                     : throw new DefinitionException(at, "Cần một danh sách.", "A list is needed.")
             ),
             "members" => new MembersTerm(

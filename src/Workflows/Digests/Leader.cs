@@ -30,13 +30,18 @@ public sealed record Leader(
             from post in tree.PostAt(organisation.Id, Roles.Administrator, day)
             where !tree.IsAbsent(post.Person, day)
             select (post.Person, post.Name, Leads: (OrganisationId?)null, organisation.Id);
-        var administered = administrators.ToLookup(one => one.Person, one => one.Id);
+        var administered = administrators.ToLookup(
+            administrator => administrator.Person,
+            administrator => administrator.Id
+        );
         return
         [
-            .. from one in leading.Concat(administrators.Select(one => (one.Person, one.Name, one.Leads)))
-            group one by one.Person into person
+            .. from leader in leading.Concat(
+                administrators.Select(administrator => (administrator.Person, administrator.Name, administrator.Leads))
+            )
+            group leader by leader.Person into person
             orderby person.Key
-            let leads = person.Select(one => one.Leads).OfType<OrganisationId>().Distinct().ToImmutableArray()
+            let leads = person.Select(entry => entry.Leads).OfType<OrganisationId>().Distinct().ToImmutableArray()
             select new Leader(
                 person.Key,
                 person.First().Name,

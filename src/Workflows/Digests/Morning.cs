@@ -127,11 +127,11 @@ public static class Morning
     {
         var place = item.Places.IsEmpty ? tree.Root : item.Places[0];
         var unit = place;
-        for (OrganisationId? at = place; at is { } one; at = tree.ParentAt(one, today))
+        for (OrganisationId? at = place; at is { } organisation; at = tree.ParentAt(organisation, today))
         {
-            if (reader.Leads.Contains(one))
+            if (reader.Leads.Contains(organisation))
                 return unit;
-            unit = one;
+            unit = organisation;
         }
         return place;
     }

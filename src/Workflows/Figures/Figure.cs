@@ -228,7 +228,7 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         ),
     ];
 
-    public static Figure? Find(string id) => All.FirstOrDefault(one => one.Id == id);
+    public static Figure? Find(string id) => All.FirstOrDefault(figure => figure.Id == id);
 
     /// <summary>Cells by the kind of place: they add up to all cells.</summary>
     public bool IsOfKind => Id.StartsWith(Kinds, StringComparison.Ordinal);

@@ -35,11 +35,11 @@ public static class FigureSplit
             return parts[id] = cells.Count - 1;
         }
         foreach (
-            var one in TreeCounts
+            var organisation in TreeCounts
                 .Within(unit, tree, period.Last)
-                .Where(one => OrganisationTypes.IsCell(tree.TypeAt(one.Id, period.Last)))
+                .Where(otherOrganisation => OrganisationTypes.IsCell(tree.TypeAt(otherOrganisation.Id, period.Last)))
         )
-            if (PartFor(one.Id, period.Last) is >= 0 and var at)
+            if (PartFor(organisation.Id, period.Last) is >= 0 and var at)
                 cells[at]++;
         // parts that are no more by the last day still have what happened in them
         foreach (var move in register.Members.In(period).Moves)
@@ -83,9 +83,9 @@ public static class FigureSplit
         {
             if (cell == unit)
                 return cell.ToString();
-            for (OrganisationId? at = cell; at is { } one; at = tree.ParentAt(one, day))
-                if (tree.ParentAt(one, day) == unit)
-                    return one.ToString();
+            for (OrganisationId? at = cell; at is { } organisation; at = tree.ParentAt(organisation, day))
+                if (tree.ParentAt(organisation, day) == unit)
+                    return organisation.ToString();
             return null;
         }
         if (!tree.IsWithin(cell, unit, day))
@@ -106,8 +106,8 @@ public static class FigureSplit
         way switch
         {
             ByUnit => tree.Find(new OrganisationId(int.Parse(id, System.Globalization.CultureInfo.InvariantCulture)))
-                is { } one
-                ? new(one.Name, one.NameEn)
+                is { } organisation
+                ? new(organisation.Name, organisation.NameEn)
                 : new(id),
             ByKind when id == OrganisationKinds.Unsaid => new("Chưa ghi loại hình", "Kind not said"),
             ByKind => new(OrganisationKinds.NameOf(id), OrganisationKinds.NameOf(id, english: true)),

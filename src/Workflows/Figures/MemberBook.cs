@@ -44,15 +44,16 @@ public sealed class MemberBook
         if (people.Count == 0)
             return this;
         var known = people.ToHashSet();
-        ImmutableArray<CountedMember> beside = [.. newer.Where(one => !known.Contains(one.Person)), .. stretches];
+        ImmutableArray<CountedMember> beside = [.. newer.Where(member => !known.Contains(member.Person)), .. stretches];
         var all = changed.Union(known);
         return all.Count <= Beside
             ? new(settled, all, beside)
-            : new([.. settled.Where(one => !all.Contains(one.Person)), .. beside], [], []);
+            : new([.. settled.Where(member => !all.Contains(member.Person)), .. beside], [], []);
     }
 
     /// <summary>Everybody who is a member on a day, once.</summary>
-    public IEnumerable<CountedMember> On(DateOnly day) => Stretches().Where(one => one.Covers(day) && one.Counts);
+    public IEnumerable<CountedMember> On(DateOnly day) =>
+        Stretches().Where(member => member.Covers(day) && member.Counts);
 
     /// <summary>What happened in a period, and what there is at its end.</summary>
     public PeriodMembers In(FigurePeriod period)
@@ -104,18 +105,18 @@ public sealed class MemberBook
     }
 
     private IEnumerable<CountedMember> Stretches() =>
-        changed.IsEmpty ? settled : settled.Where(one => !changed.Contains(one.Person)).Concat(newer);
+        changed.IsEmpty ? settled : settled.Where(member => !changed.Contains(member.Person)).Concat(newer);
 
     private FrozenDictionary<OrganisationId, DateOnly> FindBeginnings()
     {
         var first = new Dictionary<OrganisationId, DateOnly>();
-        foreach (var one in Stretches())
+        foreach (var member in Stretches())
             if (
-                one.State == MemberStates.Official
-                && one.Counts
-                && (!first.TryGetValue(one.Cell, out var day) || one.From < day)
+                member.State == MemberStates.Official
+                && member.Counts
+                && (!first.TryGetValue(member.Cell, out var day) || member.From < day)
             )
-                first[one.Cell] = one.From;
+                first[member.Cell] = member.From;
         return first.ToFrozenDictionary();
     }
 

@@ -19,20 +19,20 @@ public sealed record PeriodMembers(
     internal static PeriodMembers Of(MemberBook book, FigurePeriod period)
     {
         var cells = new Dictionary<OrganisationId, CellMembers>();
-        foreach (var one in book.On(period.Last))
+        foreach (var member in book.On(period.Last))
         {
-            var so = cells.GetValueOrDefault(one.Cell, new(one.Cell, 0, 0, 0));
-            cells[one.Cell] = so with
+            var so = cells.GetValueOrDefault(member.Cell, new(member.Cell, 0, 0, 0));
+            cells[member.Cell] = so with
             {
                 Members = so.Members + 1,
-                Probationary = so.Probationary + (one.State == MemberStates.Probationary ? 1 : 0),
-                Women = so.Women + (one.Sex == "female" ? 1 : 0),
+                Probationary = so.Probationary + (member.State == MemberStates.Probationary ? 1 : 0),
+                Women = so.Women + (member.Sex == "female" ? 1 : 0),
             };
         }
         return new(
             [.. cells.Values],
             book.Moves(period),
-            [.. book.Decided(period).Select(one => (one.Who.Cell, one.Day))]
+            [.. book.Decided(period).Select(decision => (decision.Who.Cell, decision.Day))]
         );
     }
 }

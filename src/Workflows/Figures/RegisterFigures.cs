@@ -70,11 +70,13 @@ public sealed record RegisterFigures(
         {
             Figure.Members => Members
                 .On(period.Last)
-                .Where(one => IsWithin(one.Cell, unit, period.Last))
+                .Where(member => IsWithin(member.Cell, unit, period.Last))
                 .Select(one => (one, period.Last)),
             Figure.Admitted => Moves(unit, period, MemberMoves.Admitted),
             Figure.StruckOff => Moves(unit, period, MemberMoves.StruckOff, MemberMoves.StruckOffProbationary),
-            Figure.AdmittedDecided => Members.Decided(period).Where(one => IsWithin(one.Who.Cell, unit, one.Day)),
+            Figure.AdmittedDecided => Members
+                .Decided(period)
+                .Where(decision => IsWithin(decision.Who.Cell, unit, decision.Day)),
             _ => [],
         };
 
@@ -83,11 +85,13 @@ public sealed record RegisterFigures(
         figure switch
         {
             Figure.SmallCells => SmallCells(unit, period),
-            Figure.VacantSeats => Vacancies(unit, period.Last).Select(one => one.Organisation),
+            Figure.VacantSeats => Vacancies(unit, period.Last).Select(vacancy => vacancy.Organisation),
             _ => TreeCounts
                 .Within(unit, Tree, period.Last)
-                .Where(one => TreeCounts.CountedIn(one, unit, Tree, period.Last, Profiles).Contains(figure))
-                .Select(one => one.Id),
+                .Where(organisation =>
+                    TreeCounts.CountedIn(organisation, unit, Tree, period.Last, Profiles).Contains(figure)
+                )
+                .Select(organisation => organisation.Id),
         };
 
     /// <summary>What cells have said of their villages.</summary>
@@ -114,8 +118,8 @@ public sealed record RegisterFigures(
     {
         var within = TreeCounts
             .Within(unit, Tree, period.Last)
-            .Where(one => OrganisationTypes.IsCell(Tree.TypeAt(one.Id, period.Last)))
-            .Select(one => one.Id)
+            .Where(organisation => OrganisationTypes.IsCell(Tree.TypeAt(organisation.Id, period.Last)))
+            .Select(organisation => organisation.Id)
             .ToHashSet();
         return Members
             .In(period)

@@ -9,7 +9,10 @@ public static class TreeCounts
     public static IEnumerable<Organisation> Within(OrganisationId unit, OrganisationDirectory tree, DateOnly day) =>
         tree.WithinAt(unit, day)
             .Select(tree.Get)
-            .Where(one => one.Exists(day) && (one.Id != unit || OrganisationTypes.IsCell(tree.TypeAt(unit, day))));
+            .Where(organisation =>
+                organisation.Exists(day)
+                && (organisation.Id != unit || OrganisationTypes.IsCell(tree.TypeAt(unit, day)))
+            );
 
     /// <summary>The figures in which an organisation is counted below a unit.</summary>
     public static IEnumerable<string> CountedIn(
@@ -48,11 +51,11 @@ public static class TreeCounts
     {
         var counts = new Dictionary<string, long>();
         var (heads, secretaries, villages) = (0L, 0L, 0L);
-        foreach (var one in Within(unit, tree, day))
+        foreach (var organisation in Within(unit, tree, day))
         {
-            foreach (var figure in CountedIn(one, unit, tree, day, profiles))
+            foreach (var figure in CountedIn(organisation, unit, tree, day, profiles))
                 counts[figure] = counts.GetValueOrDefault(figure) + 1;
-            foreach (var village in profiles.GetValueOrDefault(one.Id)?.Villages ?? [])
+            foreach (var village in profiles.GetValueOrDefault(organisation.Id)?.Villages ?? [])
             {
                 villages++;
                 if (village.IsCountedIn(Figure.VillageHeads))

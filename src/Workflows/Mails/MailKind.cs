@@ -160,7 +160,7 @@ public sealed class MailKind : OwnKind
 
     private static string InWords(MailTemplate mail, string words, Language language) =>
         MailTemplate.Merge(words, field =>
-            $"[{mail.Fields.FirstOrDefault(one => one.Id == field)?.Name.In(language) ?? field}]"
+            $"[{mail.Fields.FirstOrDefault(otherField => otherField.Id == field)?.Name.In(language) ?? field}]"
         );
 
     private static Text Said(JsonElement content, MailText text) =>

@@ -33,7 +33,7 @@ public sealed class MailWords(MailTemplate template, JsonElement? own, Language 
             Language.Vietnamese => changed is { Vi.Length: > 0 } vietnamese ? vietnamese.Vi : text.Says.Vi,
             // who wrote Vietnamese alone has said nothing about the English
             Language.English => changed is { English.Length: > 0 } english ? english.En
-            : isOne && text.One is { } one ? one
+            : isOne && text.One is { } singular ? singular
             : text.Says.En,
         };
     }

@@ -46,7 +46,7 @@ public sealed record Organisation(
 
     /// <summary>The organisation under the name that the register had at a moment: a paper keeps the one it was signed under.</summary>
     public Organisation Named(Instant at) =>
-        FormerNames.Where(one => at < one.Until).MinBy(one => one.Until) is { } then
+        FormerNames.Where(name => at < name.Until).MinBy(name => name.Until) is { } then
             ? this with
             {
                 Name = then.Name,

@@ -54,21 +54,21 @@ public static partial class OrganisationActs
     {
         if (act is FoundOrganisation found)
             return Found(found, facts);
-        if (facts.Directory.Find(act.Organisation) is not { } one)
+        if (facts.Directory.Find(act.Organisation) is not { } organisation)
             return No("not-found", "Không tìm thấy tổ chức này.", "There is no such organisation.");
         if (act is RestoreOrganisation restore)
-            return OrganisationRestoration.Decide(restore, one, facts);
-        if (one.Dissolved is { } ended && ended < facts.Today && act is not EditOrganisation { From: null })
+            return OrganisationRestoration.Decide(restore, organisation, facts);
+        if (organisation.Dissolved is { } ended && ended < facts.Today && act is not EditOrganisation { From: null })
             return No(
                 "ended",
-                $"{one.Name} đã kết thúc hoạt động ngày {Written(ended)}.",
-                $"{one.NameEn} ended on {Written(ended)}."
+                $"{organisation.Name} đã kết thúc hoạt động ngày {Written(ended)}.",
+                $"{organisation.NameEn} ended on {Written(ended)}."
             );
         return act switch
         {
-            EditOrganisation edit => Edit(edit, one, facts),
-            MoveOrganisation move => Move(move, one, facts),
-            EndOrganisation end => End(end, one, facts),
+            EditOrganisation edit => Edit(edit, organisation, facts),
+            MoveOrganisation move => Move(move, organisation, facts),
+            EndOrganisation end => End(end, organisation, facts),
             _ => throw new InvalidOperationException($"Nobody decides {act.Name}."),
         };
     }
@@ -80,12 +80,13 @@ public static partial class OrganisationActs
         var neighbours = directory
             .ChildrenAt(parent, on)
             .Select(directory.Get)
-            .Where(one => one.Code.StartsWith(above + ".", StringComparison.Ordinal))
+            .Where(organisation => organisation.Code.StartsWith(above + ".", StringComparison.Ordinal))
             .ToArray();
-        var like = neighbours.LastOrDefault(one => one.Types.RowAt(on)?.Value == type) ?? neighbours.LastOrDefault();
+        var like = neighbours.LastOrDefault(organisation => organisation.Types.RowAt(on)?.Value == type)
+            ?? neighbours.LastOrDefault();
         var stem = like?.Code[..like.Code.LastIndexOf('.')]
             ?? (type == OrganisationTypes.Cell && above.Count(letter => letter == '.') == 2 ? above + ".000" : above);
-        var taken = directory.All.Select(one => one.Code).ToHashSet(StringComparer.Ordinal);
+        var taken = directory.All.Select(organisation => organisation.Code).ToHashSet(StringComparer.Ordinal);
         for (var number = 1; ; number++)
             if (
                 string.Create(CultureInfo.InvariantCulture, $"{stem}.{number:000}") is var code
@@ -112,7 +113,7 @@ public static partial class OrganisationActs
         var made = Apply(
             profile,
             new Organisation(
-                new OrganisationId(facts.Directory.All.Max(one => one.Id.Value) + 1),
+                new OrganisationId(facts.Directory.All.Max(organisation => organisation.Id.Value) + 1),
                 profile.Code,
                 profile.Name,
                 profile.NameEn,
@@ -135,13 +136,13 @@ public static partial class OrganisationActs
         );
     }
 
-    private static OrganisationDecision Edit(EditOrganisation edit, Organisation one, OrganisationFacts facts)
+    private static OrganisationDecision Edit(EditOrganisation edit, Organisation organisation, OrganisationFacts facts)
     {
         var wanted = Tidied(edit.Wanted);
         var fields = OrganisationField.Differing(edit.Seen, wanted);
         if (fields.IsEmpty)
             return OrganisationDecision.No(MemberActs.Unchanged);
-        var current = OrganisationProfile.Of(one, facts.Today);
+        var current = OrganisationProfile.Of(organisation, facts.Today);
         if (fields.FirstOrDefault(field => !Equals(field.Read(current), field.Read(edit.Seen))) is { } moved)
             return No(
                 "changed-meanwhile",
@@ -149,118 +150,137 @@ public static partial class OrganisationActs
                 $"{moved.Name.En} was changed to “{moved.Print(current).En}” by somebody else. Look at it again."
             );
         var errors = new Dictionary<string, Text>();
-        Check(wanted, one.Id, facts, errors);
+        Check(wanted, organisation.Id, facts, errors);
         if (edit.From is null && string.IsNullOrWhiteSpace(edit.Reason))
             errors.Add("reason", Refusal.ReasonMissing.Sentence);
         if (edit.From > facts.Today)
             errors.Add("from", MemberActs.NotYet("from", edit.From.Value).Sentence);
-        if (edit.From < one.Founded)
+        if (edit.From < organisation.Founded)
             errors.TryAdd(
                 "from",
                 new(
-                    $"{one.Name} thành lập ngày {Written(one.Founded)}.",
-                    $"{one.NameEn} was founded on {Written(one.Founded)}."
+                    $"{organisation.Name} thành lập ngày {Written(organisation.Founded)}.",
+                    $"{organisation.NameEn} was founded on {Written(organisation.Founded)}."
                 )
             );
-        var (types, flags) = (one.Types, one.Flags);
+        var (types, flags) = (organisation.Types, organisation.Flags);
         if (fields.Any(field => field.Id == "type"))
         {
-            if (one.Id == facts.Directory.Root)
+            if (organisation.Id == facts.Directory.Root)
                 errors.TryAdd("type", new("Đảng bộ tỉnh không đổi loại được.", "The province stays the province."));
-            else if (OrganisationTypes.IsCell(wanted.Type) && facts.Directory.ChildrenAt(one.Id, facts.Today).Any())
+            else if (
+                OrganisationTypes.IsCell(wanted.Type) && facts.Directory.ChildrenAt(organisation.Id, facts.Today).Any()
+            )
                 errors.TryAdd("type", NothingBelow);
             else if (!OrganisationTypes.IsCell(wanted.Type) && facts.Members > 0)
                 errors.TryAdd("type", Homeless(facts.Members));
-            types = Put(one.Types, wanted.Type, edit.From, facts.Today, errors);
+            types = Put(organisation.Types, wanted.Type, edit.From, facts.Today, errors);
         }
         if (fields.Any(field => field.Id == "flags"))
-            flags = Flags(one.Flags, OrganisationProfile.Split(wanted.Flags), edit.From, one.Founded);
+            flags = Flags(organisation.Flags, OrganisationProfile.Split(wanted.Flags), edit.From, organisation.Founded);
         if (edit.From is { } day && fields.Any(field => field.Id == "kind"))
         {
-            if (day < one.KindSince)
-                errors.TryAdd("from", ChangedSince(one.KindSince));
-            flags = (one with { Flags = flags }).WithKind(wanted.Kind, day).Flags;
+            if (day < organisation.KindSince)
+                errors.TryAdd("from", ChangedSince(organisation.KindSince));
+            flags = (organisation with { Flags = flags }).WithKind(wanted.Kind, day).Flags;
         }
         if (errors.Count > 0)
             return No(errors);
-        var after = Apply(fields.Aggregate(current, (so, field) => field.Take(so, wanted)), one) with
+        var after = Apply(fields.Aggregate(current, (so, field) => field.Take(so, wanted)), organisation) with
         {
             Types = types,
             Flags = flags,
         };
         // papers that are signed keep the name under which they were
-        if (after.Name != one.Name || after.NameEn != one.NameEn || after.Place != one.Place)
-            after = after with { FormerNames = one.FormerNames.Add(new(facts.Now, one.Name, one.NameEn, one.Place)) };
+        if (after.Name != organisation.Name || after.NameEn != organisation.NameEn || after.Place != organisation.Place)
+            after = after with
+            {
+                FormerNames = organisation.FormerNames.Add(
+                    new(facts.Now, organisation.Name, organisation.NameEn, organisation.Place)
+                ),
+            };
         return new(null, [after], [], null, Changes.Join(fields.Select(field => field.Change(edit.Seen, wanted))));
     }
 
-    private static OrganisationDecision Move(MoveOrganisation move, Organisation one, OrganisationFacts facts)
+    private static OrganisationDecision Move(MoveOrganisation move, Organisation organisation, OrganisationFacts facts)
     {
         var (directory, errors) = (facts.Directory, new Dictionary<string, Text>());
-        if (one.Id == directory.Root)
+        if (organisation.Id == directory.Root)
             return No("root", "Đảng bộ tỉnh không trực thuộc tổ chức nào.", "Nothing stands above the province.");
         if (directory.Find(move.Parent) is not { } parent || !parent.Exists(facts.Today))
             errors.Add("parent", new("Đề nghị chọn tổ chức cấp trên mới.", "Choose the new organisation above."));
-        else if (directory.IsWithin(parent.Id, one.Id, move.From))
+        else if (directory.IsWithin(parent.Id, organisation.Id, move.From))
             errors.Add(
                 "parent",
-                new($"{parent.Name} nằm trong chính {one.Name}.", $"{parent.NameEn} lies within {one.NameEn} itself.")
+                new(
+                    $"{parent.Name} nằm trong chính {organisation.Name}.",
+                    $"{parent.NameEn} lies within {organisation.NameEn} itself."
+                )
             );
         else if (OrganisationTypes.IsCell(directory.TypeAt(parent.Id, move.From)))
             errors.Add("parent", NothingBelow);
-        else if (directory.ParentAt(one.Id, move.From) == parent.Id)
+        else if (directory.ParentAt(organisation.Id, move.From) == parent.Id)
             errors.Add(
                 "parent",
-                new($"{one.Name} đang trực thuộc {parent.Name}.", $"{one.NameEn} hangs below {parent.NameEn} already.")
+                new(
+                    $"{organisation.Name} đang trực thuộc {parent.Name}.",
+                    $"{organisation.NameEn} hangs below {parent.NameEn} already."
+                )
             );
         if (move.From > facts.Today)
             errors.TryAdd("from", MemberActs.NotYet("from", move.From).Sentence);
-        var parents = errors.Count > 0 ? one.Parents : Put(one.Parents, move.Parent, move.From, facts.Today, errors);
+        var parents =
+            errors.Count > 0
+                ? organisation.Parents
+                : Put(organisation.Parents, move.Parent, move.From, facts.Today, errors);
         return errors.Count > 0
             ? No(errors)
             : new(
                 null,
-                [one with { Parents = parents }],
+                [organisation with { Parents = parents }],
                 [],
                 null,
                 Changes.Say(
                     new("Trực thuộc", "Below"),
                     new(
-                        directory.NameOf(directory.ParentAt(one.Id, facts.Today)!.Value),
-                        directory.NameOf(directory.ParentAt(one.Id, facts.Today)!.Value, true)
+                        directory.NameOf(directory.ParentAt(organisation.Id, facts.Today)!.Value),
+                        directory.NameOf(directory.ParentAt(organisation.Id, facts.Today)!.Value, true)
                     ),
                     new(directory.NameOf(move.Parent), directory.NameOf(move.Parent, true))
                 )
             );
     }
 
-    private static OrganisationDecision End(EndOrganisation end, Organisation one, OrganisationFacts facts)
+    private static OrganisationDecision End(EndOrganisation end, Organisation organisation, OrganisationFacts facts)
     {
         var (directory, errors, from) = (facts.Directory, new Dictionary<string, Text>(), end.LastDay.AddDays(1));
-        if (one.Id == directory.Root)
+        if (organisation.Id == directory.Root)
             return No("root", "Đảng bộ tỉnh không giải thể ở đây được.", "The province cannot be dissolved here.");
         if (from > facts.Today.AddDays(1))
             errors.Add("lastDay", MemberActs.NotYet("lastDay", end.LastDay).Sentence);
-        if (end.LastDay < one.Founded)
+        if (end.LastDay < organisation.Founded)
             errors.TryAdd(
                 "lastDay",
                 new(
-                    $"{one.Name} thành lập ngày {Written(one.Founded)}.",
-                    $"{one.NameEn} was founded on {Written(one.Founded)}."
+                    $"{organisation.Name} thành lập ngày {Written(organisation.Founded)}.",
+                    $"{organisation.NameEn} was founded on {Written(organisation.Founded)}."
                 )
             );
-        ImmutableArray<OrganisationId> below = [.. directory.ChildrenAt(one.Id, facts.Today)];
-        var isCell = OrganisationTypes.IsCell(directory.TypeAt(one.Id, facts.Today));
+        ImmutableArray<OrganisationId> below = [.. directory.ChildrenAt(organisation.Id, facts.Today)];
+        var isCell = OrganisationTypes.IsCell(directory.TypeAt(organisation.Id, facts.Today));
         Organisation? into = null;
         if (end.Into is { } id)
         {
             into = directory.Find(id);
             if (into is null || !into.Exists(facts.Today))
                 errors.Add("into", new("Đề nghị chọn tổ chức nhận.", "Choose the organisation that goes on."));
-            else if (directory.IsWithin(into.Id, one.Id, facts.Today))
+            else if (directory.IsWithin(into.Id, organisation.Id, facts.Today))
                 errors.Add(
                     "into",
-                    new($"{into.Name} nằm trong chính {one.Name}.", $"{into.NameEn} lies within {one.NameEn} itself.")
+                    new(
+                        $"{into.Name} nằm trong chính {organisation.Name}.",
+                        $"{into.NameEn} lies within {organisation.NameEn} itself."
+                    )
                 );
             else if (from < into.Founded)
                 errors.TryAdd("lastDay", TreeCheck.FoundedOn(into));
@@ -296,7 +316,7 @@ public static partial class OrganisationActs
             return No(errors);
 
         var organisations = ImmutableArray.CreateBuilder<Organisation>();
-        organisations.Add(one with { Dissolved = end.LastDay, Successor = into?.Id });
+        organisations.Add(organisation with { Dissolved = end.LastDay, Successor = into?.Id });
         foreach (var child in below.Select(directory.Get))
             organisations.Add(child with { Parents = Put(child.Parents, into!.Id, from, facts.Today, errors) });
         if (errors.Count > 0)
@@ -305,7 +325,7 @@ public static partial class OrganisationActs
         var next = directory.AllPosts.Select(post => post.Id).DefaultIfEmpty().Max();
         foreach (
             var post in directory
-                .AllPosts.Where(post => post.Organisation == one.Id && post.IsOpenAt(from))
+                .AllPosts.Where(post => post.Organisation == organisation.Id && post.IsOpenAt(from))
                 .OrderBy(post => post.Id)
         )
         {
@@ -395,15 +415,20 @@ public static partial class OrganisationActs
                     "A code has figures, letters and dots, e.g. 52.201.001."
                 )
             );
-        else if (facts.Directory.All.FirstOrDefault(one => one.Id != own && one.Code == profile.Code) is { } other)
+        else if (
+            facts.Directory.All.FirstOrDefault(organisation =>
+                organisation.Id != own && organisation.Code == profile.Code
+            ) is
+            { } other
+        )
             errors.TryAdd(
                 "code",
                 new($"Mã {profile.Code} đã dùng cho {other.Name}.", $"{other.NameEn} has the code {profile.Code}.")
             );
     }
 
-    private static Organisation Apply(OrganisationProfile profile, Organisation one) =>
-        one with
+    private static Organisation Apply(OrganisationProfile profile, Organisation organisation) =>
+        organisation with
         {
             Name = profile.Name,
             NameEn = profile.NameEn,
@@ -413,7 +438,7 @@ public static partial class OrganisationActs
             Place = profile.Place,
             Symbol = profile.Symbol,
             Term = profile.Term,
-            ProvisionalCode = one.ProvisionalCode && one.Code == profile.Code,
+            ProvisionalCode = organisation.ProvisionalCode && organisation.Code == profile.Code,
         };
 
     /// <summary>A dated value becomes another from a day on; without a day the row of today was wrong.</summary>

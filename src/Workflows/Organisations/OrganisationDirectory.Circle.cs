@@ -37,7 +37,7 @@ public sealed partial class OrganisationDirectory
         return
         [
             .. chain
-                .SelectMany(one => PostAt(one.Place, one.Role, on))
+                .SelectMany(link => PostAt(link.Place, link.Role, on))
                 .Where(post => !post.OnPaper && !excluding.Contains(post.Person))
                 .Take(1)
                 .Select(post => new Holder(

@@ -243,10 +243,13 @@ public sealed partial class OrganisationDirectory
         IReadOnlyCollection<Position> posts
     )
     {
-        var (ids, held) = (changed.Select(one => one.Id).ToHashSet(), posts.Select(post => post.Id).ToHashSet());
+        var (ids, held) = (
+            changed.Select(organisation => organisation.Id).ToHashSet(),
+            posts.Select(post => post.Id).ToHashSet()
+        );
         return new(
             Version,
-            organisations.Values.Where(one => !ids.Contains(one.Id)).Concat(changed),
+            organisations.Values.Where(organisation => !ids.Contains(organisation.Id)).Concat(changed),
             AllPosts.Where(post => !held.Contains(post.Id)).Concat(posts),
             AllAbsences,
             AllSeats,
@@ -259,12 +262,12 @@ public sealed partial class OrganisationDirectory
     {
         var seats = change.Seats.Select(SeatKey).ToHashSet();
         var (ids, held) = (
-            change.Organisations.Select(one => one.Id).ToHashSet(),
+            change.Organisations.Select(organisation => organisation.Id).ToHashSet(),
             change.Posts.Select(post => post.Id).ToHashSet()
         );
         return new(
             Version,
-            organisations.Values.Where(one => !ids.Contains(one.Id)).Concat(change.Organisations),
+            organisations.Values.Where(organisation => !ids.Contains(organisation.Id)).Concat(change.Organisations),
             AllPosts.Where(post => !held.Contains(post.Id)).Concat(change.Posts),
             AllAbsences,
             AllSeats.Where(seat => !seats.Contains(SeatKey(seat))).Concat(change.Seats),

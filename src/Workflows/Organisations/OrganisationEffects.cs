@@ -52,9 +52,9 @@ public sealed record OrganisationChanged(
 {
     public override Text? Refusal(TreeLook look)
     {
-        if (look.Directory.Find(Place) is not { } one)
+        if (look.Directory.Find(Place) is not { } organisation)
             return new("Không tìm thấy tổ chức này.", "There is no such organisation.");
-        if (Edits(one, look) && base.Refusal(look) is { } refused)
+        if (Edits(organisation, look) && base.Refusal(look) is { } refused)
             return refused;
         return
             Parent is { } parent
@@ -82,8 +82,8 @@ public sealed record OrganisationChanged(
         return new EditOrganisation(Place, seen, Wanted(seen), From);
     }
 
-    private bool Edits(Organisation one, TreeLook look) =>
-        OrganisationProfile.Of(one, look.Today) is var seen && seen != Wanted(seen);
+    private bool Edits(Organisation organisation, TreeLook look) =>
+        OrganisationProfile.Of(organisation, look.Today) is var seen && seen != Wanted(seen);
 
     private OrganisationProfile Wanted(OrganisationProfile seen) =>
         seen with

@@ -40,11 +40,11 @@ public static class OrganisationKinds
         (Other, new("Khác", "Other")),
     ];
 
-    public static bool IsKnown(string kind) => All.Any(one => one.Id == kind);
+    public static bool IsKnown(string kind) => All.Any(entry => entry.Id == kind);
 
     /// <summary>The name shown; an unknown kind shows as its id.</summary>
     public static string NameOf(string kind, bool english = false) =>
-        All.FirstOrDefault(one => one.Id == kind).Name is { } name
+        All.FirstOrDefault(entry => entry.Id == kind).Name is { } name
             ? english
                 ? name.En
                 : name.Vi

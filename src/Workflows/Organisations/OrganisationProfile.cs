@@ -57,31 +57,56 @@ public sealed record OrganisationField(
 {
     public static readonly ImmutableArray<OrganisationField> All =
     [
-        new("name", new("Tên", "Name"), one => one.Name, (one, from) => one with { Name = from.Name }),
+        new("name", new("Tên", "Name"), profile => profile.Name, (profile, from) => profile with { Name = from.Name }),
         new(
             "nameEn",
             new("Tên tiếng Anh", "English name"),
-            one => one.NameEn,
-            (one, from) => one with { NameEn = from.NameEn }
+            profile => profile.NameEn,
+            (profile, from) => profile with { NameEn = from.NameEn }
         ),
-        new("code", new("Mã", "Code"), one => one.Code, (one, from) => one with { Code = from.Code }),
-        new("type", new("Loại tổ chức", "Type"), one => one.Type, (one, from) => one with { Type = from.Type }),
-        new("kind", new("Loại hình", "Kind"), one => one.Kind, (one, from) => one with { Kind = from.Kind }),
-        new("area", new("Khu vực", "Area"), one => one.Area, (one, from) => one with { Area = from.Area }),
-        new("flags", new("Đặc điểm", "Marks"), one => one.Flags, (one, from) => one with { Flags = from.Flags }),
+        new("code", new("Mã", "Code"), profile => profile.Code, (profile, from) => profile with { Code = from.Code }),
+        new(
+            "type",
+            new("Loại tổ chức", "Type"),
+            profile => profile.Type,
+            (profile, from) => profile with { Type = from.Type }
+        ),
+        new(
+            "kind",
+            new("Loại hình", "Kind"),
+            profile => profile.Kind,
+            (profile, from) => profile with { Kind = from.Kind }
+        ),
+        new(
+            "area",
+            new("Khu vực", "Area"),
+            profile => profile.Area,
+            (profile, from) => profile with { Area = from.Area }
+        ),
+        new(
+            "flags",
+            new("Đặc điểm", "Marks"),
+            profile => profile.Flags,
+            (profile, from) => profile with { Flags = from.Flags }
+        ),
         new(
             "place",
             new("Nơi ghi trên văn bản", "Place on papers"),
-            one => one.Place,
-            (one, from) => one with { Place = from.Place }
+            profile => profile.Place,
+            (profile, from) => profile with { Place = from.Place }
         ),
         new(
             "symbol",
             new("Ký hiệu văn bản", "Symbol of papers"),
-            one => one.Symbol,
-            (one, from) => one with { Symbol = from.Symbol }
+            profile => profile.Symbol,
+            (profile, from) => profile with { Symbol = from.Symbol }
         ),
-        new("term", new("Nhiệm kỳ", "Term"), one => one.Term, (one, from) => one with { Term = from.Term }),
+        new(
+            "term",
+            new("Nhiệm kỳ", "Term"),
+            profile => profile.Term,
+            (profile, from) => profile with { Term = from.Term }
+        ),
     ];
 
     public static ImmutableArray<OrganisationField> Differing(OrganisationProfile one, OrganisationProfile other) =>
@@ -125,10 +150,10 @@ public static class OrganisationAreas
         ("mountain", new("Miền núi", "Mountain")),
     ];
 
-    public static bool IsKnown(string area) => All.Any(one => one.Id == area);
+    public static bool IsKnown(string area) => All.Any(entry => entry.Id == area);
 
     public static string NameOf(string area, bool english = false) =>
-        All.FirstOrDefault(one => one.Id == area).Name is { } name
+        All.FirstOrDefault(entry => entry.Id == area).Name is { } name
             ? english
                 ? name.En
                 : name.Vi

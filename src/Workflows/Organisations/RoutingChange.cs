@@ -63,8 +63,8 @@ internal sealed class RoutingComparison(
     private IEnumerable<RoutingChange> Places()
     {
         var changed = after
-            .All.Where(one => before.Find(one.Id) is not null && HasAnotherPlace(one.Id))
-            .Select(one => one.Id)
+            .All.Where(organisation => before.Find(organisation.Id) is not null && HasAnotherPlace(organisation.Id))
+            .Select(organisation => organisation.Id)
             .ToHashSet();
         foreach (var id in changed.Order())
             if (!after.AncestorsAt(id, then).Any(changed.Contains))
@@ -228,8 +228,8 @@ internal sealed class RoutingComparison(
 
     private static Text Join(IReadOnlyCollection<Text> sentences) =>
         new(
-            string.Join(' ', sentences.Select(one => one.Vi).Distinct()),
-            string.Join(' ', sentences.Select(one => one.En).Distinct())
+            string.Join(' ', sentences.Select(text => text.Vi).Distinct()),
+            string.Join(' ', sentences.Select(text => text.En).Distinct())
         );
 
     private static string Day(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);

@@ -96,7 +96,7 @@ public sealed record PostGiven(
             return new(
                 [],
                 [],
-                directory.Body(Place, Body!, From).Any(one => one.Person == person)
+                directory.Body(Place, Body!, From).Any(seat => seat.Person == person)
                     ? []
                     : [new BodyMember(Place, Body!, person, PersonName ?? "", From, Until)]
             );
@@ -205,11 +205,11 @@ public sealed record SeatsSet(
             [],
             [],
             [
-                .. open.Where(seat => roster.All(one => one.Member != seat.Person) || seat.From > From)
+                .. open.Where(seat => roster.All(elected => elected.Member != seat.Person) || seat.From > From)
                     .Select(seat => seat.EndedBefore(From)),
                 .. roster
-                    .Where(one => !open.Any(seat => seat.Person == one.Member && seat.Covers(From)))
-                    .Select(one => new BodyMember(Place, Body, one.Member, one.Name, From)),
+                    .Where(elected => !open.Any(seat => seat.Person == elected.Member && seat.Covers(From)))
+                    .Select(elected => new BodyMember(Place, Body, elected.Member, elected.Name, From)),
             ]
         );
     }

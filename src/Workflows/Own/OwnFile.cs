@@ -175,7 +175,7 @@ public static class OwnFile
         && Same(entry.Content, proposal.Content);
 
     private static bool Same(JsonElement? a, JsonElement? b) =>
-        a is { } one && b is { } other ? JsonElement.DeepEquals(one, other) : a is null && b is null;
+        a is { } element && b is { } other ? JsonElement.DeepEquals(element, other) : a is null && b is null;
 }
 
 /// <summary>Something that a file would enter.</summary>

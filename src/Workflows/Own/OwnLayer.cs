@@ -39,7 +39,7 @@ public sealed class OwnLayer
 
     /// <summary>The things of a kind about which something was entered.</summary>
     public IEnumerable<string> Keys(string kind) =>
-        standing.Keys.Where(one => one.Kind == kind).Select(one => one.Key).Order(StringComparer.Ordinal);
+        standing.Keys.Where(key => key.Kind == kind).Select(key => key.Key).Order(StringComparer.Ordinal);
 
     /// <summary>The entries about a thing that no later one of the same day replaced, by first day.</summary>
     public ImmutableArray<OwnEntry> Standing(string kind, string key) => standing.GetValueOrDefault((kind, key), []);

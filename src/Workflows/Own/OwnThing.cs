@@ -19,19 +19,22 @@ public sealed record OwnThing(
     public ImmutableArray<Stretch> Laid { get; } = Stretch.Lay(Shipped, Standing);
 
     /// <summary>What it says on a day; null: nothing.</summary>
-    public Stretch? On(DateOnly day) => Laid.FirstOrDefault(one => one.Covers(day));
+    public Stretch? On(DateOnly day) => Laid.FirstOrDefault(stretch => stretch.Covers(day));
 
     /// <summary>What a list shows of it: what holds, else what comes next, else what was last.</summary>
-    public Stretch Shown(DateOnly today) => On(today) ?? Laid.FirstOrDefault(one => one.From > today) ?? Laid[^1];
+    public Stretch Shown(DateOnly today) =>
+        On(today) ?? Laid.FirstOrDefault(stretch => stretch.From > today) ?? Laid[^1];
 
     /// <summary>The day on which what would begin on a day gives way to what stands there already; null: nothing begins later.</summary>
-    public DateOnly? NextAfter(DateOnly from) => Laid.Select(one => one.From).FirstOrDefault(begins => begins > from);
+    public DateOnly? NextAfter(DateOnly from) =>
+        Laid.Select(stretch => stretch.From).FirstOrDefault(begins => begins > from);
 
     /// <summary>The entry of the office that counts today or will; null: there is none.</summary>
     public OwnEntry? Own(DateOnly today) =>
         Standing
             .Where(entry =>
-                entry.Content is not null && Laid.Any(one => one.Entry?.Number == entry.Number && !(one.To < today))
+                entry.Content is not null
+                && Laid.Any(stretch => stretch.Entry?.Number == entry.Number && !(stretch.To < today))
             )
             .MaxBy(entry => entry.Number);
 
@@ -39,7 +42,7 @@ public sealed record OwnThing(
     public JsonElement? ShippedAsJson =>
         Shipped.IsEmpty
             ? null
-            : JsonSerializer.SerializeToElement(new JsonArray([.. Shipped.Select(one => Written(one))]));
+            : JsonSerializer.SerializeToElement(new JsonArray([.. Shipped.Select(stretch => Written(stretch))]));
 
     /// <summary>Since the office entered its own, the program brought something else.</summary>
     public bool ChangedByBoth(DateOnly today) => Own(today) is { } entry && !Same(entry.Over, ShippedAsJson);
@@ -51,31 +54,35 @@ public sealed record OwnThing(
             :
             [
                 .. over.EnumerateArray()
-                    .Select(one => new Stretch(Day(one, "from"), Day(one, "to"), one.GetProperty("content"))
+                    .Select(element => new Stretch(
+                        Day(element, "from"),
+                        Day(element, "to"),
+                        element.GetProperty("content")
+                    )
                     {
                         Basis =
-                            one.TryGetProperty("basis", out var basis) && basis.ValueKind == JsonValueKind.Object
+                            element.TryGetProperty("basis", out var basis) && basis.ValueKind == JsonValueKind.Object
                                 ? basis.Deserialize<LegalBasis>(RuleJson.Strict)
                                 : null,
-                        State = one.GetProperty("state").Deserialize<Confidence>(RuleJson.Strict),
+                        State = element.GetProperty("state").Deserialize<Confidence>(RuleJson.Strict),
                     }),
             ];
 
-    private static JsonObject Written(Stretch one) =>
+    private static JsonObject Written(Stretch stretch) =>
         new()
         {
-            ["from"] = JsonSerializer.SerializeToNode(one.From),
-            ["to"] = JsonSerializer.SerializeToNode(one.To),
-            ["content"] = JsonNode.Parse(one.Content.GetRawText()),
-            ["basis"] = JsonSerializer.SerializeToNode(one.Basis, RuleJson.Strict),
-            ["state"] = JsonSerializer.SerializeToNode(one.State, RuleJson.Strict),
+            ["from"] = JsonSerializer.SerializeToNode(stretch.From),
+            ["to"] = JsonSerializer.SerializeToNode(stretch.To),
+            ["content"] = JsonNode.Parse(stretch.Content.GetRawText()),
+            ["basis"] = JsonSerializer.SerializeToNode(stretch.Basis, RuleJson.Strict),
+            ["state"] = JsonSerializer.SerializeToNode(stretch.State, RuleJson.Strict),
         };
 
-    private static DateOnly? Day(JsonElement one, string name) =>
-        one.TryGetProperty(name, out var day) ? day.Deserialize<DateOnly?>() : null;
+    private static DateOnly? Day(JsonElement element, string name) =>
+        element.TryGetProperty(name, out var day) ? day.Deserialize<DateOnly?>() : null;
 
     private static bool Same(JsonElement? a, JsonElement? b) =>
-        a is { } one && b is { } other ? JsonElement.DeepEquals(one, other) : a is null && b is null;
+        a is { } element && b is { } other ? JsonElement.DeepEquals(element, other) : a is null && b is null;
 
     /// <summary>Everything of a kind, by key.</summary>
     public static IEnumerable<OwnThing> All(OwnKind kind, Shipped shipped, OwnLayer layer)

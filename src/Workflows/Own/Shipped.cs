@@ -37,7 +37,7 @@ public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
 
     /// <summary>The things of a kind by key, read once.</summary>
     public IReadOnlyDictionary<string, ImmutableArray<Stretch>> Of(OwnKind kind) =>
-        read.GetOrAdd(kind, one => one.Shipped(this));
+        read.GetOrAdd(kind, otherKind => otherKind.Shipped(this));
 
     /// <summary>The files of a folder by name, without their ending.</summary>
     public IEnumerable<(string Name, string Text)> In(string folder, string ending) => In(Files, folder, ending);

@@ -27,8 +27,8 @@ public sealed record Stretch(DateOnly? From, DateOnly? To, JsonElement Content)
     {
         // everything begins on one of these days, or the day after something ended; between two of them nothing changes
         var days = shipped
-            .SelectMany(one => new[] { one.From ?? DateOnly.MinValue, After(one.To) })
-            .Concat(own.SelectMany(one => new[] { one.From, After(one.To) }))
+            .SelectMany(stretch => new[] { stretch.From ?? DateOnly.MinValue, After(stretch.To) })
+            .Concat(own.SelectMany(entry => new[] { entry.From, After(entry.To) }))
             .Where(day => day != DateOnly.MaxValue)
             .Distinct()
             .Order()
@@ -54,11 +54,12 @@ public sealed record Stretch(DateOnly? From, DateOnly? To, JsonElement Content)
             else
                 laid.Add((source, source with { From = days[i] == DateOnly.MinValue ? null : days[i], To = until }));
         }
-        return [.. laid.Select(one => one.Shown)];
+        return [.. laid.Select(stretch => stretch.Shown)];
 
         Stretch? On(DateOnly day) =>
             own.LastOrDefault(entry => entry.Covers(day)) is { Content: not null } entry ? entered[entry.Number]
-            : shipped.LastOrDefault(one => !(day < one.From)) is { } one && one.Covers(day) ? one
+            : shipped.LastOrDefault(otherStretch => !(day < otherStretch.From)) is { } stretch && stretch.Covers(day)
+                ? stretch
             : null;
     }
 

@@ -38,10 +38,10 @@ public readonly partial record struct BookNumber(int Serial, string Letter = "")
                     numbers.Add(new(serial));
             }
             else if (
-                One().Match(PaperNumbers.Plain(part, series)) is { Success: true } one
-                && PaperNumbers.SerialOf(one.Value) is > 0 and var serial
+                One().Match(PaperNumbers.Plain(part, series)) is { Success: true } match
+                && PaperNumbers.SerialOf(match.Value) is > 0 and var serial
             )
-                numbers.Add(new(serial, one.Groups["letter"].Value.ToLowerInvariant()));
+                numbers.Add(new(serial, match.Groups["letter"].Value.ToLowerInvariant()));
             else
                 return [];
             if (numbers.Count > MostTyped)

@@ -33,7 +33,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
 
     private readonly ImmutableArray<BookedNumber> ordered =
     [
-        .. numbers.OrderBy(one => one.Serial).ThenBy(one => one.Number, StringComparer.Ordinal),
+        .. numbers.OrderBy(booked => booked.Serial).ThenBy(booked => booked.Number, StringComparer.Ordinal),
     ];
 
     public PaperBook Book => book;
@@ -56,17 +56,17 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     public ImmutableArray<NumberRange> Gaps(DateOnly today)
     {
         var known = ordered
-            .Where(one => one.State != PaperStates.Held || one.HeldUntil >= today)
-            .Select(one => one.Serial)
+            .Where(booked => booked.State != PaperStates.Held || booked.HeldUntil >= today)
+            .Select(booked => booked.Serial)
             .ToHashSet();
         return NumberRange.Of(Enumerable.Range(before + 1, Last - before).Where(serial => !known.Contains(serial)));
     }
 
     public BookedNumber? Find(BookNumber number) =>
-        ordered.FirstOrDefault(one => PaperNumbers.AreSame(one.Number, number.In(book.Series), book.Series));
+        ordered.FirstOrDefault(booked => PaperNumbers.AreSame(booked.Number, number.In(book.Series), book.Series));
 
     /// <summary>The line that has a number as it stands in the book.</summary>
-    public BookedNumber? Line(string number) => ordered.FirstOrDefault(one => one.Number == number);
+    public BookedNumber? Line(string number) => ordered.FirstOrDefault(booked => booked.Number == number);
 
     /// <summary>Whether numbers may be written down with what became of them; null: they may. A number that is held is free for whoever says what it was for.</summary>
     /// <param name="state">outside, cancelled or unused</param>
@@ -125,7 +125,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     /// <summary>Whether numbers can be said to be of before the program: the first ones of the book, without any that is known.</summary>
     public Refusal? BeginsAfter(int last) =>
         Shut is { } shut ? shut
-        : last <= before || ordered.FirstOrDefault(one => one.Serial <= last) is not null
+        : last <= before || ordered.FirstOrDefault(booked => booked.Serial <= last) is not null
             ? Refusal.At(
                 "numbers",
                 "invalid",
@@ -155,7 +155,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
                 $"Numbers without a word: {NumberRange.Written(gaps)}. Say what became of them, then close the book."
             );
         return
-            ordered.Where(one => one.State == PaperStates.Held).Select(one => one.Serial).ToArray()
+            ordered.Where(booked => booked.State == PaperStates.Held).Select(booked => booked.Serial).ToArray()
                 is { Length: > 0 } held
             ? new Refusal(
                 "book-has-gaps",
@@ -183,7 +183,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             }
         )
             if (
-                NumberRange.Of(ordered.Where(one => one.State == state).Select(one => one.Serial)) is
+                NumberRange.Of(ordered.Where(booked => booked.State == state).Select(booked => booked.Serial)) is
                 { IsEmpty: false } some
             )
                 (vi, en) = (

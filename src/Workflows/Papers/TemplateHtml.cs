@@ -89,7 +89,7 @@ internal static partial class TemplateHtml
             else
             {
                 faults.Add(
-                    open.Any(one => one.Name == name)
+                    open.Any(entry => entry.Name == name)
                         ? new(
                             last.Line,
                             $"<{last.Name}> chưa đóng. Thêm </{last.Name}> trước </{name}> ở dòng {line}.",
@@ -98,14 +98,14 @@ internal static partial class TemplateHtml
                         : new(line, $"</{name}> không đóng thẻ nào. Bỏ đi.", $"</{name}> closes nothing. Take it out.")
                 );
                 // what is told once is not told again of everything around it
-                while (open.Any(one => one.Name == name) && open.Pop().Name != name) { }
+                while (open.Any(entry => entry.Name == name) && open.Pop().Name != name) { }
             }
         }
         faults.AddRange(
-            open.Select(one => new TemplateFault(
-                one.Line,
-                $"<{one.Name}> chưa đóng. Thêm </{one.Name}>.",
-                $"<{one.Name}> is not closed. Add </{one.Name}>."
+            open.Select(entry => new TemplateFault(
+                entry.Line,
+                $"<{entry.Name}> chưa đóng. Thêm </{entry.Name}>.",
+                $"<{entry.Name}> is not closed. Add </{entry.Name}>."
             ))
         );
         return [.. faults.OrderBy(fault => fault.Line)];

@@ -171,7 +171,9 @@ public sealed partial class TemplateKind : OwnKind
     }
 
     public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) =>
-        drawing.Papers.Where(one => one.Paper.Template == key).Select(one => new UsedAt(one.Node, one.Paper.Name));
+        drawing
+            .Papers.Where(paper => paper.Paper.Template == key)
+            .Select(paper => new UsedAt(paper.Node, paper.Paper.Name));
 
     public override IReadOnlyDictionary<string, ImmutableArray<Stretch>>? ReadFile(string name, string text) =>
         name.EndsWith(".html", StringComparison.OrdinalIgnoreCase)

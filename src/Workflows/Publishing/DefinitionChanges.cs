@@ -227,8 +227,8 @@ public static class DefinitionChanges
             if (was is FlowSwitch switchBefore && node is FlowSwitch switchAfter)
                 Ports(
                     node,
-                    switchBefore.Cases.Select(one => one.Port),
-                    switchAfter.Cases.Select(one => one.Port),
+                    switchBefore.Cases.Select(branch => branch.Port),
+                    switchAfter.Cases.Select(branch => branch.Port),
                     "cases"
                 );
             if (was is FlowFork forkBefore && node is FlowFork forkAfter)
@@ -261,19 +261,19 @@ public static class DefinitionChanges
             var (old, next) = (List(was, "id"), List(now, "id"));
             Text[] told =
             [
-                .. next.Where(one => !old.ContainsKey(one.Key))
-                    .Select(one => Label(one.Value, one.Key))
+                .. next.Where(pair => !old.ContainsKey(pair.Key))
+                    .Select(pair => Label(pair.Value, pair.Key))
                     .Select(label => new Text($"thêm “{label.Vi}”", $"“{label.En}” is new")),
-                .. next.Where(one => old.TryGetValue(one.Key, out var before) && !Same(before, one.Value))
-                    .Select(one => Label(one.Value, one.Key))
+                .. next.Where(pair => old.TryGetValue(pair.Key, out var before) && !Same(before, pair.Value))
+                    .Select(pair => Label(pair.Value, pair.Key))
                     .Select(label => new Text($"“{label.Vi}” thay đổi", $"“{label.En}” changed")),
-                .. old.Where(one => !next.ContainsKey(one.Key))
-                    .Select(one => Label(one.Value, one.Key))
+                .. old.Where(pair => !next.ContainsKey(pair.Key))
+                    .Select(pair => Label(pair.Value, pair.Key))
                     .Select(label => new Text($"bỏ “{label.Vi}”", $"“{label.En}” is gone")),
             ];
             return told.Length == 0
                 ? null
-                : new(string.Join(", ", told.Select(one => one.Vi)), string.Join(", ", told.Select(one => one.En)));
+                : new(string.Join(", ", told.Select(text => text.Vi)), string.Join(", ", told.Select(text => text.En)));
         }
 
         private void OfStep(HumanStep was, HumanStep step)
@@ -465,17 +465,21 @@ public static class DefinitionChanges
         private void Members(string list, string key, string vi, string en)
         {
             var (was, now) = (List(Procedure(beforeFile)[list], key), List(Procedure(afterFile)[list], key));
-            foreach (var (id, one) in now)
+            foreach (var (id, otherNode) in now)
                 if (!was.TryGetValue(id, out var old))
-                    Say(null, $"Thêm {vi} “{Label(one, id).Vi}”.", $"The {en} “{Label(one, id).En}” is new.");
-                else if (!Same(old, one))
                     Say(
                         null,
-                        $"{char.ToUpperInvariant(vi[0])}{vi[1..]} “{Label(one, id).Vi}” thay đổi.",
-                        $"The {en} “{Label(one, id).En}” changed."
+                        $"Thêm {vi} “{Label(otherNode, id).Vi}”.",
+                        $"The {en} “{Label(otherNode, id).En}” is new."
                     );
-            foreach (var (id, one) in was.Where(pair => !now.ContainsKey(pair.Key)))
-                Say(null, $"Bỏ {vi} “{Label(one, id).Vi}”.", $"The {en} “{Label(one, id).En}” is gone.");
+                else if (!Same(old, otherNode))
+                    Say(
+                        null,
+                        $"{char.ToUpperInvariant(vi[0])}{vi[1..]} “{Label(otherNode, id).Vi}” thay đổi.",
+                        $"The {en} “{Label(otherNode, id).En}” changed."
+                    );
+            foreach (var (id, node) in was.Where(pair => !now.ContainsKey(pair.Key)))
+                Say(null, $"Bỏ {vi} “{Label(node, id).Vi}”.", $"The {en} “{Label(node, id).En}” is gone.");
         }
 
         private void About(Node node, string vi, string en) =>
@@ -517,7 +521,7 @@ public static class DefinitionChanges
 
         /// <summary>What a step usually has: by its rule, or what the drawing says where no condition asks for another length.</summary>
         private Deadlines.Duration? DurationOf(StepDeadline deadline) =>
-            Duration(deadline.Rule) ?? deadline.Lasts.FirstOrDefault(one => one.When is null)?.Length;
+            Duration(deadline.Rule) ?? deadline.Lasts.FirstOrDefault(length => length.When is null)?.Length;
 
         private Text Length(StepDeadline deadline, string format) => InWords(DurationOf(deadline), format);
 
@@ -549,11 +553,11 @@ public static class DefinitionChanges
                     : "chưa chọn ai"
                 : string.Join(
                     english ? " or " : " hoặc ",
-                    who.Select(one =>
-                            one.Role is { } role
-                                ? $"{roles.NameOf(role, english)} ({PlaceName(one.Of ?? Places.Cell, english)})"
-                            : english ? $"the person of “{one.Person}”"
-                            : $"người ở mục “{one.Person}”"
+                    who.Select(otherWho =>
+                            otherWho.Role is { } role
+                                ? $"{roles.NameOf(role, english)} ({PlaceName(otherWho.Of ?? Places.Cell, english)})"
+                            : english ? $"the person of “{otherWho.Person}”"
+                            : $"người ở mục “{otherWho.Person}”"
                         )
                         .Distinct()
                 );
@@ -613,13 +617,14 @@ public static class DefinitionChanges
         private static Dictionary<string, JsonObject> List(JsonNode? list, string key)
         {
             var found = new Dictionary<string, JsonObject>();
-            foreach (var one in (list as JsonArray ?? []).OfType<JsonObject>())
-                if (one[key] is JsonValue id)
-                    found.TryAdd(id.ToString(), one);
+            foreach (var node in (list as JsonArray ?? []).OfType<JsonObject>())
+                if (node[key] is JsonValue id)
+                    found.TryAdd(id.ToString(), node);
             return found;
         }
 
-        private static Text Label(JsonObject one, string id) => new(one["vi"]?.ToString() ?? id, one["en"]?.ToString());
+        private static Text Label(JsonObject node, string id) =>
+            new(node["vi"]?.ToString() ?? id, node["en"]?.ToString());
 
         private static JsonNode? Without(JsonNode? node, params string[] properties)
         {

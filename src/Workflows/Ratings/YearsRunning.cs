@@ -33,7 +33,7 @@ public sealed record YearsRunning(AwardStanding Standing, int Years, int? Missin
         var run = RunFrom(year);
         if (run >= needed)
             return new(
-                Enumerable.Range(year - run + 1, run).Any(one => years[one].IsUnderReview)
+                Enumerable.Range(year - run + 1, run).Any(index => years[index].IsUnderReview)
                     ? AwardStanding.Waits
                     : AwardStanding.Due,
                 run

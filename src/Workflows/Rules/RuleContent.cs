@@ -129,7 +129,7 @@ public sealed record CapRule(int Part, int Whole, int AtLeast = 0, string? Of = 
         for (var at = 0; at < sizes.Count; at++)
         {
             open = open.Add(at);
-            if (open.Sum(one => sizes[one]) < JoinBelow)
+            if (open.Sum(index => sizes[index]) < JoinBelow)
                 continue;
             joined.Add(open);
             open = [];

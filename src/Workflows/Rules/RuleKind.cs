@@ -20,7 +20,7 @@ internal sealed class RuleKind : OwnKind
     public override Text Name => new("Giá trị quy định", "Rule values");
     public override Text? New => new("Thêm quy định", "Add a rule");
     public override ImmutableArray<FieldOption> Variants =>
-        [.. RuleForms.ForNew.Select(one => new FieldOption(one.Id, one.Form.Name))];
+        [.. RuleForms.ForNew.Select(form => new FieldOption(form.Id, form.Form.Name))];
 
     public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) =>
         Stretches(files.Rules.All);
@@ -140,7 +140,7 @@ internal sealed class RuleKind : OwnKind
     }
 
     private static RuleForm FormOf(string variant) =>
-        RuleForms.ForNew.FirstOrDefault(one => one.Id == variant).Form ?? RuleForms.Duration;
+        RuleForms.ForNew.FirstOrDefault(form => form.Id == variant).Form ?? RuleForms.Duration;
 
     public override string KeyOf(JsonElement typed)
     {
@@ -178,13 +178,13 @@ internal sealed class RuleKind : OwnKind
                 use.Node,
                 use.Path.EndsWith(".grounds", StringComparison.Ordinal)
                     ? drawing
-                        .Papers.FirstOrDefault(one => one.Node == use.Node && use.Path == $"{one.Path}.grounds")
+                        .Papers.FirstOrDefault(paper => paper.Node == use.Node && use.Path == $"{paper.Path}.grounds")
                         .Paper?.Name
                     : null
             );
         if (drawing.Facts.Competence?.RulesOf(drawing.Definition.Matter).Any(named.Contains) != true)
             yield break;
-        foreach (var (node, _) in drawing.Uses.Where(one => one.Use is MatterUse))
+        foreach (var (node, _) in drawing.Uses.Where(use => use.Use is MatterUse))
             yield return new(node.Id);
     }
 

@@ -25,7 +25,7 @@ public sealed record CaseOpened(
             128,
             codes => codes.ToImmutableSortedDictionary(code => code, _ => new DossierState(DossierState.None)),
             EqualityComparer<ImmutableArray<string>>.Create(
-                (one, other) => one.SequenceEqual(other),
+                (first, other) => first.SequenceEqual(other),
                 codes => codes.Aggregate(0, HashCode.Combine)
             )
         );

@@ -38,13 +38,13 @@ internal sealed class CaseValues(
                     ],
                 on
             )
-            .Select(one => new CaseValues(run, step, data, on, rows, outcome, one));
+            .Select(otherMember => new CaseValues(run, step, data, on, rows, outcome, otherMember));
 
     public bool IsWithin(int organisation, int other) =>
         run.Facts.Organisations is var tree
-        && tree.Find(new(organisation)) is { } one
+        && tree.Find(new(organisation)) is { } otherOrganisation
         && tree.Find(new(other)) is { } above
-        && tree.IsWithin(one.Id, above.Id, run.Today);
+        && tree.IsWithin(otherOrganisation.Id, above.Id, run.Today);
 
     public CaseTally? Tally(string procedure, DateOnly since) => run.RegisterValues.Tally(procedure, since);
 
@@ -261,7 +261,9 @@ internal sealed class CaseValues(
             "helper" => facts.Helper is { } helper ? Value.Of(helper.Value) : Value.Empty,
             "cell" => Organisation(facts.Cell ?? State.Organisation),
             "target" => Value.Of(run.Competence.TargetOn(on)),
-            "inCommittee" => person is { } one ? Value.Of(run.RegisterValues.IsInCommittee(one, on)) : Value.Empty,
+            "inCommittee" => person is { } otherPerson
+                ? Value.Of(run.RegisterValues.IsInCommittee(otherPerson, on))
+                : Value.Empty,
             "posts" => person is { } holder
                 ? Value.Of([.. run.Facts.Organisations.PostsOf(holder, on).Select(post => Value.Of(post.Role))])
                 : Value.Empty,
@@ -343,7 +345,10 @@ internal sealed class CaseValues(
     private Value Paper(string rest)
     {
         var dot = rest.LastIndexOf('.');
-        var paper = dot < 0 ? null : State.Papers.LastOrDefault(one => one.Code == rest[..dot] && !one.Lapsed);
+        var paper =
+            dot < 0
+                ? null
+                : State.Papers.LastOrDefault(otherPaper => otherPaper.Code == rest[..dot] && !otherPaper.Lapsed);
         return paper is null
             ? Value.Empty
             : rest[(dot + 1)..] switch
@@ -393,7 +398,7 @@ internal sealed class CaseValues(
         : run
             .Campaigns.CampaignOf(parent)
             ?.Milestones.Select((milestone, at) => (milestone, at))
-            .FirstOrDefault(one => one.milestone.Id == name)
+            .FirstOrDefault(entry => entry.milestone.Id == name)
             is { milestone: not null } found
             ? Value.Of(
                 parent.Progress?.Milestones.ElementAtOrDefault(found.at).Due

@@ -108,7 +108,7 @@ public sealed record Refusal(string Code, Text Sentence, ImmutableSortedDictiona
 
     public static Refusal ClaimedByAnother(WorkItem item)
     {
-        var name = item.Assignees.FirstOrDefault(one => one.Person == item.ClaimedBy)?.Name ?? "người khác";
+        var name = item.Assignees.FirstOrDefault(assignee => assignee.Person == item.ClaimedBy)?.Name ?? "người khác";
         return new(
             "claimed",
             $"Việc này đồng chí {name} đã nhận. Đề nghị trao đổi hoặc chờ đồng chí ấy trả lại.",

@@ -68,8 +68,10 @@ public sealed record Coverage(
         counts[key] = counts.GetValueOrDefault(key) + 1;
 
     private static ImmutableSortedDictionary<string, int> Sum(
-        ImmutableSortedDictionary<string, int> one,
+        ImmutableSortedDictionary<string, int> first,
         ImmutableSortedDictionary<string, int> other
     ) =>
-        one.SetItems(other.Select(pair => KeyValuePair.Create(pair.Key, pair.Value + one.GetValueOrDefault(pair.Key))));
+        first.SetItems(
+            other.Select(pair => KeyValuePair.Create(pair.Key, pair.Value + first.GetValueOrDefault(pair.Key)))
+        );
 }

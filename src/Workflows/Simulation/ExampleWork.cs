@@ -155,7 +155,7 @@ public sealed partial class SimulatedProvince
             return Handle(@case, command);
         var actor = by
             ?? ActorOf(
-                item.Assignees.FirstOrDefault(one => item.ClaimedBy is null || one.Person == item.ClaimedBy)
+                item.Assignees.FirstOrDefault(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy)
                     ?? item.Assignees[0]
             );
         var decision = Handle(@case, (work ?? new ExampleWork()).For(this, @case, item, actor));

@@ -28,19 +28,22 @@ public sealed record Scenario(
         {
             var scenario = JsonSerializer.Deserialize<Scenario>(json, Strict)
                 ?? throw new FormatException("a scenario file is empty");
-            if (scenario.Cases.IsDefaultOrEmpty || scenario.Cases.Any(one => one?.Given is null || one.Steps.IsDefault))
+            if (
+                scenario.Cases.IsDefaultOrEmpty
+                || scenario.Cases.Any(variant => variant?.Given is null || variant.Steps.IsDefault)
+            )
                 throw new FormatException("a scenario has cases, each with what is given and steps");
-            if (scenario.Cases.SelectMany(one => one.Steps).Any(step => step is null))
+            if (scenario.Cases.SelectMany(variant => variant.Steps).Any(step => step is null))
                 throw new FormatException("a step of a scenario is empty");
             foreach (
                 var step in scenario
-                    .Cases.SelectMany(one => one.Steps)
+                    .Cases.SelectMany(variant => variant.Steps)
                     .Where(step => step.Do is not null && !ScenarioStep.Kinds.Contains(step.Do))
             )
                 throw new FormatException($"a scenario has no step “{step.Do}”");
             foreach (
                 var word in scenario
-                    .Cases.SelectMany(one => one.Steps)
+                    .Cases.SelectMany(variant => variant.Steps)
                     .SelectMany(step => step.OfKind?.Keys ?? [])
                     .Where(word => StepKinds.All.All(kind => kind.ToldAs != word))
             )

@@ -89,7 +89,7 @@ public sealed partial class ScenarioRun
                         $"Lời giải thích kết quả không có câu “{text}”.",
                         new(["explains", at])
                     );
-        if (expected.Opened is { } procedure && opened.All(one => one.State.Procedure != procedure))
+        if (expected.Opened is { } procedure && opened.All(@case => @case.State.Procedure != procedure))
             Fail($"no case of {procedure} was opened", "Hệ thống không tự mở hồ sơ như kịch bản ghi.", new(["opened"]));
         if (expected.LateEntry is { } late)
             Same(
@@ -106,14 +106,14 @@ public sealed partial class ScenarioRun
                 },
                 moves.Select(move => $"{move.Of} {move.From:yyyy-MM-dd} {move.To:yyyy-MM-dd}"),
                 moved
-                    .Where(move => moves.Any(one => one.Of == move.Of))
+                    .Where(move => moves.Any(otherMove => otherMove.Of == move.Of))
                     .Select(move => $"{move.Of} {move.From:yyyy-MM-dd} {move.To:yyyy-MM-dd}")
             );
     }
 
     private bool IsLateEntry()
     {
-        var entry = Current.Entries.LastOrDefault(one => one.Events.OfType<WorkItemCompleted>().Any());
+        var entry = Current.Entries.LastOrDefault(otherEntry => otherEntry.Events.OfType<WorkItemCompleted>().Any());
         return entry is not null
             && entry.On < entry.At.Day
             && entry.Events.OfType<DeadlineEnded>().All(ended => ended.LateDays == 0);
@@ -338,7 +338,9 @@ public sealed partial class ScenarioRun
     {
         foreach (var (at, paper) in expected.Document is { } papers ? Many<ExpectedDocument>(papers).Index() : [])
         {
-            var found = Current.State.Papers.LastOrDefault(one => one.Code == paper.Code && one.Lapsed == paper.Lapsed);
+            var found = Current.State.Papers.LastOrDefault(otherPaper =>
+                otherPaper.Code == paper.Code && otherPaper.Lapsed == paper.Lapsed
+            );
             if (found is null)
             {
                 Fail(
@@ -457,7 +459,7 @@ public sealed partial class ScenarioRun
                 Same(
                     new(["base", "counts"], "the subject counts", "Người trong hồ sơ được tính khi biểu quyết"),
                     counts,
-                    found.Counted.Any(one => one.Member == Current.State.Subject.Person)
+                    found.Counted.Any(member => member.Member == Current.State.Subject.Person)
                 );
         }
         if (expected.Competence is not { } competence)

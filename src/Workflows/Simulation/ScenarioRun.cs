@@ -41,7 +41,7 @@ public sealed partial class ScenarioRun
         (this.scenario, this.ground) = (scenario, ground);
         subject = variant.Given.Subject ?? new ScenarioSubject();
         Definition[] drawn = [.. definitions];
-        var procedure = drawn.FirstOrDefault(one => one.Id == scenario.Procedure);
+        var procedure = drawn.FirstOrDefault(definition => definition.Id == scenario.Procedure);
         isAboutOrganisation = procedure?.SubjectKind == Subject.OrganisationKind;
         opener = OpenerOf(procedure);
         Province = new SimulatedProvince(
@@ -147,10 +147,10 @@ public sealed partial class ScenarioRun
             if (opened.LastOrDefault() is { } called)
                 current = called;
             if (step.Case is { } procedure)
-                current = Province.Cases.LastOrDefault(one => one.State.Procedure == procedure)
+                current = Province.Cases.LastOrDefault(@case => @case.State.Procedure == procedure)
                     ?? throw new InvalidOperationException($"There is no case of {procedure}.");
             if (step is { Do: not "open", Period: { } period })
-                current = Province.Cases.LastOrDefault(one => one.State.Occasion?.Period?.Id == period)
+                current = Province.Cases.LastOrDefault(@case => @case.State.Occasion?.Period?.Id == period)
                     ?? throw new InvalidOperationException($"There is no case of {period}.");
             Do(step);
             if (step.Expect is { } expected)

@@ -279,7 +279,9 @@ public sealed class SceneTree
     private void AddCommittees()
     {
         foreach (
-            var organisation in organisations.Where(one => !OrganisationTypes.IsCell(one.Types[0].Value)).ToArray()
+            var organisation in organisations
+                .Where(organisation => !OrganisationTypes.IsCell(organisation.Types[0].Value))
+                .ToArray()
         )
         {
             var id = organisation.Id;
@@ -322,10 +324,11 @@ public sealed class SceneTree
     {
         foreach (
             var id in organisations
-                .Where(one =>
-                    !OrganisationTypes.IsCell(one.Types[0].Value) && !OrganisationTypes.IsSectional(one.Types[0].Value)
+                .Where(organisation =>
+                    !OrganisationTypes.IsCell(organisation.Types[0].Value)
+                    && !OrganisationTypes.IsSectional(organisation.Types[0].Value)
                 )
-                .Select(one => one.Id)
+                .Select(organisation => organisation.Id)
                 .ToArray()
         )
         {
@@ -346,7 +349,9 @@ public sealed class SceneTree
     {
         var own = known.Roles.Kinds.Where(kind => !kind.Retired && !Roles.Shipped.IsKnown(kind.Id)).ToArray();
         foreach (var organisation in own.Length == 0 ? [] : organisations.ToArray())
-        foreach (var (index, kind) in own.Index().Where(one => one.Item.At.Contains(organisation.Types[0].Value)))
+        foreach (
+            var (index, kind) in own.Index().Where(indexed => indexed.Item.At.Contains(organisation.Types[0].Value))
+        )
         {
             var person = new PersonId(100_000 + 1000 * organisation.Id.Value + index);
             AddOfficial(person, Offices);

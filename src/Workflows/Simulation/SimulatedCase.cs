@@ -48,7 +48,7 @@ public sealed class SimulatedCase
             : null;
     }
 
-    internal CaseState Before(int entry) => CaseEntry.Fold(entries.Where(one => one.Number < entry));
+    internal CaseState Before(int entry) => CaseEntry.Fold(entries.Where(otherEntry => otherEntry.Number < entry));
 
     private static string? Difference(string found, string expected)
     {

@@ -60,7 +60,7 @@ public sealed partial class SimulatedProvince
                 ? NumberStanding.Taken
                 : NumberStanding.Free,
             SamePaperFact paper => cases
-                .SelectMany(one => one.State.Papers)
+                .SelectMany(otherCase => otherCase.State.Papers)
                 .Any(issued =>
                     issued.Code == paper.Code
                     && issued.Date == paper.On
@@ -87,28 +87,28 @@ public sealed partial class SimulatedProvince
             SharedMeetingFact meeting => SharedMeeting(meeting),
             EarlierCasesFact earlier => Earlier(earlier),
             WaitingFact waiting => Waiting(waiting),
-            OtherCaseFact other => cases.Single(one => one.Id == other.Case).State,
+            OtherCaseFact other => cases.Single(otherCase => otherCase.Id == other.Case).State,
             RecordNumberFact number => Register.IsTaken(number),
-            UnderReviewFact review => cases.Any(one =>
-                one.Id != review.Except
-                && !one.State.IsClosed
-                && one.State.IsReview
-                && one.State.Subject.Person == review.Person
+            UnderReviewFact review => cases.Any(otherCase =>
+                otherCase.Id != review.Except
+                && !otherCase.State.IsClosed
+                && otherCase.State.IsReview
+                && otherCase.State.Subject.Person == review.Person
             ),
             CaseTallyFact tally => CaseTally.Of([
                 .. cases
-                    .Where(one =>
-                        one.State.Procedure == tally.Procedure
-                        && IsVisibleWithin(one.State, tally.Within)
-                        && one.State.Outcome != PeriodEnds.OutOfScope
-                        && IsSince(one.State, tally.Since)
+                    .Where(otherCase =>
+                        otherCase.State.Procedure == tally.Procedure
+                        && IsVisibleWithin(otherCase.State, tally.Within)
+                        && otherCase.State.Outcome != PeriodEnds.OutOfScope
+                        && IsSince(otherCase.State, tally.Since)
                     )
-                    .Select(one => (one.State.Outcome, MeetingOf(one))),
+                    .Select(otherCase => (otherCase.State.Outcome, MeetingOf(otherCase))),
             ]),
             OverdueFact overdue => cases
-                .Where(one => IsVisibleWithin(one.State, overdue.Within))
-                .Sum(one =>
-                    one.State.Deadlines.Values.Count(deadline =>
+                .Where(otherCase => IsVisibleWithin(otherCase.State, overdue.Within))
+                .Sum(otherCase =>
+                    otherCase.State.Deadlines.Values.Count(deadline =>
                         deadline is { WorkItem: not null, Reminder: null } && deadline.Due < overdue.On
                     )
                 ),
@@ -117,15 +117,15 @@ public sealed partial class SimulatedProvince
             // a story is one case: whom it launches for is not told
             ScopeFact => null,
             LaunchedFact launched => @case!
-                .Events.Select(one =>
-                    one switch
+                .Events.Select(@event =>
+                    @event switch
                     {
                         MilestoneMoved moved => moved.Launch,
                         CampaignLaunched first => first,
                         _ => null,
                     }
                 )
-                .LastOrDefault(one => one?.Step == launched.Step),
+                .LastOrDefault(launch => launch?.Step == launched.Step),
             RelatedFact => ImmutableArray<Campaigns.RelatedCase>.Empty,
             _ => throw new InvalidOperationException($"Nobody answers {key.GetType().Name}."),
         };
@@ -138,42 +138,48 @@ public sealed partial class SimulatedProvince
         state.Occasion?.Period is { } period ? period.End >= since : state.OpenedAt.Day >= since;
 
     /// <summary>What a store keeps of the case's last meeting.</summary>
-    private static JsonElement? MeetingOf(SimulatedCase one) =>
-        one.Events.OfType<WorkItemCompleted>().LastOrDefault(done => done is { Body: not null, Next: null }) is { } done
+    private static JsonElement? MeetingOf(SimulatedCase @case) =>
+        @case.Events.OfType<WorkItemCompleted>().LastOrDefault(done => done is { Body: not null, Next: null })
+            is { } done
             ? VoteSheetFields.MeetingOf(done.Data, done.Record)
             : null;
 
     private ImmutableArray<EarlierCase> Earlier(EarlierCasesFact fact) =>
         [
             .. cases
-                .Where(one =>
-                    one.State.Procedure == fact.Procedure
-                    && one.Id != fact.Before
-                    && (fact.Period is null || string.CompareOrdinal(one.State.Occasion?.Period?.Id, fact.Period) < 0)
+                .Where(@case =>
+                    @case.State.Procedure == fact.Procedure
+                    && @case.Id != fact.Before
+                    && (fact.Period is null || string.CompareOrdinal(@case.State.Occasion?.Period?.Id, fact.Period) < 0)
                     && (
                         fact.Person is { } person
-                            ? one.State.Subject.Person == person
-                            : one.State.Subject.Person is null
-                                && Organisations.PathAt(one.State.Organisation, Today) == fact.UnitPath
+                            ? @case.State.Subject.Person == person
+                            : @case.State.Subject.Person is null
+                                && Organisations.PathAt(@case.State.Organisation, Today) == fact.UnitPath
                     )
                 )
                 .Reverse()
-                .Select(one => new EarlierCase(one.Id, one.State.Occasion?.Period?.Id, one.State.Outcome)),
+                .Select(@case => new EarlierCase(@case.Id, @case.State.Occasion?.Period?.Id, @case.State.Outcome)),
         ];
 
     private ImmutableArray<WaitingCase> Waiting(WaitingFact fact) =>
         [
             .. cases
-                .Where(one =>
-                    one.Id != fact.Except
-                    && one.State is { Status: CaseStatus.Running } state
+                .Where(@case =>
+                    @case.Id != fact.Except
+                    && @case.State is { Status: CaseStatus.Running } state
                     && state.Procedure == fact.Procedure
                     && !state.Class.IsNeedToKnow()
                     && state.WorkItems.Values.Any(item =>
                         item.Step == fact.Step && item.Assignees.Any(assignee => assignee.Person == fact.With)
                     )
                 )
-                .Select(one => new WaitingCase(one.Id, one.State.Number, one.State.Name, one.State.Organisation)),
+                .Select(@case => new WaitingCase(
+                    @case.Id,
+                    @case.State.Number,
+                    @case.State.Name,
+                    @case.State.Organisation
+                )),
         ];
 
     private int NextCaseNumber(string prefix, int year) => caseNumbers.GetValueOrDefault((prefix, year)) + 1;
@@ -188,17 +194,17 @@ public sealed partial class SimulatedProvince
 
     private SharedMeeting? SharedMeeting(SharedMeetingFact meeting) =>
         cases
-            .SelectMany(one => one.Entries.Select(entry => (one.State.Number, entry)))
-            .OrderBy(one => one.entry.At.Milliseconds)
-            .SelectMany(one =>
-                one.entry.Events.OfType<WorkItemCompleted>().Select(completed => (one.Number, completed))
+            .SelectMany(@case => @case.Entries.Select(entry => (@case.State.Number, entry)))
+            .OrderBy(pair => pair.entry.At.Milliseconds)
+            .SelectMany(pair =>
+                pair.entry.Events.OfType<WorkItemCompleted>().Select(completed => (pair.Number, completed))
             )
-            .Where(one =>
-                one.completed.On == meeting.On && one.completed.Body == new Seat(meeting.Organisation, meeting.Body)
+            .Where(entry =>
+                entry.completed.On == meeting.On && entry.completed.Body == new Seat(meeting.Organisation, meeting.Body)
             )
-            .Select(one => new SharedMeeting(
-                one.Number,
-                VoteSheetFields.MeetingOf(one.completed.Data, one.completed.Record)
+            .Select(entry => new SharedMeeting(
+                entry.Number,
+                VoteSheetFields.MeetingOf(entry.completed.Data, entry.completed.Record)
             ))
             .LastOrDefault();
 }

@@ -64,7 +64,7 @@ public sealed partial class SimulatedProvince
         if (what == "deadline")
             return
                 cases
-                    .SelectMany(one => one.State.Deadlines.Values)
+                    .SelectMany(@case => @case.State.Deadlines.Values)
                     .Where(deadline => deadline is { Reminder: null, RestingWith: null } && deadline.Due > Today)
                     .Select(deadline => (DateOnly?)deadline.Due)
                     .Min()
@@ -81,7 +81,7 @@ public sealed partial class SimulatedProvince
         return null;
 
         HashSet<(CaseId, int)> Items() =>
-            [.. cases.SelectMany(one => one.State.WorkItems.Keys.Select(item => (one.Id, item)))];
+            [.. cases.SelectMany(@case => @case.State.WorkItems.Keys.Select(item => (@case.Id, item)))];
     }
 
     /// <summary>To 08:00 of a day.</summary>
@@ -115,17 +115,24 @@ public sealed partial class SimulatedProvince
     private void OpenDaily()
     {
         foreach (
-            var definition in definitions.Values.Where(one =>
-                !one.Start.Openings.IsEmpty && (Recurring is not { Procedure: var told } || one.Id == told)
+            var definition in definitions.Values.Where(definition =>
+                !definition.Start.Openings.IsEmpty
+                && (Recurring is not { Procedure: var told } || definition.Id == told)
             )
         )
         {
             foreach (
-                var one in Organisations
-                    .All.Where(one => Recurring is not { Place: var place } || one.Id == place)
+                var organisation in Organisations
+                    .All.Where(otherOrganisation =>
+                        Recurring is not { Place: var place } || otherOrganisation.Id == place
+                    )
                     .ToArray()
             )
-                OpenPeriods(definition, new Subject(Subject.OrganisationKind, null, one.Id, one.Name), one.Id);
+                OpenPeriods(
+                    definition,
+                    new Subject(Subject.OrganisationKind, null, organisation.Id, organisation.Name),
+                    organisation.Id
+                );
             foreach (var person in Register.Persons.Where(person => scene.Daily?.Contains(person) != false).ToArray())
                 if (Register.Member(person, Today, Now) is { } member)
                     OpenPeriods(
@@ -134,7 +141,7 @@ public sealed partial class SimulatedProvince
                         member.Cell
                     );
         }
-        foreach (var definition in definitions.Values.Where(one => one.Start.Daily is not null))
+        foreach (var definition in definitions.Values.Where(definition => definition.Start.Daily is not null))
         foreach (var person in Register.Persons.Where(person => scene.Daily?.Contains(person) != false).ToArray())
             if (Register.Member(person, Today, Now) is { } member)
                 OpenDaily(definition, member);

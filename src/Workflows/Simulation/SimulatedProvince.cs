@@ -197,7 +197,7 @@ public sealed partial class SimulatedProvince
             return Decision.Refuse(AlreadyOpen(other));
         Write(@case, command, accepted);
         foreach (var (joined, alike) in AnswerAlike.After(accepted, @case.Definition, command.By))
-            Handle(cases.Single(one => one.Id == joined), alike);
+            Handle(cases.Single(otherCase => otherCase.Id == joined), alike);
         return decision;
     }
 
@@ -235,7 +235,7 @@ public sealed partial class SimulatedProvince
     public void Reorganise(OrganisationDirectory organisations, string reason)
     {
         Organisations = organisations;
-        foreach (var @case in cases.Where(one => !one.State.IsClosed))
+        foreach (var @case in cases.Where(@case => !@case.State.IsClosed))
             Handle(@case, new RerouteWork(reason) { By = Actor.Clock });
     }
 
@@ -266,7 +266,7 @@ public sealed partial class SimulatedProvince
     public void Recount(WorkingCalendar calendar, string reason)
     {
         Calendar = calendar;
-        foreach (var @case in cases.Where(one => !one.State.IsClosed))
+        foreach (var @case in cases.Where(@case => !@case.State.IsClosed))
             Handle(@case, new RecountDeadlines(reason) { By = Actor.Clock });
     }
 
@@ -309,10 +309,10 @@ public sealed partial class SimulatedProvince
             return;
         foreach (
             var other in cases
-                .Where(one =>
-                    one != @case
-                    && !one.State.IsClosed
-                    && (moved.Contains(one.State.Subject.Person) || ended.Contains(one.State.Organisation))
+                .Where(otherCase =>
+                    otherCase != @case
+                    && !otherCase.State.IsClosed
+                    && (moved.Contains(otherCase.State.Subject.Person) || ended.Contains(otherCase.State.Organisation))
                 )
                 .ToArray()
         )
@@ -379,7 +379,7 @@ public sealed partial class SimulatedProvince
                 break;
             case PapersHandedOver handed:
                 Handle(
-                    cases.Single(one => one.Id == handed.To),
+                    cases.Single(otherCase => otherCase.Id == handed.To),
                     TakeOverPapers.Of(
                         @case.State,
                         handed,
@@ -440,10 +440,10 @@ public sealed partial class SimulatedProvince
             .Where(value => !value.IsEmpty)
             .Select(value => value.Print());
 
-    private static bool IsSame(Subject one, Subject other) =>
-        one.Person is { } person
+    private static bool IsSame(Subject subject, Subject other) =>
+        subject.Person is { } person
             ? person == other.Person
-            : one.Organisation is { } organisation && organisation == other.Organisation;
+            : subject.Organisation is { } organisation && organisation == other.Organisation;
 
     private static Refusal AlreadyOpen(SimulatedCase other) =>
         new(

@@ -80,16 +80,16 @@ public sealed class SimulatedRegister
     public ImmutableArray<RegisterRecord> Records(string kind, PersonId? person, OrganisationId? organisation) =>
         [
             .. records
-                .Where(one =>
-                    one.Person == person
-                    && one.Organisation == organisation
-                    && one.Record.Kind == kind
-                    && one.Record.Counts
-                    && records.All(other => other.Replaces != one.Record.Id)
+                .Where(record =>
+                    record.Person == person
+                    && record.Organisation == organisation
+                    && record.Record.Kind == kind
+                    && record.Record.Counts
+                    && records.All(other => other.Replaces != record.Record.Id)
                 )
-                .Select(one => one.Record)
-                .OrderBy(one => one.From)
-                .ThenBy(one => one.Id),
+                .Select(record => record.Record)
+                .OrderBy(record => record.From)
+                .ThenBy(record => record.Id),
         ];
 
     internal ImmutableArray<KeptRecord> Kept(KeptRecordsFact fact, Instant now) =>
@@ -108,11 +108,11 @@ public sealed class SimulatedRegister
         ];
 
     internal bool IsTaken(RecordNumberFact number) =>
-        records.Any(one =>
-            one.Record.Kind == number.Kind
-            && one.Record.Counts
-            && one.Person != number.Except
-            && Definitions.Value.At(one.Record.Data, number.Value).Print() == number.Number
+        records.Any(record =>
+            record.Record.Kind == number.Kind
+            && record.Record.Counts
+            && record.Person != number.Except
+            && Definitions.Value.At(record.Record.Data, number.Value).Print() == number.Number
         );
 
     /// <summary>Notes something of a person or an organisation.</summary>

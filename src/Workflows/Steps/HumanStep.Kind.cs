@@ -180,13 +180,13 @@ public abstract partial record HumanStep
         bool StaysHere(Outcome outcome) => outcome.ReturnsToItself || Opens && outcome.Supplement;
         bool IsDrawn(Outcome outcome) =>
             !outcome.ReturnsTo.IsEmpty || lines.Any(line => (line.From, line.Port) == (Id, outcome.Id));
-        var one = Outcomes.Any(outcome => outcome.Optional && IsDrawn(outcome));
+        var hasOptional = Outcomes.Any(outcome => outcome.Optional && IsDrawn(outcome));
         return this with
         {
             Outcomes =
             [
                 .. Outcomes
-                    .Where(outcome => !outcome.Optional || !one || IsDrawn(outcome))
+                    .Where(outcome => !outcome.Optional || !hasOptional || IsDrawn(outcome))
                     .Select(outcome =>
                         IsDrawn(outcome) ? outcome
                         : StaysHere(outcome) ? outcome with { ReturnsTo = [Id], Supplement = false }

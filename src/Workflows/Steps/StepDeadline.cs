@@ -22,7 +22,7 @@ public sealed record StepDeadline(
     public ImmutableArray<int>? Remind { get; init; }
 
     internal Duration? LengthFor(IValues values) =>
-        Lasts.FirstOrDefault(one => one.When?.Holds(values) != false)?.Length;
+        Lasts.FirstOrDefault(length => length.When?.Holds(values) != false)?.Length;
 }
 
 public sealed record ChosenStart(Condition When, Term From);

@@ -222,7 +222,7 @@ public static class ExclusionReasons
         foreach (var (name, reason) in excluded)
             if (reason != Suspended)
                 yield return (name, Vi(reason));
-        if (excluded.Count(one => one.Reason == Suspended) is > 0 and var suspended)
+        if (excluded.Count(entry => entry.Reason == Suspended) is > 0 and var suspended)
             yield return ($"{suspended} đồng chí", Vi(Suspended));
     }
 

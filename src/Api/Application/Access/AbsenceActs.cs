@@ -31,7 +31,10 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
                 $"Mỗi lần vắng mặt nhiều nhất {MostYears} năm.",
                 $"An absence has at most {MostYears} years."
             );
-        if (desk.Directory.AbsencesOf(Person).FirstOrDefault(one => one.From <= To && From <= one.To) is { } other)
+        if (
+            desk.Directory.AbsencesOf(Person).FirstOrDefault(absence => absence.From <= To && From <= absence.To) is
+            { } other
+        )
             return At(
                 "from",
                 $"Trùng với lần vắng mặt từ {Written(other.From)} đến {Written(other.To)}.",
@@ -49,7 +52,7 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
                     "This person has no enabled account. Choose somebody else."
                 );
             substitute = his.Name;
-            if (desk.Directory.AbsencesOf(stand).Any(one => one.From <= To && From <= one.To))
+            if (desk.Directory.AbsencesOf(stand).Any(absence => absence.From <= To && From <= absence.To))
                 desk.Warn(
                     $"Đồng chí {substitute} cũng vắng mặt trong thời gian này.",
                     $"{substitute} is away during that time too."
@@ -83,7 +86,10 @@ public sealed record EndAbsence(PersonId Person, DateOnly From, DateOnly To) : U
 
     internal override ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {
-        if (desk.Directory.AbsencesOf(Person).FirstOrDefault(one => one.From == From) is not { } absence)
+        if (
+            desk.Directory.AbsencesOf(Person).FirstOrDefault(otherAbsence => otherAbsence.From == From)
+            is not { } absence
+        )
             return new(Refusals.NotFound);
         if (absence.To < desk.Today)
             return new(new Refusal("already-ended", "Lần vắng mặt này đã qua.", "This absence is over."));

@@ -29,16 +29,16 @@ public sealed class AccessMails(
     )
     {
         var faults = await SendAsync(
-            [.. people.Select(one => new Mailbox(one.Email!, one.Name))],
-            people.Select(one => new MailContent
+            [.. people.Select(handedOut => new Mailbox(handedOut.Email!, handedOut.Name))],
+            people.Select(handedOut => new MailContent
             {
                 Language = Language.Vietnamese,
                 Subject = "Mật khẩu dùng một lần của đồng chí",
-                Greeting = $"Kính gửi đồng chí {one.Name},",
+                Greeting = $"Kính gửi đồng chí {handedOut.Name},",
                 Lead = "Đồng chí đã có tài khoản để xử lý hồ sơ của chi bộ, cấp ủy. Tên đăng nhập được báo riêng.",
                 Lines =
                 [
-                    new("Mật khẩu dùng một lần", one.Password!),
+                    new("Mật khẩu dùng một lần", handedOut.Password!),
                     new("Dùng được đến hết ngày", Written.Date(lastDay)),
                 ],
                 Paragraphs = ["Lần đầu đăng nhập, đồng chí đặt mật khẩu của mình."],
@@ -49,10 +49,10 @@ public sealed class AccessMails(
         );
         return
         [
-            .. people.Zip(faults, (one, fault) =>
-                one with
+            .. people.Zip(faults, (handedOut, fault) =>
+                handedOut with
                 {
-                    Password = fault is null ? null : one.Password,
+                    Password = fault is null ? null : handedOut.Password,
                     Fault = fault?.Text,
                 }
             ),

@@ -35,15 +35,15 @@ internal sealed class AccountList(UserQueries users) : ITakenList
                         async cursor => await users.SearchAsync(viewer, query with { Cursor = cursor }, language),
                         cancel
                     )
-                    .Select<UserView, SheetValue[]>(one =>
+                    .Select<UserView, SheetValue[]>(user =>
                         [
-                            one.UserName,
-                            one.Name,
-                            one.StateWords,
-                            one.Cell.Label,
+                            user.UserName,
+                            user.Name,
+                            user.StateWords,
+                            user.Cell.Label,
                             string.Join(
                                 "; ",
-                                one.Posts.Where(post => post.State == "held")
+                                user.Posts.Where(post => post.State == "held")
                                     .Select(post => $"{post.Name}, {post.OrganisationWords}")
                             ),
                         ]

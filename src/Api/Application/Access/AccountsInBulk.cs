@@ -75,7 +75,7 @@ public sealed class AccountsInBulk(
         var passwords = way is Ways.Slip or Ways.Mail
             ? rows.Select(row => row.Person).Distinct().ToDictionary(person => person, _ => OneTimePasswords.New())
             : [];
-        var hashes = passwords.ToDictionary(one => one.Key, one => OneTimePasswords.Hash(one.Value));
+        var hashes = passwords.ToDictionary(pair => pair.Key, pair => OneTimePasswords.Hash(pair.Value));
         var result = await rule.GuardAsync(by, guard =>
             users.RunAsync(
                 changes => WriteAsync(changes, guard, way, rows, passwords, hashes, idempotency),
@@ -128,7 +128,14 @@ public sealed class AccountsInBulk(
         return new HandingOutResult(
             null,
             way,
-            [.. plan.Done.Select(one => one with { Password = passwords.GetValueOrDefault(one.Person) })],
+            [
+                .. plan.Done.Select(handedOut =>
+                    handedOut with
+                    {
+                        Password = passwords.GetValueOrDefault(handedOut.Person),
+                    }
+                ),
+            ],
             [.. plan.Kept],
             clock.Today,
             last

@@ -132,7 +132,7 @@ internal sealed class HandingOutPlan(
     private void Follow()
     {
         // where somebody works on paper, a colleague without an account cannot step in either: the work goes on to the organisation officer
-        foreach (var place in Done.Where(_ => way == Ways.Paper).Select(one => one.Organisation).Distinct())
+        foreach (var place in Done.Where(_ => way == Ways.Paper).Select(handedOut => handedOut.Organisation).Distinct())
         foreach (
             var post in directory
                 .AllPostsAt(place)
@@ -141,7 +141,7 @@ internal sealed class HandingOutPlan(
             changes.WorksOnPaper(post.Person, true);
         if (Done.Count > 0 && way != Ways.Paper)
             changes.Follow(
-                Done.Select(one => one.Person),
+                Done.Select(handedOut => handedOut.Person),
                 new($"{Done.Count} đồng chí đã có tài khoản.", $"{Done.Count} people have an account now.")
             );
     }

@@ -152,7 +152,11 @@ public sealed class PostQueries(
             .ToLookup(offer => offer.At!.Value);
         var start = within is { } id && directory.Find(new(id)) is not null ? new OrganisationId(id) : directory.Root;
         var rows = new List<PostRowView>();
-        foreach (var place in directory.WithinAt(start, today).Where(one => directory.Get(one).Exists(today)))
+        foreach (
+            var place in directory
+                .WithinAt(start, today)
+                .Where(organisation => directory.Get(organisation).Exists(today))
+        )
         {
             var committee = context.Organisation(
                 directory.AncestorsAt(place, today) is { Count: > 1 } above ? above[^2] : place

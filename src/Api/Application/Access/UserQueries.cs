@@ -220,14 +220,16 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
             [
                 .. directory
                     .AbsencesOf(row.Person)
-                    .OrderByDescending(one => one.From)
-                    .Select(one => new AbsenceView(
-                        one.From,
-                        one.To,
-                        one.Substitute?.Value,
-                        one.Substitute is { } substitute ? one.SubstituteName ?? context.NameOf(substitute) : null,
-                        one.Covers(today) ? "away"
-                            : one.From > today ? "coming"
+                    .OrderByDescending(absence => absence.From)
+                    .Select(absence => new AbsenceView(
+                        absence.From,
+                        absence.To,
+                        absence.Substitute?.Value,
+                        absence.Substitute is { } substitute
+                            ? absence.SubstituteName ?? context.NameOf(substitute)
+                            : null,
+                        absence.Covers(today) ? "away"
+                            : absence.From > today ? "coming"
                             : "over"
                     )),
             ]

@@ -62,8 +62,8 @@ public sealed class BoardList(CampaignQueries campaigns, CampaignCaseList cases)
                         ? null
                         : await BoardAsync(campaigns, viewer, filter, page.Next, language, cancel)
             )
-                foreach (var one in page.Units)
-                    yield return Row(one.Unit.Name, one.Counts);
+                foreach (var unit in page.Units)
+                    yield return Row(unit.Unit.Name, unit.Counts);
         }
 
         SheetValue[] Row(string name, CountsView counts) =>
@@ -109,5 +109,5 @@ public sealed class BoardList(CampaignQueries campaigns, CampaignCaseList cases)
             .Choices.Select(choice => choice.Options.FirstOrDefault(option => option.Id == filter[choice.Name]))
             .Select(option => option is null ? null : new Text(option.Label))
             .OfType<Text>()
-            .Concat(board.Procedures.Where(one => one.Shown).Select(one => new Text(one.Name)));
+            .Concat(board.Procedures.Where(procedure => procedure.Shown).Select(procedure => new Text(procedure.Name)));
 }

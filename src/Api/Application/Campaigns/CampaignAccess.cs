@@ -26,7 +26,8 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
         string? step = null,
         CancellationToken cancel = default
     ) =>
-        (await campaigns.OfAsync(id, cancel)).FirstOrDefault(one => step is null || one.Step == step) is { } stored
+        (await campaigns.OfAsync(id, cancel)).FirstOrDefault(campaign => step is null || campaign.Step == step)
+            is { } stored
             ? await SeenAsync(viewer, stored, cancel)
             : null;
 
@@ -59,7 +60,7 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
         var found = new List<SeenCampaign>(list.Count);
         if (list.Count == 0)
             return found;
-        CaseId[] ids = [.. list.Select(one => one.Id).Distinct()];
+        CaseId[] ids = [.. list.Select(campaign => campaign.Id).Distinct()];
         var (visible, known) = await cases.SeenAsync(viewer.ForReads(), ids, cancel);
         var launching = visible.ToHashSet();
         var own = await campaigns.WithRowsInAsync(viewer.Paths, ids.Where(id => !launching.Contains(id)), cancel);

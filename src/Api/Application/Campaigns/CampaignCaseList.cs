@@ -50,15 +50,15 @@ public sealed class CampaignCaseList(CampaignQueries campaigns) : ITakenList
                         ),
                     cancel
                 )
-                .Select<SubCaseView, SheetValue[]>(one =>
+                .Select<SubCaseView, SheetValue[]>(subCase =>
                     [
-                        one.Name,
-                        .. board.OfPeople ? [one.Organisation.Label] : Array.Empty<SheetValue>(),
-                        .. board.Table.Select((_, at) => (SheetValue)one.Shown.ElementAtOrDefault(at)),
-                        one.Waits,
-                        one.Holder,
-                        one.Words,
-                        one.Number,
+                        subCase.Name,
+                        .. board.OfPeople ? [subCase.Organisation.Label] : Array.Empty<SheetValue>(),
+                        .. board.Table.Select((_, at) => (SheetValue)subCase.Shown.ElementAtOrDefault(at)),
+                        subCase.Waits,
+                        subCase.Holder,
+                        subCase.Words,
+                        subCase.Number,
                     ]
                 )
         )

@@ -92,7 +92,7 @@ public sealed class CampaignKeeper(
             );
             while (await campaigns.OpenedAfterAsync(campaign, after, AtOnce, cancel) is { Count: > 0 } cases)
             {
-                await runner.HandleManyAsync([.. cases.Select(one => (one.Case, (Command)end))], cancel);
+                await runner.HandleManyAsync([.. cases.Select(@case => (@case.Case, (Command)end))], cancel);
                 after = cases[^1].Row;
             }
             await campaigns.MoveAsync(campaign, campaign.State, CampaignStates.Ended, cancel);

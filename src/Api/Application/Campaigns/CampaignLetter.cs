@@ -37,13 +37,13 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
         public void Add(IEnumerable<string> to, Line line, OrganisationId organisation)
         {
             foreach (
-                var holder in to.SelectMany(one => ReceiversOf(one, line.Milestone, organisation))
-                    .DistinctBy(one => (one.Person, one.Organisation))
+                var holder in to.SelectMany(receiver => ReceiversOf(receiver, line.Milestone, organisation))
+                    .DistinctBy(holder => (holder.Person, holder.Organisation))
             )
             {
                 var key = (holder.Person, holder.Organisation);
                 var lines = letters.TryGetValue(key, out var known) ? known.Lines : [];
-                var same = lines.FirstOrDefault(one => (one.At, one.Due) == (line.At, line.Due));
+                var same = lines.FirstOrDefault(otherLine => (otherLine.At, otherLine.Due) == (line.At, line.Due));
                 letters[key] = new(
                     holder.Organisation,
                     known?.To ?? holder,
@@ -73,7 +73,7 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
                 "head" =>
                 [
                     .. handlers
-                        .Select(one => one.Organisation)
+                        .Select(holder => holder.Organisation)
                         .Distinct()
                         .SelectMany(place =>
                             directory.Holders(

@@ -130,21 +130,21 @@ public sealed class CampaignPreview(
         );
         var (already, open, unattended) = (new List<string>(), await OpenAsync(campaign, cancel), new List<string>());
         var toOpen = 0;
-        await foreach (var one in scopes.FindAsync(campaign, launched, organisation, current, cancel))
+        await foreach (var subject in scopes.FindAsync(campaign, launched, organisation, current, cancel))
         {
-            if (one.Excluded is { } reason)
+            if (subject.Excluded is { } reason)
                 reasons[reason] = reasons.GetValueOrDefault(reason) + 1;
-            else if (open.TryGetValue((one.Key.Opens, one.Person, one.Organisation), out var number))
-                already.Add($"{one.Name}: {number}");
+            else if (open.TryGetValue((subject.Key.Opens, subject.Person, subject.Organisation), out var number))
+                already.Add($"{subject.Name}: {number}");
             else
             {
                 toOpen++;
-                units[one.Organisation] = units.GetValueOrDefault(one.Organisation) + 1;
+                units[subject.Organisation] = units.GetValueOrDefault(subject.Organisation) + 1;
                 if (
-                    places.Add(one.Organisation)
-                    && IsUnattended(campaign.Opens[one.Key.Opens], one.Organisation, current, context.Today)
+                    places.Add(subject.Organisation)
+                    && IsUnattended(campaign.Opens[subject.Key.Opens], subject.Organisation, current, context.Today)
                 )
-                    unattended.Add(context.OrganisationWords(one.Organisation));
+                    unattended.Add(context.OrganisationWords(subject.Organisation));
             }
         }
         return new(
@@ -157,8 +157,12 @@ public sealed class CampaignPreview(
             ],
             [
                 .. campaign
-                    .Excluded.Where(one => reasons.ContainsKey(one.Id))
-                    .Select(one => new ReasonView(one.Id, CampaignWords.ReasonOf(one, context), reasons[one.Id])),
+                    .Excluded.Where(named => reasons.ContainsKey(named.Id))
+                    .Select(named => new ReasonView(
+                        named.Id,
+                        CampaignWords.ReasonOf(named, context),
+                        reasons[named.Id]
+                    )),
             ],
             new(unattended.Count, [.. unattended.Take(Shown)]),
             new(already.Count, [.. already.Take(Shown)])
@@ -181,9 +185,10 @@ public sealed class CampaignPreview(
     private static bool IsUnattended(Opens opens, OrganisationId organisation, ReferenceData current, DateOnly today) =>
         current.Definitions.Latest(opens.Procedure) is { } definition
         && First(definition) is { Who: { IsEmpty: false } who }
-        && !who.Any(one =>
-            one.Role is { } role
-            && (one.Of is null ? organisation : current.Directory.Place(one.Of, organisation, today)) is { } place
+        && !who.Any(otherWho =>
+            otherWho.Role is { } role
+            && (otherWho.Of is null ? organisation : current.Directory.Place(otherWho.Of, organisation, today))
+                is { } place
             && current.Directory.Holders(role, place, today).Any(holder => holder.How != Holder.OnBehalf)
         );
 
@@ -212,7 +217,7 @@ public sealed class CampaignPreview(
                 context
                     .Organisations.AncestorsAt(pair.Key, context.Today)
                     .Prepend(pair.Key)
-                    .TakeWhile(one => one != top)
+                    .TakeWhile(organisation => organisation != top)
                     .LastOrDefault(pair.Key)
             )
             .OrderBy(group => group.Key, TreePlace.OrderIn(context.Organisations, context.Today))

@@ -159,7 +159,10 @@ public sealed class CampaignQueries(
         async Task<Tally> PartAsync(StoredCampaign stored, int? opens, string path)
         {
             if (!parts.TryGetValue(path, out var counts))
-                parts.Add(path, counts = await subCases.CountsAsync(seen.Select(one => one.Stored.Id), path, cancel));
+                parts.Add(
+                    path,
+                    counts = await subCases.CountsAsync(seen.Select(campaign => campaign.Stored.Id), path, cancel)
+                );
             var tally = new Tally(context.Today, opens);
             foreach (var (counted, n) in counts[(stored.Id, stored.Step)])
                 tally.Add(counted, n);
@@ -390,7 +393,7 @@ public sealed class CampaignQueries(
         var results = CampaignWords
             .Results(drawn, total, referenceData.Current.Definitions, context)
             .Where(result =>
-                BoardProcedures.Has(drawn, opens, drawn.Results.FirstOrDefault(one => one.Id == result.Id)?.Of)
+                BoardProcedures.Has(drawn, opens, drawn.Results.FirstOrDefault(named => named.Id == result.Id)?.Of)
             )
             .ToArray();
         var columns = CampaignWords.Milestones(drawn, stored, context);
@@ -398,8 +401,8 @@ public sealed class CampaignQueries(
         [
             .. drawn
                 .Milestones.Index()
-                .Where(one => BoardProcedures.Has(drawn, opens, one.Item.Of))
-                .Select(one => one.Index),
+                .Where(indexed => BoardProcedures.Has(drawn, opens, indexed.Item.Of))
+                .Select(indexed => indexed.Index),
         ];
         CountsView Counts(Tally tally) =>
             new(
@@ -472,9 +475,9 @@ public sealed class CampaignQueries(
             Counted = CampaignWords.Counted(drawn, context),
             Structure =
             [
-                .. drawn.Structure.Select(one => new ColumnView(one.Id, context.Say(one.Label))
+                .. drawn.Structure.Select(named => new ColumnView(named.Id, context.Say(named.Label))
                 {
-                    IsOfPeople = one.People is not null,
+                    IsOfPeople = named.People is not null,
                 }),
             ],
             Undone = CampaignWords.Undone(drawn, total, referenceData.Current.Definitions, context),

@@ -184,12 +184,12 @@ public sealed class CampaignReminders(
             [
                 .. seen
                     .Drawn.Milestones.Index()
-                    .Where(one => tally.Missed[one.Index] > 0 && IsConcerned(one.Item, unit))
-                    .Select(one => new CampaignLetter.Line(
-                        one.Index,
-                        one.Item,
-                        tally.Missed[one.Index],
-                        CampaignWords.DueOf(one.Item.Due, seen.Stored)
+                    .Where(indexed => tally.Missed[indexed.Index] > 0 && IsConcerned(indexed.Item, unit))
+                    .Select(indexed => new CampaignLetter.Line(
+                        indexed.Index,
+                        indexed.Item,
+                        tally.Missed[indexed.Index],
+                        CampaignWords.DueOf(indexed.Item.Due, seen.Stored)
                     )),
             ];
             if (!lines.IsEmpty)

@@ -131,18 +131,18 @@ internal static class CampaignWords
     ) =>
         [
             .. total
-                .Undone.Where(one => one.Value > 0)
-                .Select(one => new ReasonView(
-                    one.Key,
+                .Undone.Where(pair => pair.Value > 0)
+                .Select(pair => new ReasonView(
+                    pair.Key,
                     context.Say(
                         drawn
                             .Opens.Select(opens =>
-                                definitions.Latest(opens.Procedure)?.Nodes.GetValueOrDefault(one.Key)?.Label
+                                definitions.Latest(opens.Procedure)?.Nodes.GetValueOrDefault(pair.Key)?.Label
                             )
                             .FirstOrDefault(label => label is not null)
-                            ?? new Text(one.Key)
+                            ?? new Text(pair.Key)
                     ),
-                    one.Value
+                    pair.Value
                 )),
         ];
 
@@ -187,8 +187,8 @@ internal static class CampaignWords
     public static IReadOnlyList<ReasonView> Reasons(Campaign drawn, Tally total, ViewContext context)
     {
         var known = drawn
-            .Excluded.Where(one => total.Reasons.GetValueOrDefault(one.Id) > 0)
-            .Select(one => new ReasonView(one.Id, ReasonOf(one, context), total.Reasons[one.Id]))
+            .Excluded.Where(named => total.Reasons.GetValueOrDefault(named.Id) > 0)
+            .Select(named => new ReasonView(named.Id, ReasonOf(named, context), total.Reasons[named.Id]))
             .ToList();
         var others = total.Excluded - known.Sum(reason => reason.Count);
         if (others > 0)
@@ -232,10 +232,13 @@ internal static class CampaignWords
                 row.State is SubCaseRow.Open or SubCaseRow.Done or SubCaseRow.Ended
                 && drawn
                     .Milestones.Index()
-                    .Any(one =>
-                        row.Milestones[one.Index] is { Reached: null, Due: { } day }
+                    .Any(indexed =>
+                        row.Milestones[indexed.Index] is { Reached: null, Due: { } day }
                         && day < context.Today
-                        && (one.Item.IsOfCell || !OrganisationTypes.IsCell(context.Organisation(row.Organisation).Type))
+                        && (
+                            indexed.Item.IsOfCell
+                            || !OrganisationTypes.IsCell(context.Organisation(row.Organisation).Type)
+                        )
                     ),
             Work = open is { IsOwn: true } ? open.Key.ToString() : null,
             Sheet = open is { IsOwn: true } ? open.Sheet : null,
@@ -269,7 +272,7 @@ internal static class CampaignWords
                 );
             case SubCaseRow.Excluded:
                 return (
-                    drawn.Excluded.FirstOrDefault(one => one.Id == row.Reason) is { } reason
+                    drawn.Excluded.FirstOrDefault(named => named.Id == row.Reason) is { } reason
                         ? ReasonOf(reason, context)
                         : row.Reason ?? "",
                     "paused"
@@ -279,23 +282,23 @@ internal static class CampaignWords
         // what lies with the committee above is told there, not of the cell
         var late = drawn
             .Milestones.Select((milestone, at) => (milestone, day: row.Milestones[at]))
-            .Where(one =>
-                !one.milestone.IsAbove
-                && one.day is { Due: not null }
-                && (one.day.Reached ?? context.Today) > one.day.Due
+            .Where(entry =>
+                !entry.milestone.IsAbove
+                && entry.day is { Due: not null }
+                && (entry.day.Reached ?? context.Today) > entry.day.Due
             )
-            .Select(one =>
+            .Select(entry =>
                 (
-                    Words: context.Say(one.milestone.LateWords),
+                    Words: context.Say(entry.milestone.LateWords),
                     Days: Math.Max(
                         1,
-                        calendar.WorkingDaysBetween(one.day.Due!.Value, one.day.Reached ?? context.Today)
+                        calendar.WorkingDaysBetween(entry.day.Due!.Value, entry.day.Reached ?? context.Today)
                     ),
-                    Open: one.day.Reached is null
+                    Open: entry.day.Reached is null
                 )
             )
             .ToArray();
-        if (late.FirstOrDefault(one => one.Open) is { Words: not null } now)
+        if (late.FirstOrDefault(entry => entry.Open) is { Words: not null } now)
             return (context.Say($"{now.Words}, quá hạn {now.Days} ngày", $"{now.Words}, {now.Days} days late"), "late");
         if (row.State == SubCaseRow.Done)
             return (
@@ -308,7 +311,7 @@ internal static class CampaignWords
             return (late[^1].Words, "late");
         if (row.State == SubCaseRow.Ended)
             return (
-                drawn.Results.FirstOrDefault(one => one.Id == ResultKey.Read(row.Result ?? "").Result)?.Label
+                drawn.Results.FirstOrDefault(named => named.Id == ResultKey.Read(row.Result ?? "").Result)?.Label
                     is { } result
                     ? context.Say(result)
                     : context.Say("Đã kết thúc", "Ended"),

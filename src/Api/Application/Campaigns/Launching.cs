@@ -115,9 +115,9 @@ public sealed class Launching(
             database.Waited,
             LaidAtOnce
         );
-        await foreach (var one in scopes.FindAsync(drawn, campaign.Launch, campaign.Organisation, current, cancel))
+        await foreach (var subject in scopes.FindAsync(drawn, campaign.Launch, campaign.Organisation, current, cancel))
         {
-            block.Add(one);
+            block.Add(subject);
             if (block.Count >= most)
                 await WriteAsync();
         }
@@ -220,7 +220,9 @@ public sealed class Launching(
         var subject = row.Person is { } person
             ? new Subject(Subject.Member, person, null, "")
             : new Subject(Subject.OrganisationKind, null, row.Organisation, directory.NameOf(row.Organisation));
-        var data = campaign.Launch.Rows.FirstOrDefault(one => new ScopeKey(one.Opens, one.Row).Row == row.Row)?.Data
+        var data = campaign
+            .Launch.Rows.FirstOrDefault(otherRow => new ScopeKey(otherRow.Opens, otherRow.Row).Row == row.Row)
+            ?.Data
             ?? campaign.Launch.Data.ElementAtOrDefault(index);
         return new OpenCase(
             CaseIds.New(),

@@ -31,7 +31,7 @@ public sealed class MilestoneMoves(
         var after = -1L;
         while (await campaigns.OpenedAfterAsync(campaign, after, block, cancel) is { Count: > 0 } cases)
         {
-            await runner.HandleManyAsync([.. cases.Select(one => (one.Case, (Command)change))], cancel);
+            await runner.HandleManyAsync([.. cases.Select(@case => (@case.Case, (Command)change))], cancel);
             after = cases[^1].Row;
         }
         foreach (var (number, move) in moves.Index().Skip(campaign.NotifiedMoves))
@@ -50,7 +50,7 @@ public sealed class MilestoneMoves(
     {
         var (current, today) = (referenceData.Current, clock.Today);
         var pile = new CampaignLetter.Pile(current, today);
-        foreach (var (at, milestone) in drawn.Milestones.Index().Where(one => one.Item.Id == move.Milestone))
+        foreach (var (at, milestone) in drawn.Milestones.Index().Where(indexed => indexed.Item.Id == move.Milestone))
         foreach (var (due, organisation, count) in await campaigns.WaitingAsync(campaign, at, cancel))
             if (current.Directory.Find(organisation) is not null)
                 pile.Add(["handler"], new(at, milestone, count, due), organisation);

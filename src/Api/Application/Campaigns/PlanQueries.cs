@@ -22,7 +22,7 @@ public sealed class PlanQueries(SubCaseStore subCases)
     )
     {
         if (
-            drawn.Milestones.Index().FirstOrDefault(one => one.Item.Id == drawn.Plan)
+            drawn.Milestones.Index().FirstOrDefault(indexed => indexed.Item.Id == drawn.Plan)
             is not { Item: { } milestone, Index: var at }
         )
             return null;

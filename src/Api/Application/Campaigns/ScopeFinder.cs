@@ -70,8 +70,8 @@ public sealed class ScopeFinder(ScopeStore scopes)
                 ),
                 _ => RowsAsync(index, launch, referenceData),
             };
-            await foreach (var one in found)
-                yield return one;
+            await foreach (var subject in found)
+                yield return subject;
         }
     }
 
@@ -109,7 +109,9 @@ public sealed class ScopeFinder(ScopeStore scopes)
     )
     {
         var path = referenceData.Directory.ReachAt(top, launch.On);
-        var plain = condition.References.Concat(campaign.Excluded.SelectMany(one => one.When.References)).All(IsPlain);
+        var plain = condition
+            .References.Concat(campaign.Excluded.SelectMany(named => named.When.References))
+            .All(IsPlain);
         await foreach (var page in scopes.MembersAsync(path, launch.On, plain, cancel))
         {
             foreach (var member in page)
@@ -153,5 +155,5 @@ public sealed class ScopeFinder(ScopeStore scopes)
     }
 
     private static string? ExcludedBy(Campaign campaign, IValues values) =>
-        campaign.Excluded.FirstOrDefault(one => one.When.Holds(values))?.Id;
+        campaign.Excluded.FirstOrDefault(named => named.When.Holds(values))?.Id;
 }

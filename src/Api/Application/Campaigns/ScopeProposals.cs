@@ -21,7 +21,10 @@ public sealed class ScopeProposals(
     /// <summary>Rows of the adjusting form; null when nothing has changed. Asked for who may adjust.</summary>
     public async Task<JsonElement?> OfAsync(CaseId @case, string step, CancellationToken cancel = default)
     {
-        if ((await campaigns.OfAsync(@case, cancel)).FirstOrDefault(one => one.Step == step) is not { } campaign)
+        if (
+            (await campaigns.OfAsync(@case, cancel)).FirstOrDefault(otherCampaign => otherCampaign.Step == step)
+            is not { } campaign
+        )
             return null;
         var (today, rows) = (clock.Today, new List<Dictionary<string, object>>());
         foreach (var gone in await subCases.GoneAsync(campaign, today, cancel))
@@ -53,12 +56,14 @@ public sealed class ScopeProposals(
             current.Definitions.Find(campaign.Version)?.Nodes.GetValueOrDefault(campaign.Step)?.Campaign
                 is not { } drawn
             || !drawn.Opens.Any(opens => opens.For is OrganisationsIn)
-            || !current.Directory.All.Any(one => one.Founded > campaign.Launch.On && one.Founded <= today)
+            || !current.Directory.All.Any(organisation =>
+                organisation.Founded > campaign.Launch.On && organisation.Founded <= today
+            )
         )
             return founded;
         var known = await subCases.RowsAsync(campaign, cancel);
         await foreach (
-            var one in scopes.FindAsync(
+            var subject in scopes.FindAsync(
                 drawn with
                 {
                     Opens = [.. drawn.Opens.Where(opens => opens.For is OrganisationsIn)],
@@ -73,11 +78,11 @@ public sealed class ScopeProposals(
             )
         )
             if (
-                one.Excluded is null
-                && current.Directory.Get(one.Organisation).Founded > campaign.Launch.On
-                && !known.Contains(one.Key.Row)
+                subject.Excluded is null
+                && current.Directory.Get(subject.Organisation).Founded > campaign.Launch.On
+                && !known.Contains(subject.Key.Row)
             )
-                founded.Add(one.Organisation);
+                founded.Add(subject.Organisation);
         return founded;
     }
 

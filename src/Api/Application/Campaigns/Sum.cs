@@ -85,9 +85,13 @@ internal static class Sum
     {
         if (directory.Find(organisation) is null)
             return null;
-        for (OrganisationId? at = organisation; at is { } one; at = directory.ParentAt(one, today))
-            if (directory.ParentAt(one, today) == top)
-                return one;
+        for (
+            OrganisationId? at = organisation;
+            at is { } otherOrganisation;
+            at = directory.ParentAt(otherOrganisation, today)
+        )
+            if (directory.ParentAt(otherOrganisation, today) == top)
+                return otherOrganisation;
         return null;
     }
 }

@@ -24,11 +24,11 @@ internal static class UnitChoices
     {
         Organisation[] organisations = [.. units.Select(context.Organisations.Get)];
         var kinds = OrganisationKinds
-            .All.Where(kind => organisations.Any(one => one.Kind == kind.Id))
+            .All.Where(kind => organisations.Any(organisation => organisation.Kind == kind.Id))
             .Select(kind => new OptionView(kind.Id, context.Say(kind.Name)))
             .ToArray();
         var areas = OrganisationAreas
-            .All.Where(area => organisations.Any(one => one.Area == area.Id))
+            .All.Where(area => organisations.Any(organisation => organisation.Area == area.Id))
             .Select(area => new OptionView(area.Id, context.Say(area.Name)))
             .ToArray();
         var marks = Marks

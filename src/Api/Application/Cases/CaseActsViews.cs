@@ -20,7 +20,7 @@ internal static class CaseActsViews
         && (context.Viewer.Administrator || HasWork(@case, context) || Starters.Include(@case, definition, context));
 
     public static bool HasWork(CaseState @case, ViewContext context) =>
-        @case.WorkItems.Values.Any(item => item.Assignees.Any(one => one.Person == context.Viewer.Person));
+        @case.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == context.Viewer.Person));
 
     public static CaseActsView Of(CaseState @case, Definition definition, ViewContext context)
     {

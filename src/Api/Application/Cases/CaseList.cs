@@ -74,13 +74,13 @@ internal sealed class CaseList(
                             context.OrganisationWords(line.Row.Organisation),
                             row.Waits,
                             ListWords.Holders(
-                                line.Holders.Select(one => new AssigneeView(
-                                    one.UserName,
-                                    one.Name,
-                                    context.Role(one.Role),
+                                line.Holders.Select(assignee => new AssigneeView(
+                                    assignee.UserName,
+                                    assignee.Name,
+                                    context.Role(assignee.Role),
                                     "",
-                                    one.How,
-                                    one.Person.Value
+                                    assignee.How,
+                                    assignee.Person.Value
                                 ))
                             ),
                             row.OpenedOn,

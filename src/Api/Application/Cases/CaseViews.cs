@@ -158,7 +158,7 @@ internal static class CaseViews
             item.Deadline is { } id && @case.Deadlines.TryGetValue(id, out var deadline)
                 ? DeadlineViews.Of(deadline, @case, definition, context)
                 : null,
-            item.Assignees.Any(one => one.Person == context.Viewer.Person),
+            item.Assignees.Any(assignee => assignee.Person == context.Viewer.Person),
             Why.Of(item.Assignees, item.Pending is not null, context),
             Claimed(item, context),
             Returned(item, definition, context),
@@ -170,7 +170,7 @@ internal static class CaseViews
         };
 
     public static AssigneeView? Claimed(WorkItem item, ViewContext context) =>
-        item.ClaimedBy is { } by && item.Assignees.FirstOrDefault(one => one.Person == by) is { } who
+        item.ClaimedBy is { } by && item.Assignees.FirstOrDefault(assignee => assignee.Person == by) is { } who
             ? context.Assignee(who)
             : null;
 
@@ -267,14 +267,14 @@ internal static class CaseViews
                 entry.Events.OfType<WorkItemCompleted>().Select(done => AsCorrected(done, entry, @case))
             )
             .Select(done => (Done: done, Found: CountsOf(done)))
-            .Where(one => one.Found is not null)
+            .Where(entry => entry.Found is not null)
             .ToArray();
         return
         [
             .. counted.Select(
-                (one, index) =>
+                (entry, index) =>
                 {
-                    var (done, (all, present, needed, @for)) = (one.Done, one.Found!.Value);
+                    var (done, (all, present, needed, @for)) = (entry.Done, entry.Found!.Value);
                     var replaced =
                         counted.Skip(index + 1).Any(later => later.Done.Step == done.Step)
                         || @case.Visits.GetValueOrDefault(done.Step) is { Lapsed: true };

@@ -27,7 +27,7 @@ public sealed record EndedWorkView(string Step, IReadOnlyList<AssigneeView> Assi
                 .Where(closed => closed.WorkItem != done)
                 .Select(closed => before.WorkItems.GetValueOrDefault(closed.WorkItem))
                 .OfType<WorkItem>()
-                .Where(item => item.Assignees.All(one => one.Person != viewer.Person))
+                .Where(item => item.Assignees.All(assignee => assignee.Person != viewer.Person))
                 .Select(item => new EndedWorkView(
                     Words.Step(item.Step, definition, context).Name,
                     [.. item.Assignees.Select(context.Assignee)]

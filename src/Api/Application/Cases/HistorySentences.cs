@@ -24,11 +24,11 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
         foreach (var @event in entry.Events)
         {
             if (
-                @event is DossierTicked one
-                && ticks[(one.Line.State, one.Line.PaperDate)].ToArray() is { Length: > 1 } together
+                @event is DossierTicked tick
+                && ticks[(tick.Line.State, tick.Line.PaperDate)].ToArray() is { Length: > 1 } together
             )
             {
-                if (together[0] == one)
+                if (together[0] == tick)
                     yield return Ticked(together);
             }
             else if (Describe(@event, entry) is { } line)
@@ -517,7 +517,7 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
             )
         : holder == entry.Person
             ? ($"{entry.PersonName} lấy lại việc “{step}”.", $"{entry.PersonName} took “{step}” back.")
-        : released.Assignees.FirstOrDefault(one => one.Person == holder) is { Name: var name }
+        : released.Assignees.FirstOrDefault(assignee => assignee.Person == holder) is { Name: var name }
             ? (
                 $"{entry.PersonName} trả lại việc “{step}” cho {name}.",
                 $"{entry.PersonName} gave “{step}” back to {name}."
@@ -526,7 +526,7 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
 
     private HistoryLineView Ticked(params DossierTicked[] ticked)
     {
-        var codes = string.Join(", ", ticked.Select(one => one.Code));
+        var codes = string.Join(", ", ticked.Select(tick => tick.Code));
         var name =
             ticked.Length > 1
                 ? new Text($"{ticked.Length} giấy tờ", $"{ticked.Length} papers")
@@ -668,8 +668,8 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
     private string Organisation(OrganisationId id) => context.Organisations.NameOf(id, context.English);
 
     private string People(ImmutableArray<Assignee> people) =>
-        string.Join(", ", people.Select(one => $"{one.Name} ({context.RoleWithin(one.Role)})"));
+        string.Join(", ", people.Select(assignee => $"{assignee.Name} ({context.RoleWithin(assignee.Role)})"));
 
     private static string Names(ImmutableArray<Recipient> people) =>
-        string.Join(", ", people.Select(one => one.Name).Distinct());
+        string.Join(", ", people.Select(recipient => recipient.Name).Distinct());
 }

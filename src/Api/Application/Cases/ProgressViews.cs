@@ -54,7 +54,7 @@ internal static class ProgressViews
                     Name(item.Step),
                     "waiting",
                     null,
-                    string.Join(", ", item.Assignees.Select(one => context.Role(one.Role)).Distinct()),
+                    string.Join(", ", item.Assignees.Select(assignee => context.Role(assignee.Role)).Distinct()),
                     null,
                     @case.Visits.GetValueOrDefault(item.Step)?.Count ?? 0,
                     deadline?.DaysUsed,
@@ -105,7 +105,7 @@ internal static class ProgressViews
     {
         var drawn = layout
             .Phases.SelectMany(phase => phase.Steps.Select(step => (Phase: phase, Step: step)))
-            .ToDictionary(one => one.Step.Id);
+            .ToDictionary(entry => entry.Step.Id);
         var current = layout.Phases[0];
         foreach (var row in rows)
         {

@@ -26,7 +26,7 @@ public sealed class Views(
         var people = cases
             .SelectMany(@case => @case.WorkItems.Values)
             .SelectMany(item => item.Assignees)
-            .Select(one => one.Person)
+            .Select(assignee => assignee.Person)
             .Distinct()
             .ToArray();
         return Context(

@@ -76,7 +76,7 @@ public sealed record BuiltInNames(
         [list, .. columns.Select(column => column with { Path = $"{list.Path}.{column.Path}" })];
 
     private static WordView[] Words(IEnumerable<(string Id, Text Name)> named) =>
-        [.. named.Select(one => new WordView(one.Id, one.Name))];
+        [.. named.Select(entry => new WordView(entry.Id, entry.Name))];
 
     private static WordView[] Words(IEnumerable<string> ids, Func<string, bool, string> nameOf) =>
         [.. ids.Select(id => new WordView(id, new(nameOf(id, false), nameOf(id, true))))];

@@ -304,7 +304,7 @@ public sealed class PublishingWork(
     private async Task MoveAsync(string procedure, Viewer viewer, Language language)
     {
         var publication = (await publications.LatestAsync(procedure))!;
-        var stayed = publication.Failed.Select(one => one.Case).ToHashSet();
+        var stayed = publication.Failed.Select(otherStayed => otherStayed.Case).ToHashSet();
         var failed = publication.Failed;
         var block = new List<CaseState>(Block);
         await foreach (var (state, _) in OpenStatesAsync(procedure, publication.VersionId, viewer, default))
@@ -371,7 +371,7 @@ public sealed class PublishingWork(
                 );
             }
         });
-        return (done, [.. stayed.OrderBy(one => one.Case, StringComparer.Ordinal)]);
+        return (done, [.. stayed.OrderBy(otherStayed => otherStayed.Case, StringComparer.Ordinal)]);
 
         void Stay(CaseState state, Text why)
         {

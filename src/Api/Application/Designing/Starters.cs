@@ -72,9 +72,11 @@ internal static class Starters
         {
             var matter = IsByTable(place) ? definition.Matter : "";
             var asked = new Seat(seat, place, context.Competence, matter, definition.SubjectKind == Subject.Member);
-            if (only is not { } one)
+            if (only is not { } organisation)
                 return ServedBy.Get(directory, today, asked);
-            return directory.IsWithin(one, seat, today) && asked.Serves(one, directory, today) ? [one] : [];
+            return directory.IsWithin(organisation, seat, today) && asked.Serves(organisation, directory, today)
+                ? [organisation]
+                : [];
         }
 
         // a condition about a person waits until he is chosen

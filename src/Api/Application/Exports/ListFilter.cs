@@ -8,9 +8,13 @@ public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> given)
     public const string Words = "q";
 
     private readonly Dictionary<string, string> given = given
-        .Where(one => !string.IsNullOrWhiteSpace(one.Value))
-        .GroupBy(one => one.Key, StringComparer.OrdinalIgnoreCase)
-        .ToDictionary(one => one.Key, one => one.First().Value!.Trim(), StringComparer.OrdinalIgnoreCase);
+        .Where(pair => !string.IsNullOrWhiteSpace(pair.Value))
+        .GroupBy(pair => pair.Key, StringComparer.OrdinalIgnoreCase)
+        .ToDictionary(
+            grouped => grouped.Key,
+            grouped => grouped.First().Value!.Trim(),
+            StringComparer.OrdinalIgnoreCase
+        );
 
     public string? this[string name] => given.GetValueOrDefault(name);
 

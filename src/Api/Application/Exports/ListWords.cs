@@ -27,8 +27,10 @@ internal static class ListWords
     public static string Holders(IEnumerable<AssigneeView> assignees) =>
         string.Join(
             "; ",
-            assignees.Select(one =>
-                one.Post.Length == 0 ? one.Name : $"{char.ToLowerInvariant(one.Post[0])}{one.Post[1..]} {one.Name}"
+            assignees.Select(assignee =>
+                assignee.Post.Length == 0
+                    ? assignee.Name
+                    : $"{char.ToLowerInvariant(assignee.Post[0])}{assignee.Post[1..]} {assignee.Name}"
             )
         );
 }

@@ -25,8 +25,14 @@ public sealed class TakenPeople(ExportLogStore exports, ReferenceDataCache refer
         return
         [
             .. taken
-                .GroupBy(one => (one.Person, one.Day))
-                .Select(day => day.Last() with { People = day.Sum(one => one.People), Lists = day.Count() })
+                .GroupBy(otherTaken => (otherTaken.Person, otherTaken.Day))
+                .Select(day =>
+                    day.Last() with
+                    {
+                        People = day.Sum(otherTaken => otherTaken.People),
+                        Lists = day.Count(),
+                    }
+                )
                 .Where(day => day.People > Many)
                 .OrderByDescending(day => day.Day)
                 .ThenBy(day => day.Name, StringComparer.Ordinal),

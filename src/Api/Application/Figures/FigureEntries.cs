@@ -72,7 +72,7 @@ public sealed class FigureEntries(
             return Refusals.NotFound;
         if (!May(by, organisation))
             return Refusal.NotAllowed;
-        FigureEntry[] entries = [.. given.Select(one => one with { Source = one.Source.Trim() })];
+        FigureEntry[] entries = [.. given.Select(entry => entry with { Source = entry.Source.Trim() })];
         if (entries.Select(Wrong).OfType<Refusal>().FirstOrDefault() is { } wrong)
             return wrong;
         if (entries.Length == 0)
@@ -83,14 +83,14 @@ public sealed class FigureEntries(
                 var act = await AuditLog.NextAsync(session, entries.Length);
                 foreach (
                     var period in entries
-                        .Where(one => one.Kind != FigureEntry.Target)
-                        .Select(one => one.Period)
+                        .Where(entry => entry.Kind != FigureEntry.Target)
+                        .Select(entry => entry.Period)
                         .Distinct()
                 )
                     if ((await FigureLockStore.WhoAsync(period, session.ReadAsync)).Contains(organisation))
                         return Locked;
                 await session.CommitAsync(
-                    entries.Index().SelectMany(one => Calls(by, found, one.Item, act + one.Index))
+                    entries.Index().SelectMany(indexed => Calls(by, found, indexed.Item, act + indexed.Index))
                 );
                 return null;
             },

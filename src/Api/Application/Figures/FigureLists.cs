@@ -68,8 +68,8 @@ public sealed class FigureLists(
             ).Owing;
             return Organisations(
                 view,
-                owing.Where(one => one.Keeps).Select(one => one.Cell),
-                owing.Where(one => !one.Keeps).Select(one => one.Cell),
+                owing.Where(cell => cell.Keeps).Select(cell => cell.Cell),
+                owing.Where(cell => !cell.Keeps).Select(cell => cell.Cell),
                 cursor,
                 size,
                 context
@@ -107,7 +107,8 @@ public sealed class FigureLists(
             ),
             Figure.VacantSeats => Vacancies(
                 view,
-                book.Vacancies(unit, days.Last).ToDictionary(one => one.Organisation, one => (one.Vacant, one.Seats)),
+                book.Vacancies(unit, days.Last)
+                    .ToDictionary(vacancy => vacancy.Organisation, vacancy => (vacancy.Vacant, vacancy.Seats)),
                 cursor,
                 size,
                 context
@@ -128,7 +129,8 @@ public sealed class FigureLists(
         CancellationToken cancel
     )
     {
-        var people = book.People(view.Figure, unit, period).Select(one => (one.Day, one.Who.Person, one.Who.Cell));
+        var people = book.People(view.Figure, unit, period)
+            .Select(entry => (entry.Day, entry.Who.Person, entry.Who.Cell));
         var all = await sums.OfUnitAsync(unit, (view.Figure, period), () => Task.FromResult(people.Order().ToArray()));
         var rows = all.AsEnumerable();
         if (
@@ -136,9 +138,9 @@ public sealed class FigureLists(
             && int.TryParse(day, CultureInfo.InvariantCulture, out var on)
             && int.TryParse(person, CultureInfo.InvariantCulture, out var last)
         )
-            rows = rows.SkipWhile(one => (one.Day.DayNumber, one.Person.Value).CompareTo((on, last)) <= 0);
+            rows = rows.SkipWhile(row => (row.Day.DayNumber, row.Person.Value).CompareTo((on, last)) <= 0);
         var page = rows.Take(size + 1).ToArray();
-        var names = await members.NamesAsync([.. page.Select(one => one.Person)], cancel: cancel);
+        var names = await members.NamesAsync([.. page.Select(entry => entry.Person)], cancel: cancel);
         var hasDay = view.Figure != Figure.Members;
         return view with
         {
@@ -152,15 +154,15 @@ public sealed class FigureLists(
             Items =
             [
                 .. page.Take(size)
-                    .Select(one => new FigureRowView(
-                        one.Person.Value,
-                        names.GetValueOrDefault(one.Person) ?? "",
-                        context.Organisation(one.Cell),
-                        context.OrganisationWords(one.Cell),
-                        hasDay ? one.Day : null
+                    .Select(entry => new FigureRowView(
+                        entry.Person.Value,
+                        names.GetValueOrDefault(entry.Person) ?? "",
+                        context.Organisation(entry.Cell),
+                        context.OrganisationWords(entry.Cell),
+                        hasDay ? entry.Day : null
                     )
                     {
-                        Address = $"/members/{one.Person}",
+                        Address = $"/members/{entry.Person}",
                     }),
             ],
         };
@@ -215,10 +217,10 @@ public sealed class FigureLists(
         ViewContext context
     )
     {
-        var shown = all.Where(one => one.Village.IsCountedIn(view.Figure) != view.ShowsMissing)
-            .ToLookup(one => one.Cell, one => one.Village);
+        var shown = all.Where(entry => entry.Village.IsCountedIn(view.Figure) != view.ShowsMissing)
+            .ToLookup(entry => entry.Cell, entry => entry.Village);
         var (page, next) = Page(shown.Select(cell => cell.Key), cursor, size, context);
-        var counted = all.Count(one => one.Village.IsCountedIn(view.Figure));
+        var counted = all.Count(entry => entry.Village.IsCountedIn(view.Figure));
         return view with
         {
             Head = new(

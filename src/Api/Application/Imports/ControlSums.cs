@@ -39,16 +39,16 @@ internal static class ControlSums
             foreach (var above in directory.AncestorsAt(cell, today).Prepend(cell))
                 counted[above] = counted.GetValueOrDefault(above) + members;
         }
-        told.RemoveAll(one => directory.Find(one.Id) is null || !directory.IsWithin(one.Id, import.Reach, today));
+        told.RemoveAll(entry => directory.Find(entry.Id) is null || !directory.IsWithin(entry.Id, import.Reach, today));
         if (told.Count == 0 || counted.Count == 0)
             return null;
-        var wrong = told.Where(one => counted.GetValueOrDefault(one.Id) != one.Members).ToArray();
+        var wrong = told.Where(entry => counted.GetValueOrDefault(entry.Id) != entry.Members).ToArray();
         if (wrong.Length == 0)
         {
             // a committee's number holds those of its cells
-            var ids = told.Select(one => one.Id).ToHashSet();
-            var all = told.Where(one => !directory.AncestorsAt(one.Id, today).Any(ids.Contains))
-                .Sum(one => one.Members);
+            var ids = told.Select(entry => entry.Id).ToHashSet();
+            var all = told.Where(entry => !directory.AncestorsAt(entry.Id, today).Any(ids.Contains))
+                .Sum(entry => entry.Members);
             return new(
                 $"Số đảng viên trong tệp tổ chức khớp với danh sách: {all}.",
                 $"The numbers of members in the list of organisations agree with the register: {all}."
@@ -60,16 +60,16 @@ internal static class ControlSums
                 "; ",
                 wrong
                     .Take(Named)
-                    .Select(one =>
-                        $"{directory.NameOf(one.Id)}: tệp ghi {one.Members}, danh sách có {counted.GetValueOrDefault(one.Id)}"
+                    .Select(unit =>
+                        $"{directory.NameOf(unit.Id)}: tệp ghi {unit.Members}, danh sách có {counted.GetValueOrDefault(unit.Id)}"
                     )
             ) + (more > 0 ? $"; và {more} tổ chức khác." : "."),
             string.Join(
                 "; ",
                 wrong
                     .Take(Named)
-                    .Select(one =>
-                        $"{directory.NameOf(one.Id, true)}: {one.Members} in the file, {counted.GetValueOrDefault(one.Id)} in the register"
+                    .Select(unit =>
+                        $"{directory.NameOf(unit.Id, true)}: {unit.Members} in the file, {counted.GetValueOrDefault(unit.Id)} in the register"
                     )
             ) + (more > 0 ? $"; and {more} more." : ".")
         );

@@ -119,18 +119,18 @@ public sealed class ImportCommands(
         if (import.State is not (ImportStates.Read or ImportStates.Refused))
             return Gone;
         var given = answers
-            .Where(one =>
-                one.Value.Length is > 0 and < 100
-                && one.Key.Length < 300
-                && import.Answers.GetValueOrDefault(one.Key) != one.Value
+            .Where(pair =>
+                pair.Value.Length is > 0 and < 100
+                && pair.Key.Length < 300
+                && import.Answers.GetValueOrDefault(pair.Key) != pair.Value
             )
             .ToArray();
         if (given.Length == 0)
             return null;
         if (version is { } seen && seen != import.Version)
             return OutOfDate;
-        var ofFile = given.Any(one =>
-            one.Key == "header-row" || (import.Head?.Questions ?? []).Any(question => question.Id == one.Key)
+        var ofFile = given.Any(pair =>
+            pair.Key == "header-row" || (import.Head?.Questions ?? []).Any(question => question.Id == pair.Key)
         );
         if (!await imports.AnswerAsync(import, import.Answers.SetItems(given), again: ofFile))
             return OutOfDate;
@@ -361,7 +361,7 @@ public sealed class ImportCommands(
         await numbers.LoadAsync();
         var rows = new MemberRows(referenceData.Current, numbers, import.Reach, import.AsOf, clock.Today);
         var calls = new List<Call>();
-        foreach (var (place, chosen) in given.Where(one => one.Key.Contains('!', StringComparison.Ordinal)))
+        foreach (var (place, chosen) in given.Where(pair => pair.Key.Contains('!', StringComparison.Ordinal)))
             if (
                 await ImportLineStore.FindAsync(database, import.Number, place) is
                 { Line: not null, Told.Choices.IsDefaultOrEmpty: false } row

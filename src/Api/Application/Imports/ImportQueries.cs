@@ -183,15 +183,15 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         var effects = new List<ImportEffectView>();
         foreach (
             var (cell, by) in difference
-                .Where(one => one.Value != 0)
-                .OrderBy(one => context.Organisations.Find(one.Key)?.Code, StringComparer.Ordinal)
+                .Where(pair => pair.Value != 0)
+                .OrderBy(pair => context.Organisations.Find(pair.Key)?.Code, StringComparer.Ordinal)
                 .Take(MostCells)
         )
         {
             var now = await imports.MembersOfAsync(cell);
             effects.Add(new(context.OrganisationWords(cell), now, now + by));
         }
-        return (effects, difference.Count(one => one.Value != 0));
+        return (effects, difference.Count(pair => pair.Value != 0));
 
         void Add(string? cell, int by)
         {

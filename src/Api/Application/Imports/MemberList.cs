@@ -104,11 +104,11 @@ public sealed class MemberList(
         var people = await members.AllAsync(scope, filter, cancel);
         var cells = new Dictionary<OrganisationId, ListedCell>();
         var row = new SheetValue[SampleFiles.Members.Count - (cards ? 1 : 2)];
-        await foreach (var one in Paged.AllAsync(FromAsync, cancel))
+        await foreach (var otherRow in Paged.AllAsync(FromAsync, cancel))
         {
-            if (!cells.TryGetValue(one.Record.Cell, out var cell))
-                cells.Add(one.Record.Cell, cell = ListedCell.Of(one.Record.Cell, directory, today));
-            Fill(row, one, cell, cards, directory, today);
+            if (!cells.TryGetValue(otherRow.Record.Cell, out var cell))
+                cells.Add(otherRow.Record.Cell, cell = ListedCell.Of(otherRow.Record.Cell, directory, today));
+            Fill(row, otherRow, cell, cards, directory, today);
             yield return row;
         }
 
@@ -134,55 +134,55 @@ public sealed class MemberList(
         DateOnly today
     )
     {
-        var (one, at) = (listed.Record, 0);
+        var (member, at) = (listed.Record, 0);
         row[at++] = cell.Code;
         row[at++] = cell.Name;
-        row[at++] = one.Name;
-        row[at++] = one.Born;
-        row[at++] = one.Sex switch
+        row[at++] = member.Name;
+        row[at++] = member.Born;
+        row[at++] = member.Sex switch
         {
             "male" => "Nam",
             "female" => "Nữ",
             _ => null,
         };
-        row[at++] = one.Ethnicity.Length == 0 ? null : Ethnicities.NameOf(one.Ethnicity);
+        row[at++] = member.Ethnicity.Length == 0 ? null : Ethnicities.NameOf(member.Ethnicity);
         if (cards)
             row[at++] = listed.Card;
-        row[at++] = one.MemberNumber;
-        row[at++] = one.DecisionDate;
-        row[at++] = one.Joined;
-        row[at++] = one.OfficialDate;
-        row[at++] = StateWords(one);
-        row[at++] = cell.Name is null ? null : PostWords(one, cell.Above, directory, today);
+        row[at++] = member.MemberNumber;
+        row[at++] = member.DecisionDate;
+        row[at++] = member.Joined;
+        row[at++] = member.OfficialDate;
+        row[at++] = StateWords(member);
+        row[at++] = cell.Name is null ? null : PostWords(member, cell.Above, directory, today);
         row[at] = listed.Email;
     }
 
     /// <summary>State and marks as lists say them.</summary>
-    internal static string StateWords(MemberRecord one) =>
+    internal static string StateWords(MemberRecord member) =>
         string.Join(
             ", ",
             new[]
             {
-                MemberStates.NameOf(one.State),
-                one.Exempt ? "miễn sinh hoạt" : null,
-                one.Suspended ? "không tính theo quy định" : null,
-                one.TemporaryElsewhere ? "tạm thời sinh hoạt nơi khác" : null,
-                one.TemporaryHere ? "tạm thời sinh hoạt tại đây" : null,
-                one.TransferPending ? "chờ chuyển sinh hoạt" : null,
+                MemberStates.NameOf(member.State),
+                member.Exempt ? "miễn sinh hoạt" : null,
+                member.Suspended ? "không tính theo quy định" : null,
+                member.TemporaryElsewhere ? "tạm thời sinh hoạt nơi khác" : null,
+                member.TemporaryHere ? "tạm thời sinh hoạt tại đây" : null,
+                member.TransferPending ? "chờ chuyển sinh hoạt" : null,
             }.OfType<string>()
         );
 
     /// <summary>His post in the cell, else in the committee above it: what a list can say.</summary>
     private static string? PostWords(
-        MemberRecord one,
+        MemberRecord member,
         OrganisationId? above,
         OrganisationDirectory directory,
         DateOnly today
     ) =>
         directory
-            .PostsOf(one.Id, today)
+            .PostsOf(member.Id, today)
             .Select(post =>
-                (post.Role, post.Organisation == one.Cell, post.Organisation == above) switch
+                (post.Role, post.Organisation == member.Cell, post.Organisation == above) switch
                 {
                     (Roles.CellSecretary, true, _) => "Bí thư chi bộ",
                     (Roles.CellDeputy, true, _) => "Phó bí thư chi bộ",

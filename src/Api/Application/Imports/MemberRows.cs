@@ -106,7 +106,7 @@ internal sealed class MemberRows(
         var found = line.Skipped is Skips.Twice or Skips.Example
             ? FoundPerson.Nobody
             : known.Find(number, keys, line.Cells);
-        var fault = line.Faults.FirstOrDefault(one => Needed.Contains(one.Field));
+        var fault = line.Faults.FirstOrDefault(otherFault => Needed.Contains(otherFault.Field));
         if (line.Skipped is null && fault is null && found.By == FoundBy.Nobody)
             known.AddLine(number, keys, line.Cells.Length == 1 ? line.Cells[0] : default);
         return new(number, line.At, listed, personal, card, line.CellWords, found)
@@ -116,7 +116,12 @@ internal sealed class MemberRows(
             PostWords = line.PostWords,
             Fault = fault?.Words,
             Skipped = line.Skipped is { } why ? Skips.Words(why) : null,
-            Notes = [.. line.Faults.Where(one => !Needed.Contains(one.Field)).Select(one => one.Words)],
+            Notes =
+            [
+                .. line
+                    .Faults.Where(otherFault => !Needed.Contains(otherFault.Field))
+                    .Select(otherFault => otherFault.Words),
+            ],
         };
     }
 
@@ -158,7 +163,7 @@ internal sealed class MemberRows(
         {
             var candidates = found
                 .Candidates.Where(person =>
-                    register.TryGetValue(person, out var one) && IsWithin(one.Known.Record.Cell)
+                    register.TryGetValue(person, out var candidate) && IsWithin(candidate.Known.Record.Cell)
                 )
                 .ToArray();
             if (candidates.FirstOrDefault(person => chosen == $"person/{person}") is var meant && meant != default)
@@ -189,7 +194,9 @@ internal sealed class MemberRows(
             return As(RowState.Skipped, new("Đã chọn bỏ dòng này.", "It was chosen to leave this line out."));
         if (listed.Cells.Length == 0)
             return As(RowState.Error, new("Chưa rõ chi bộ.", "The cell is unclear."));
-        var cell = listed.Cells is [var one] ? one : listed.Cells.FirstOrDefault(each => chosen == $"cell/{each}");
+        var cell = listed.Cells is [var organisation]
+            ? organisation
+            : listed.Cells.FirstOrDefault(each => chosen == $"cell/{each}");
         if (cell == default)
             return As(
                 RowState.Conflict,
@@ -312,8 +319,8 @@ internal sealed class MemberRows(
         IReadOnlyDictionary<PersonId, FoundInRegister> register,
         ListedMember listed
     ) =>
-        candidates is [var one]
-            ? register[one].Known.Record is var record && SameWords.Are(record.Name, listed.Name)
+        candidates is [var person]
+            ? register[person].Known.Record is var record && SameWords.Are(record.Name, listed.Name)
                 ? new(
                     $"Có phải cùng một người, chuyển từ {Lower(directory.NameOf(record.Cell))}?",
                     $"Is it the same person, moved from {directory.NameOf(record.Cell, true)}?"
@@ -327,12 +334,12 @@ internal sealed class MemberRows(
                 $"{candidates.Length} people have this name and date of birth."
             );
 
-    private RowChoice Candidate(PersonId person, FoundInRegister one) =>
+    private RowChoice Candidate(PersonId person, FoundInRegister found) =>
         RowChoice.Of(
             person,
             new(
-                $"Là đồng chí ở {Lower(Named(one.Known.Record.Cell).Vi)}",
-                $"Is the one of {Named(one.Known.Record.Cell).En}"
+                $"Là đồng chí ở {Lower(Named(found.Known.Record.Cell).Vi)}",
+                $"Is the one of {Named(found.Known.Record.Cell).En}"
             )
         );
 

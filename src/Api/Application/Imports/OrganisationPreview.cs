@@ -93,12 +93,15 @@ public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
         };
     }
 
-    private static bool MayChange(Organisation one, OrganisationId reach, OrganisationDirectory directory) =>
-        OrganisationTypes.IsCell(one.Types[^1].Value)
-        && one.Parents[^1].Value is { } above
+    private static bool MayChange(Organisation organisation, OrganisationId reach, OrganisationDirectory directory) =>
+        OrganisationTypes.IsCell(organisation.Types[^1].Value)
+        && organisation.Parents[^1].Value is { } above
         && directory.Find(above) is not null
-        && directory.IsWithin(above, reach, one.Parents[^1].From)
-        && (directory.Find(one.Id) is null || directory.IsWithin(one.Id, reach, one.Parents[^1].From));
+        && directory.IsWithin(above, reach, organisation.Parents[^1].From)
+        && (
+            directory.Find(organisation.Id) is null
+            || directory.IsWithin(organisation.Id, reach, organisation.Parents[^1].From)
+        );
 
     private static string Describe(ImmutableArray<FieldChange> changes, Text? reason) =>
         ImportJson.Write(new LineRemarks(changes, reason));

@@ -60,10 +60,10 @@ public sealed class DigestQueries(DigestStore store, ReferenceDataCache referenc
         if (leader.Administrator)
             items.AddRange(await store.ParkedAsync(current, today, cancel));
         var found = items
-            .DistinctBy(one => (one.Item.Case, one.Item.Deadline))
-            .ToDictionary(one => (one.Item.Case, one.Item.Deadline));
+            .DistinctBy(item => (item.Item.Case, item.Item.Deadline))
+            .ToDictionary(item => (item.Item.Case, item.Item.Deadline));
         var lines = Digest.Lines(
-            new DigestBoard(found.Values.Select(one => one.Item), current.Directory, today).For(leader),
+            new DigestBoard(found.Values.Select(item => item.Item), current.Directory, today).For(leader),
             told,
             today,
             soon

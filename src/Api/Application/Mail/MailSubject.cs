@@ -55,7 +55,8 @@ internal sealed record MailSubject(
         return Case.WorkItems.Keys.Cast<int?>().FirstOrDefault(item => Has(item!.Value));
 
         bool Has(int item) =>
-            Case.WorkItems.TryGetValue(item, out var found) && found.Assignees.Any(one => one.Person == Person);
+            Case.WorkItems.TryGetValue(item, out var found)
+            && found.Assignees.Any(assignee => assignee.Person == Person);
     }
 
     public string CaseName => CaseNames.In(Language, Case.Name, Case.Organisation, Register.Directory);
@@ -75,10 +76,10 @@ internal sealed record MailSubject(
         )
             return null;
         var handlers = found
-            .Assignees.Where(one => found.ClaimedBy is null || one.Person == found.ClaimedBy)
-            .DistinctBy(one => one.Person)
-            .Select(one =>
-                $"{one.Name} ({Register.Directory.Roles.NameOfHolder(one.Role, Language == Language.English).ToLowerInvariant()})"
+            .Assignees.Where(assignee => found.ClaimedBy is null || assignee.Person == found.ClaimedBy)
+            .DistinctBy(assignee => assignee.Person)
+            .Select(assignee =>
+                $"{assignee.Name} ({Register.Directory.Roles.NameOfHolder(assignee.Role, Language == Language.English).ToLowerInvariant()})"
             )
             .ToImmutableArray();
         return handlers.IsEmpty ? null : string.Join(", ", handlers);

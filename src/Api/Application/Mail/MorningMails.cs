@@ -88,15 +88,15 @@ public sealed class MorningMails(
         );
         var leaders = Leader.Of(current.Directory, today).ToDictionary(leader => leader.Person);
         var items = (await deadlines.ItemsAsync("/", Until(current, today, soon), current, today, cancel))
-            .Select(one => one.Item)
+            .Select(item => item.Item)
             .ToArray();
         var (told, off) = await deadlines.MailedLinesAsync(cancel);
         var board = new DigestBoard(items, current.Directory, today);
         var people = leaders
             .Keys.Concat(items.SelectMany(item => item.Handlers))
-            .Concat(untold.Select(one => one.Key))
-            .Concat(waiting.Select(one => one.Key))
-            .Concat(unsent.Select(one => one.Key))
+            .Concat(untold.Select(grouped => grouped.Key))
+            .Concat(waiting.Select(grouped => grouped.Key))
+            .Concat(unsent.Select(grouped => grouped.Key))
             .Distinct();
         var chosen = await choices.AllAsync(cancel);
         MorningReader[] toNotify =
@@ -194,7 +194,7 @@ public sealed class MorningMails(
             var reader = new Leader(person.Key, readers[person.Key], [], [], false);
             var rhythm = MailChoices.RhythmOf(chosen.GetValueOrDefault(person.Key), current, today);
             if (
-                IsWorkingDayOf(reader, person.Select(one => one.Place), current, today)
+                IsWorkingDayOf(reader, person.Select(entry => entry.Place), current, today)
                 && await writer.WriteAsync(new(reader, rhythm, today), round, cancel)
             )
                 written++;

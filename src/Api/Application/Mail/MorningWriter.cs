@@ -167,8 +167,8 @@ public sealed class MorningWriter(
     private IEnumerable<MorningNotice> Notices(MorningReader reader, List<OwnWork> own)
     {
         foreach (
-            var (mail, source) in reader.Waiting.Where(one =>
-                one.Mail.Case is not null && !one.Mail.Class.IsNeedToKnow()
+            var (mail, source) in reader.Waiting.Where(mail =>
+                mail.Mail.Case is not null && !mail.Mail.Class.IsNeedToKnow()
             )
         )
         {

@@ -138,7 +138,7 @@ public sealed class OutboxSender(
         var cutOff = true;
         try
         {
-            await foreach (var result in transport.SendAsync([.. ready.Select(one => one.Message)], cancel))
+            await foreach (var result in transport.SendAsync([.. ready.Select(mail => mail.Message)], cancel))
             {
                 var mail = ready[settled.Count].Mail;
                 var recipient = result.Recipients[0];
@@ -155,10 +155,10 @@ public sealed class OutboxSender(
         }
         finally
         {
-            foreach (var one in await Task.WhenAll(settled))
-                run += one;
+            foreach (var otherRun in await Task.WhenAll(settled))
+                run += otherRun;
             // What was cut off on its way may have arrived: it keeps its lease. The others were not begun.
-            var unsent = ready.Skip(cutOff ? settled.Count + 1 : settled.Count).Select(one => one.Mail).ToArray();
+            var unsent = ready.Skip(cutOff ? settled.Count + 1 : settled.Count).Select(mail => mail.Mail).ToArray();
             if (unsent.Length > 0)
                 await PersistAsync(() => outbox.GiveBackAsync(unsent, round.Refusal is null ? null : WaitsForServer));
             if (round.Refusal is not null)

@@ -132,7 +132,7 @@ public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache refere
                         context.Organisation(cell.Cell),
                         context.OrganisationWords(cell.Cell),
                         keeping.Contains(cell.Cell),
-                        cell.Meetings.ToDictionary(one => one.Key, one => one.Value.Outcome)
+                        cell.Meetings.ToDictionary(pair => pair.Key, pair => pair.Value.Outcome)
                     ))
                     // what is missing is looked for first
                     .OrderBy(cell => cell.Keeps)

@@ -61,7 +61,7 @@ public sealed class MeetingList(MeetingFigures figures) : ITakenList
             Title = new($"Sinh hoạt chi bộ năm {view.Year}", $"Cell meetings of {view.Year}"),
             Narrowed =
                 show == Kept ? [new("chi bộ duy trì nền nếp", "cells that keep their meetings")]
-                : view.Periods.FirstOrDefault(one => one.Period == show) is { } period
+                : view.Periods.FirstOrDefault(figure => figure.Period == show) is { } period
                     ? [new($"đã họp {period.Name}", $"met in {period.Name}")]
                 : [],
         };

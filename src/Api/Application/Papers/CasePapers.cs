@@ -105,8 +105,8 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                             AddCorrection(entry, null, new(minutes, corrected.Reason, corrected, null));
                         break;
                     case PaperIssued { Paper: var paper }
-                        when definition.Papers.FirstOrDefault(one =>
-                            one.Code == paper.Code && one.IsOf(paper.Step, DocumentStep.Issued)
+                        when definition.Papers.FirstOrDefault(otherPaper =>
+                            otherPaper.Code == paper.Code && otherPaper.IsOf(paper.Step, DocumentStep.Issued)
                         )
                             is { } drawn:
                         Add(

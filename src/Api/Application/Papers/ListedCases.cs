@@ -126,7 +126,7 @@ public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryR
                     [.. grades.Select(grade => grade.Id)],
                     quota.Grade,
                     quota.Groups,
-                    found.Select((one, at) => one.Row with { Key = $"{at}", Fixed = true }),
+                    found.Select((otherQuota, at) => otherQuota.Row with { Key = $"{at}", Fixed = true }),
                     tieNeeded: 0
                 )
                 .Select(group => group.Words(best.Short, lower.Short).Vi),

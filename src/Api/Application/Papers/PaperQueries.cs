@@ -99,23 +99,25 @@ public sealed class PaperQueries(
         var definition = found.Drawing;
         var context = views.Context(viewer, language);
         var papers = CasePapers.Of(found.Entries, definition, context);
-        if (papers.FirstOrDefault(one => one.Id == paper || one.Earlier == paper) is not { } one)
+        if (papers.FirstOrDefault(other => other.Id == paper || other.Earlier == paper) is not { } otherPaper)
             return null;
         var rights = CorrectionQueries.RightsOf(found, context);
-        return View(one, await frozen.ReadAsync(one, found, viewer), found, context) with
+        return View(otherPaper, await frozen.ReadAsync(otherPaper, found, viewer), found, context) with
         {
             Corrections =
             [
                 .. papers
-                    .Where(later => later.Correction?.Original.Id == one.Id)
+                    .Where(later => later.Correction?.Original.Id == otherPaper.Id)
                     .Select(later => CaseViews.Paper(later, context)),
             ],
             MayCorrect =
-                one.Correction is null
+                otherPaper.Correction is null
                 && found.State.Papers.Any(issued =>
-                    issued.Code == one.Drawn.Code && issued.Number == one.Number && rights.MayCorrect(issued)
+                    issued.Code == otherPaper.Drawn.Code
+                    && issued.Number == otherPaper.Number
+                    && rights.MayCorrect(issued)
                 ),
-            Scans = ScannedPapers.In(found.Entries).On(new(one.Drawn.Code, one.Id)),
+            Scans = ScannedPapers.In(found.Entries).On(new(otherPaper.Drawn.Code, otherPaper.Id)),
             MayScan = CaseActsViews.Of(found.State, definition, context).Scan,
         };
     }
@@ -150,7 +152,7 @@ public sealed class PaperQueries(
         var post = viewer.Posts.FirstOrDefault();
         var item = found
             .State.WorkItems.GetValueOrDefault(key.Item)
-            ?.Assignees.FirstOrDefault(one => one.Person == viewer.Person);
+            ?.Assignees.FirstOrDefault(assignee => assignee.Person == viewer.Person);
         var next = new CaseEntry(
             accepted.State.Version,
             context.Now,

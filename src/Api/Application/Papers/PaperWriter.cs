@@ -102,7 +102,7 @@ public sealed class PaperWriter(
         root["list"] = List;
         root["quotas"] = Quotas;
         root["missing"] = Missing
-            .Select(one => Words(("name", PersonNames.Written(one.Name)), ("reason", one.Reason)))
+            .Select(pair => Words(("name", PersonNames.Written(pair.Name)), ("reason", pair.Reason)))
             .ToList();
         root["totals"] = ListedGrades.Totals(List);
         return root;
@@ -111,13 +111,13 @@ public sealed class PaperWriter(
     /// <summary>The remarks with which steps ended last, as far as an entry knew them.</summary>
     public static IReadOnlyDictionary<string, string> CommentsIn(IEnumerable<CaseEntry> entries, int upTo) =>
         entries
-            .Where(one => one.Number <= upTo)
-            .SelectMany(one => one.Events)
+            .Where(otherEntry => otherEntry.Number <= upTo)
+            .SelectMany(otherEntry => otherEntry.Events)
             .OfType<WorkItemCompleted>()
             .GroupBy(done => done.Step)
             .Select(done => (done.Key, done.Last().Comment))
-            .Where(one => one.Comment is { Length: > 0 })
-            .ToDictionary(one => one.Key, one => one.Comment!);
+            .Where(pair => pair.Comment is { Length: > 0 })
+            .ToDictionary(pair => pair.Key, pair => pair.Comment!);
 
     /// <summary>The case as one row of such a paper.</summary>
     public Dictionary<string, object?> AsRow(int number)
@@ -204,7 +204,7 @@ public sealed class PaperWriter(
         foreach (var (step, visit) in state.Written)
         {
             Gather(FieldsOf(definition, step), visit.Data);
-            people.UnionWith(visit.Vote?.Excluded.Select(one => one.Person) ?? []);
+            people.UnionWith(visit.Vote?.Excluded.Select(voter => voter.Person) ?? []);
         }
         if (state.Subject.Facts.Helper is { } helper)
             people.Add(helper);
@@ -282,7 +282,10 @@ public sealed class PaperWriter(
         {
             words["outcome"] = human.Outcome(visit.Outcome)?.Label.Vi;
             words[$"outcome-{visit.Outcome}"] = true;
-            if (human.Issues is not null && state.Papers.LastOrDefault(one => one.Step == step) is { } issued)
+            if (
+                human.Issues is not null
+                && state.Papers.LastOrDefault(otherPaper => otherPaper.Step == step) is { } issued
+            )
                 words["paper"] = Words(("number", issued.Number), ("date", $"ngày {Day(issued.Date)}"));
             if (visit.Vote is { } vote)
                 words["vote"] = OfVote(vote, visit);
@@ -375,8 +378,8 @@ public sealed class PaperWriter(
         if (visit.Outcome == Vote.Reached)
             words["reached"] = true;
         words["excluded"] = ExclusionReasons
-            .OnMinutes([.. vote.Excluded.Select(one => (Name(one.Person), one.Reason))])
-            .Select(one => Words(("name", one.Name), ("reason", one.Reason)))
+            .OnMinutes([.. vote.Excluded.Select(voter => (Name(voter.Person), voter.Reason))])
+            .Select(pair => Words(("name", pair.Name), ("reason", pair.Reason)))
             .ToList();
         return words;
     }

@@ -27,20 +27,20 @@ internal sealed class ScannedPapers
                     );
                     break;
                 case ScanTakenOff taken:
-                    read.scans.RemoveAll(one => one.Line == taken.Line && one.Scan.Id == taken.File);
+                    read.scans.RemoveAll(scan => scan.Line == taken.Line && scan.Scan.Id == taken.File);
                     break;
                 // the paper of a step that was taken back has not come about; the next one has its name
                 case TakenBack back:
-                    read.scans.RemoveAll(one => one.Line.Step == back.Step && one.Entry > back.Before.Version);
+                    read.scans.RemoveAll(scan => scan.Line.Step == back.Step && scan.Entry > back.Before.Version);
                     break;
             }
         return read;
     }
 
     public ImmutableArray<ScanView> On(PaperLine line) =>
-        [.. scans.Where(one => one.Line == line).Select(one => one.Scan)];
+        [.. scans.Where(scan => scan.Line == line).Select(scan => scan.Scan)];
 
     /// <summary>On a line of the dossier lies also what was scanned of the paper of this code that the case has made.</summary>
     public ImmutableArray<ScanView> OnDossier(string code) =>
-        [.. scans.Where(one => one.Line.Code == code).Select(one => one.Scan)];
+        [.. scans.Where(scan => scan.Line.Code == code).Select(scan => scan.Scan)];
 }

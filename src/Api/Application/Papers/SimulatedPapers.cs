@@ -55,10 +55,12 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
             if (
                 simulation is not null
                 && Of(simulation.Run.Province, press.Citations)
-                    .Where(one =>
-                        one.Procedure == definition.Id && one.Paper.Drawn.Code == paper.Code && one.Paper.Step == step
+                    .Where(printed =>
+                        printed.Procedure == definition.Id
+                        && printed.Paper.Drawn.Code == paper.Code
+                        && printed.Paper.Step == step
                     )
-                    .Select(one => one.Writer.Write())
+                    .Select(printed => printed.Writer.Write())
                     .LastOrDefault()
                     is { } words
             )
@@ -90,30 +92,30 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
             person => province.Register.History(person)[^1].Record.Name
         );
         return province
-            .Cases.Where(one => only is null || one == only)
-            .SelectMany(one =>
+            .Cases.Where(@case => only is null || @case == only)
+            .SelectMany(@case =>
                 CasePapers
-                    .Of(one.Entries, one.Definition, context)
+                    .Of(@case.Entries, @case.Definition, context)
                     .Select(paper =>
                     {
-                        var state = PaperPrinter.AsOf(one.Entries, paper.Entry);
+                        var state = PaperPrinter.AsOf(@case.Entries, paper.Entry);
                         PaperWriter Writer(IReadOnlyList<Dictionary<string, object?>> list) =>
                             new(
                                 paper,
                                 state,
-                                one.Entries.First(entry => entry.Number == paper.Entry),
-                                one.Definition,
+                                @case.Entries.First(entry => entry.Number == paper.Entry),
+                                @case.Definition,
                                 context,
                                 names,
                                 citations
                             )
                             {
                                 List = list,
-                                Comments = PaperWriter.CommentsIn(one.Entries, paper.Entry),
-                                Competence = province.CompetenceOfPaper(one, state, paper.Date),
+                                Comments = PaperWriter.CommentsIn(@case.Entries, paper.Entry),
+                                Competence = province.CompetenceOfPaper(@case, state, paper.Date),
                             };
                         // a paper for many cases has a row for this one
-                        return (one.Definition.Id, paper, Writer(paper.Drawn.List ? [Writer([]).AsRow(1)] : []));
+                        return (@case.Definition.Id, paper, Writer(paper.Drawn.List ? [Writer([]).AsRow(1)] : []));
                     })
             );
     }

@@ -120,16 +120,16 @@ public sealed class TemplateTrials(
     public IReadOnlyList<(string Key, string Name)> Parts(Language language) =>
         [
             .. Called(referenceData.Current, clock.Today)
-                .Where(one => one.Key[0] == TemplateKind.Part)
-                .Select(one => (one.Key, one.Name.In(language))),
+                .Where(call => call.Key[0] == TemplateKind.Part)
+                .Select(call => (call.Key, call.Name.In(language))),
         ];
 
     /// <summary>The templates by which a paper may be printed, by their names.</summary>
     public static IEnumerable<WordView> Named(ReferenceData current, DateOnly today) =>
         Called(current, today)
-            .Where(one => one.Key[0] != TemplateKind.Part)
-            .Select(one => new WordView(one.Key, one.Name))
-            .OrderBy(one => one.Label.Vi, StringComparer.InvariantCultureIgnoreCase);
+            .Where(call => call.Key[0] != TemplateKind.Part)
+            .Select(call => new WordView(call.Key, call.Name))
+            .OrderBy(word => word.Label.Vi, StringComparer.InvariantCultureIgnoreCase);
 
     private static IEnumerable<(string Key, Text Name)> Called(ReferenceData current, DateOnly today) =>
         current
@@ -140,8 +140,8 @@ public sealed class TemplateTrials(
     /// <summary>What the template is called.</summary>
     public string NameOf(string key, Language language) =>
         Called(referenceData.Current, clock.Today)
-            .Where(one => one.Key == key)
-            .Select(one => one.Name.In(language))
+            .Where(call => call.Key == key)
+            .Select(call => call.Name.In(language))
             .FirstOrDefault()
         ?? key;
 

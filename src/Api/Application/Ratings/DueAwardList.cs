@@ -38,7 +38,7 @@ internal sealed class DueAwardList(RatingLists lists, Views views) : ITakenList
             ],
             Paged
                 .AllAsync(cursor => lists.DueAsync(viewer, query, cursor, language, cancel), cancel)
-                .Select<DueAwardView, SheetValue[]>(one => [one.Name, one.Above, one.Years, one.Words])
+                .Select<DueAwardView, SheetValue[]>(award => [award.Name, award.Above, award.Years, award.Words])
         )
         {
             Narrowed = [new($"tính đến năm {query.Year}", $"up to {query.Year}")],

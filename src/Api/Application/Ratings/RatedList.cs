@@ -38,15 +38,15 @@ internal sealed class RatedList(RatingLists lists, RatingFigures figures) : ITak
             ],
             Paged
                 .AllAsync(cursor => lists.OfAsync(viewer, query, grade, underReview, cursor, language, cancel), cancel)
-                .Select<RatingView, SheetValue[]>(one =>
+                .Select<RatingView, SheetValue[]>(rating =>
                     [
-                        one.Name,
-                        one.Above,
-                        one.GradeName,
-                        one.Points,
-                        one.DecisionNo,
-                        one.DecidedOn,
-                        one.IsUnderReview ? Say("có", "yes") : null,
+                        rating.Name,
+                        rating.Above,
+                        rating.GradeName,
+                        rating.Points,
+                        rating.DecisionNo,
+                        rating.DecidedOn,
+                        rating.IsUnderReview ? Say("có", "yes") : null,
                     ]
                 )
         )
@@ -55,7 +55,9 @@ internal sealed class RatedList(RatingLists lists, RatingFigures figures) : ITak
             Narrowed =
             [
                 RatingTableList.WhoseOf(query),
-                .. table.Grades.Where(one => one.Id == grade).Select(one => new Text(one.Name)),
+                .. table
+                    .Grades.Where(otherGrade => otherGrade.Id == grade)
+                    .Select(otherGrade => new Text(otherGrade.Name)),
                 .. underReview ? [new Text("đang xem xét lại", "under review")] : Array.Empty<Text>(),
             ],
             IsOfPeople = query.Object is RatingQuery.Member or "leader",

@@ -62,9 +62,9 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         var grades = GradesOf(query.Year, year, context);
         string? KeyOf(OrganisationId place) =>
             by == ByUnit ? StepBelow(top, place, context)?.ToString() : AttributeOf(by, place, context);
-        var rows = RatingTable.Of(year.Select(one => one.Count), before.Select(one => one.Count), KeyOf);
+        var rows = RatingTable.Of(year.Select(entry => entry.Count), before.Select(entry => entry.Count), KeyOf);
         var total = RatingTable
-            .Of(year.Select(one => one.Count), before.Select(one => one.Count), _ => "")
+            .Of(year.Select(entry => entry.Count), before.Select(entry => entry.Count), _ => "")
             .FirstOrDefault()
             ?? RatingRow.Nobody;
         return new(
@@ -116,12 +116,12 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         var (key, value) = query.Only?.Split(':', 2) is [var by, var wanted] ? (by, wanted) : (null, null);
         return
         [
-            .. (await reads.OfAsync(year, cancel)).Where(one =>
-                one.Count.Object == query.Object
-                && context.Organisations.Find(one.Count.Place) is not null
-                && context.Organisations.IsWithin(one.Count.Place, top, context.Today)
-                && (seesAll || viewer.Sees(context.Organisations.PathAt(one.Count.Place, context.Today)))
-                && (key is null || AttributeOf(key, one.Count.Place, context) == value)
+            .. (await reads.OfAsync(year, cancel)).Where(entry =>
+                entry.Count.Object == query.Object
+                && context.Organisations.Find(entry.Count.Place) is not null
+                && context.Organisations.IsWithin(entry.Count.Place, top, context.Today)
+                && (seesAll || viewer.Sees(context.Organisations.PathAt(entry.Count.Place, context.Today)))
+                && (key is null || AttributeOf(key, entry.Count.Place, context) == value)
             ),
         ];
     }
@@ -142,8 +142,8 @@ public sealed class RatingFigures(RatingStore reads, Views views)
             .FirstOrDefault();
     }
 
-    private static bool IsNear(string one, string other) =>
-        one.StartsWith(other, StringComparison.Ordinal) || other.StartsWith(one, StringComparison.Ordinal);
+    private static bool IsNear(string first, string other) =>
+        first.StartsWith(other, StringComparison.Ordinal) || other.StartsWith(first, StringComparison.Ordinal);
 
     /// <summary>The grades of the rating year, best first, then the reasons that occur.</summary>
     internal static GradeView[] GradesOf(
@@ -157,7 +157,7 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         [
             .. known.Select(grade => new GradeView(grade.Id, context.Say(grade.Short), true)),
             .. counts
-                .Select(one => one.Count.Grade)
+                .Select(count => count.Count.Grade)
                 .Distinct(StringComparer.Ordinal)
                 .Where(id => known.All(grade => grade.Id != id))
                 .Order(StringComparer.Ordinal)
@@ -193,11 +193,11 @@ public sealed class RatingFigures(RatingStore reads, Views views)
                             grade.IsGrade
                         )
                     )
-                    .Select(one => new GradeCountView(
-                        one.Now,
-                        one.IsGrade && rated > 0 ? new Share(one.Now, rated).Percent : null,
-                        one.Then,
-                        one.IsGrade && before > 0 && !isPartial ? new Share(one.Then, before).Percent : null
+                    .Select(entry => new GradeCountView(
+                        entry.Now,
+                        entry.IsGrade && rated > 0 ? new Share(entry.Now, rated).Percent : null,
+                        entry.Then,
+                        entry.IsGrade && before > 0 && !isPartial ? new Share(entry.Then, before).Percent : null
                     )),
             ],
             row.UnderReview
@@ -225,8 +225,8 @@ public sealed class RatingFigures(RatingStore reads, Views views)
             .Select(context.Organisations.Get)
             .ToArray();
         return (
-            all.Select(one => one.Kind).FirstOrDefault(kind => kind is not null),
-            all.Select(one => one.Area).FirstOrDefault(area => area is not null)
+            all.Select(organisation => organisation.Kind).FirstOrDefault(kind => kind is not null),
+            all.Select(organisation => organisation.Area).FirstOrDefault(area => area is not null)
         );
     }
 
@@ -251,9 +251,13 @@ public sealed class RatingFigures(RatingStore reads, Views views)
     {
         if (place == top)
             return top;
-        for (OrganisationId? at = place; at is { } one; at = context.Organisations.ParentAt(one, context.Today))
-            if (context.Organisations.ParentAt(one, context.Today) == top)
-                return one;
+        for (
+            OrganisationId? at = place;
+            at is { } organisation;
+            at = context.Organisations.ParentAt(organisation, context.Today)
+        )
+            if (context.Organisations.ParentAt(organisation, context.Today) == top)
+                return organisation;
         return null;
     }
 }

@@ -46,10 +46,10 @@ internal static class RatingGroups
         var rated = await reads.InGroupsAsync(query.Year, query.Object, path, cancel);
         // a review raises nobody at another's cost: who was raised stands behind all others, one after the other
         var rows = rated.Select(
-            (one, at) =>
-                new QuotaRow($"{at}", one.Group, one.Grade, -at, 0, 0)
+            (rating, at) =>
+                new QuotaRow($"{at}", rating.Group, rating.Grade, -at, 0, 0)
                 {
-                    Fixed = !one.IsRaised,
+                    Fixed = !rating.IsRaised,
                     IsOrganisation = query.Object is "collective" or "organisation",
                 }
         );

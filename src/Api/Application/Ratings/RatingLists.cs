@@ -37,23 +37,23 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
             return null;
         var grades = RatingFigures
             .GradesOf(query.Year, places.All, context)
-            .ToDictionary(one => one.Id, one => one.Name);
+            .ToDictionary(otherGrade => otherGrade.Id, otherGrade => otherGrade.Name);
         var found = await ReadAsync(places.Places, query, grade, underReview, cursor, Size + 1, cancel);
         return new(
             [
                 .. found
                     .Take(Size)
-                    .Select(one => new RatingView(
-                        one.Rating.Person?.Value,
-                        one.Rating.Name,
-                        context.Organisation(one.Rating.Place),
-                        context.OrganisationWords(one.Rating.Place),
-                        one.Rating.Grade,
-                        grades.GetValueOrDefault(one.Rating.Grade, one.Rating.Grade),
-                        one.Rating.Points,
-                        one.Rating.DecisionNo,
-                        one.Rating.DecidedOn,
-                        one.Rating.IsUnderReview
+                    .Select(entry => new RatingView(
+                        entry.Rating.Person?.Value,
+                        entry.Rating.Name,
+                        context.Organisation(entry.Rating.Place),
+                        context.OrganisationWords(entry.Rating.Place),
+                        entry.Rating.Grade,
+                        grades.GetValueOrDefault(entry.Rating.Grade, entry.Rating.Grade),
+                        entry.Rating.Points,
+                        entry.Rating.DecisionNo,
+                        entry.Rating.DecidedOn,
+                        entry.Rating.IsUnderReview
                     )),
             ],
             found.Count > Size ? CursorOf(found[Size - 1]) : null
@@ -75,7 +75,7 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
         var needed = context.Rules.At(Run, new DateOnly(query.Year, 12, 31)).Count;
         var looked = await ReadAsync(places.Places, query, YearsRunning.Best, false, cursor, MostScanned + 1, cancel);
         var years = await reads.YearsAsync(
-            looked.Take(MostScanned).Select(one => one.Rating.Person).OfType<PersonId>(),
+            looked.Take(MostScanned).Select(rating => rating.Rating.Person).OfType<PersonId>(),
             cancel
         );
         var due = new List<DueAwardView>();
@@ -133,20 +133,20 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
         var all = await figures.OwnAsync(viewer, query, query.Year, top, context, cancel);
         return (
             [
-                .. all.Where(one =>
-                        (grade is null || one.Count.Grade == grade) && (!underReview || one.Count.UnderReview > 0)
+                .. all.Where(entry =>
+                        (grade is null || entry.Count.Grade == grade) && (!underReview || entry.Count.UnderReview > 0)
                     )
-                    .GroupBy(one => one.Path)
+                    .GroupBy(entry => entry.Path)
                     .Select(place =>
                         (
                             Path: place.Key,
-                            Count: place.Sum(one => underReview ? one.Count.UnderReview : one.Count.Count),
+                            Count: place.Sum(entry => underReview ? entry.Count.UnderReview : entry.Count.Count),
                             At: context.Organisations.PathAt(place.First().Count.Place, context.Today)
                         )
                     )
-                    .OrderBy(one => one.At, StringComparer.Ordinal)
-                    .ThenBy(one => one.Path, StringComparer.Ordinal)
-                    .Select(one => (one.Path, one.Count)),
+                    .OrderBy(entry => entry.At, StringComparer.Ordinal)
+                    .ThenBy(entry => entry.Path, StringComparer.Ordinal)
+                    .Select(entry => (entry.Path, entry.Count)),
             ],
             all
         );

@@ -71,7 +71,7 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
         NotedRating row,
         Language language
     ) =>
-        page.Cases.FirstOrDefault(one => row.Cause.StartsWith(one.Id, StringComparison.Ordinal)) is { } known
+        page.Cases.FirstOrDefault(otherRow => row.Cause.StartsWith(otherRow.Id, StringComparison.Ordinal)) is { } known
         && await cases.CaseAsync(viewer, new CaseId(Guid.Parse(known.Id)), language) is { } @case
             ? [.. @case.Votes.Where(vote => !vote.Lapsed)]
             : [];

@@ -54,15 +54,15 @@ internal sealed class RatingTableList(RatingFigures figures) : ITakenList
                         row.RatedBefore,
                         .. table
                             .Grades.Zip(row.Grades)
-                            .SelectMany(one =>
-                                one.First.IsGrade
+                            .SelectMany(pair =>
+                                pair.First.IsGrade
                                     ? new SheetValue[]
                                     {
-                                        one.Second.Count,
-                                        SheetValue.Share(one.Second.Count, row.Rated),
-                                        SheetValue.Share(one.Second.Before, row.RatedBefore),
+                                        pair.Second.Count,
+                                        SheetValue.Share(pair.Second.Count, row.Rated),
+                                        SheetValue.Share(pair.Second.Before, row.RatedBefore),
                                     }
-                                    : [one.Second.Count]
+                                    : [pair.Second.Count]
                             ),
                         row.UnderReview,
                     ]
@@ -78,7 +78,7 @@ internal sealed class RatingTableList(RatingFigures figures) : ITakenList
     internal static RatingQuery QueryOf(Viewer viewer, ListFilter filter) =>
         new(
             Math.Clamp(filter.Number("year") ?? viewer.Today.Year, 2, 9998),
-            filter["object"] is { } asked && RatingQuery.Objects.Any(one => one.Id == asked)
+            filter["object"] is { } asked && RatingQuery.Objects.Any(kind => kind.Id == asked)
                 ? asked
                 : RatingQuery.Member,
             filter.Number("unit"),
@@ -88,5 +88,5 @@ internal sealed class RatingTableList(RatingFigures figures) : ITakenList
     internal static Text TitleOf(RatingQuery query) =>
         new($"Kết quả xếp loại năm {query.Year}", $"Ratings of {query.Year}");
 
-    internal static Text WhoseOf(RatingQuery query) => RatingQuery.Objects.First(one => one.Id == query.Object).Name;
+    internal static Text WhoseOf(RatingQuery query) => RatingQuery.Objects.First(kind => kind.Id == query.Object).Name;
 }

@@ -48,12 +48,15 @@ public sealed class MemberSanctions(SanctionStore reads, Views views)
                 Sanctions =
                 [
                     .. noted
-                        .Select(one =>
-                            (one.Record, After: noted.FirstOrDefault(later => later.Replaces == one.Record.Id)?.Record)
+                        .Select(sanction =>
+                            (
+                                sanction.Record,
+                                After: noted.FirstOrDefault(later => later.Replaces == sanction.Record.Id)?.Record
+                            )
                         )
-                        .Where(one => IsShown(one.Record, one.After, visibility, context.Today))
+                        .Where(entry => IsShown(entry.Record, entry.After, visibility, context.Today))
                         .Reverse()
-                        .Select(one => View(one.Record, one.After, context)),
+                        .Select(entry => View(entry.Record, entry.After, context)),
                 ],
             };
     }

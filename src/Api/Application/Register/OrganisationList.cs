@@ -58,21 +58,23 @@ internal sealed class OrganisationList(
         }
         foreach (var id in organisations.Listed(viewer, filter.Number("parent"), filter[ListFilter.Words]))
         {
-            var (one, type) = (directory.Get(id), directory.TypeAt(id, today));
+            var (organisation, type) = (directory.Get(id), directory.TypeAt(id, today));
             var (official, probationary) = counted.GetValueOrDefault(id);
             yield return
             [
-                one.Code,
-                one.Name,
-                one.NameEn == one.Name ? null : one.NameEn,
+                organisation.Code,
+                organisation.Name,
+                organisation.NameEn == organisation.Name ? null : organisation.NameEn,
                 OrganisationTypes.NameOf(type),
                 directory.ParentAt(id, today) is { } parent && directory.Find(parent) is { } above ? above.Code : null,
-                one.Area is { } area ? OrganisationAreas.NameOf(area) : null,
+                organisation.Area is { } area ? OrganisationAreas.NameOf(area) : null,
                 string.Join(
                     ", ",
-                    Marks.Where(mark => one.HasFlag(mark, today)).Select(mark => OrganisationFlags.NameOf(mark))
+                    Marks
+                        .Where(mark => organisation.HasFlag(mark, today))
+                        .Select(mark => OrganisationFlags.NameOf(mark))
                 ),
-                one.Founded,
+                organisation.Founded,
                 official,
                 probationary,
                 string.Join(

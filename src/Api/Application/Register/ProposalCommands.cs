@@ -63,7 +63,7 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
         viewer.May(PostRight.KeepMembers)
         || viewer.May(PostRight.KeepRegister)
         || viewer.Administrator
-            ? [.. ViewsOf(await proposals.OpenAsync(), viewer, language).Where(one => one.Mine)]
+            ? [.. ViewsOf(await proposals.OpenAsync(), viewer, language).Where(proposal => proposal.Mine)]
             : [];
 
     /// <summary>About one person: what waits for the viewer's answer, and what he has proposed himself.</summary>

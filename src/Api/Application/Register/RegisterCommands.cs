@@ -199,7 +199,9 @@ public sealed class RegisterCommands(
                 var same = await RegisterEditStore.FindSameAsync(session, wanted.Name, born);
                 // a member, or somebody who was one, is met as he is; of a sympathiser the history goes on
                 if (
-                    same.FirstOrDefault(one => MemberStates.IsMember(one.State) || MemberStates.HasEnded(one.State))
+                    same.FirstOrDefault(entry =>
+                        MemberStates.IsMember(entry.State) || MemberStates.HasEnded(entry.State)
+                    )
                         is { Id: var there }
                     && there != default
                 )
@@ -414,8 +416,8 @@ public sealed class RegisterCommands(
         if (act is EndOrganisation { Into: null } && open > known)
             return (RegisterActResult.No(Refusal.SpeakFirst), null);
         var after = directory.Replacing(decision.Organisations, decision.Posts);
-        var one = decision.Organisations[0];
-        var result = new RegisterActResult(null, decision.Detail, [], Organisation: one.Id);
+        var organisation = decision.Organisations[0];
+        var result = new RegisterActResult(null, decision.Detail, [], Organisation: organisation.Id);
         if (!write)
             return (result, after);
 
@@ -433,9 +435,11 @@ public sealed class RegisterCommands(
         calls.AddRange(decision.Posts.Select(RegisterRows.Of));
         var cause = RegisterRows.CauseOf(number);
         if (decision.PeopleGoTo is not null)
-            calls.AddRange(await RegisterRows.FollowingAsync(loader, one.Id, act.Since, after, now, cause));
+            calls.AddRange(await RegisterRows.FollowingAsync(loader, organisation.Id, act.Since, after, now, cause));
         if (act is RestoreOrganisation)
-            calls.AddRange(await RegisterRows.ReturningAsync(loader, directory.Get(one.Id), after, now, cause));
+            calls.AddRange(
+                await RegisterRows.ReturningAsync(loader, directory.Get(organisation.Id), after, now, cause)
+            );
         calls.AddRange(Routing(directory, after));
         calls.Add(
             AuditLog.Adding(
@@ -445,8 +449,8 @@ public sealed class RegisterCommands(
                 by.Name,
                 act.Name,
                 new(
-                    PersonName: one.Name,
-                    Organisation: one.Id,
+                    PersonName: organisation.Name,
+                    Organisation: organisation.Id,
                     First: act.Since,
                     Other: act.On?.ToString(),
                     Reason: act.Why?.Trim(),
@@ -476,16 +480,19 @@ public sealed class RegisterCommands(
             directory.Find(at) is not null && RegisterRights.MayEdit(type, at, by.Person, directory, today);
         if (act is FoundOrganisation found)
             return Edits(found.Profile.Type, found.Parent);
-        if (directory.Find(act.Organisation) is not { } one || !Edits(directory.TypeAt(one.Id, today), one.Id))
+        if (
+            directory.Find(act.Organisation) is not { } organisation
+            || !Edits(directory.TypeAt(organisation.Id, today), organisation.Id)
+        )
             return false;
         return act switch
         {
-            EditOrganisation edit => Edits(edit.Wanted.Type, one.Id),
+            EditOrganisation edit => Edits(edit.Wanted.Type, organisation.Id),
             // where it goes is his too, or does not exist: then the decision says so
             MoveOrganisation move => directory.Find(move.Parent) is null
-                || Edits(directory.TypeAt(one.Id, today), move.Parent),
+                || Edits(directory.TypeAt(organisation.Id, today), move.Parent),
             EndOrganisation { Into: { } into } => directory.Find(into) is null
-                || Edits(directory.TypeAt(one.Id, today), into),
+                || Edits(directory.TypeAt(organisation.Id, today), into),
             _ => true,
         };
     }
@@ -534,10 +541,10 @@ public sealed class RegisterCommands(
             )
                 rerouted += accepted
                     .Events.OfType<WorkItemAssigned>()
-                    .Count(one =>
-                        !one
+                    .Count(assignment =>
+                        !assignment
                             .Assignees.Select(who => who.Person)
-                            .SequenceEqual(state.WorkItems[one.WorkItem].Assignees.Select(who => who.Person))
+                            .SequenceEqual(state.WorkItems[assignment.WorkItem].Assignees.Select(who => who.Person))
                     );
         return
         [

@@ -211,7 +211,7 @@ public sealed class OverrideCommands(
         if (
             OwnKinds.Find(kind) is not { } known
             || look.Find(known, key) is not { } thing
-            || thing.Standing.FirstOrDefault(one => one.Number == entry) is not { } kept
+            || thing.Standing.FirstOrDefault(otherEntry => otherEntry.Number == entry) is not { } kept
         )
             return Refusals.NotFound;
         return await AddAsync(
@@ -262,7 +262,7 @@ public sealed class OverrideCommands(
                 if (
                     seen is { } known
                     && layer
-                        .Entries.LastOrDefault(one => one.Kind == entries[0].Kind && one.Key == entries[0].Key)
+                        .Entries.LastOrDefault(entry => entry.Kind == entries[0].Kind && entry.Key == entries[0].Key)
                         ?.Number
                         is { } last
                     && last != known

@@ -45,7 +45,7 @@ public sealed class OverridePreviews(
         var later = then.Find(known, entry.Key);
         var follows = entry.To is { } last
             ? later?.On(last.AddDays(1))
-            : later?.Laid.FirstOrDefault(one => one.From > entry.From);
+            : later?.Laid.FirstOrDefault(stretch => stretch.From > entry.From);
         var procedures = await uses.OfAsync(known, entry.Key, cancel);
         var (cases, there) = procedures.IsEmpty
             ? ([], 0)
@@ -79,14 +79,14 @@ public sealed class OverridePreviews(
                 procedures.Sum(use => running.GetValueOrDefault(use.Definition.Id)),
                 there,
                 [
-                    .. cases.Select(one => new OverrideCaseView(
-                        one.Id.ToString(),
-                        one.Number,
-                        one.SubjectName,
-                        current.Directory.NameOf(one.Organisation, language == Language.English),
-                        NameOf(one.Procedure),
-                        StepOf(one),
-                        known.ChangeFor(one.Organisation, entry.Key, first, look, then)?.In(language)
+                    .. cases.Select(reached => new OverrideCaseView(
+                        reached.Id.ToString(),
+                        reached.Number,
+                        reached.SubjectName,
+                        current.Directory.NameOf(reached.Organisation, language == Language.English),
+                        NameOf(reached.Procedure),
+                        StepOf(reached),
+                        known.ChangeFor(reached.Organisation, entry.Key, first, look, then)?.In(language)
                     )),
                 ],
                 moves.Length,
@@ -120,14 +120,15 @@ public sealed class OverridePreviews(
             null
         );
 
-        string? Words(Stretch? one) => one is null ? null : known.Words(entry.Key, one.Content, look).In(language);
+        string? Words(Stretch? stretch) =>
+            stretch is null ? null : known.Words(entry.Key, stretch.Content, look).In(language);
         bool BecomesOverdue(DeadlineMove move) => move.To < clock.Today && move.From >= clock.Today;
         string NameOf(string procedure) =>
             procedures.First(use => use.Definition.Id == procedure).Definition.Name.In(language);
-        string? StepOf(ReachedCase one) =>
-            one.Step is { } step
+        string? StepOf(ReachedCase reached) =>
+            reached.Step is { } step
                 ? procedures
-                    .First(use => use.Definition.Id == one.Procedure)
+                    .First(use => use.Definition.Id == reached.Procedure)
                     .Definition.Nodes.GetValueOrDefault(step)
                     ?.Label.In(language)
                 : null;

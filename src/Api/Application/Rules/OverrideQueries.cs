@@ -43,7 +43,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
                 kind.Name.In(language),
                 OwnThing.All(kind, current.Shipped, current.Own).Count(),
                 kind.New?.In(language),
-                [.. kind.Variants.Select(one => new OptionView(one.Id, one.Label.In(language)))]
+                [.. kind.Variants.Select(option => new OptionView(option.Id, option.Label.In(language)))]
             )),
         ];
     }
@@ -52,8 +52,8 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     public IReadOnlyList<(string Id, string Name)> Procedures(Language language) =>
         [
             .. referenceData
-                .Current.Definitions.Published.Select(one => (one.Id, one.Name.In(language)))
-                .OrderBy(one => one.Item2, StringComparer.InvariantCultureIgnoreCase),
+                .Current.Definitions.Published.Select(definition => (definition.Id, definition.Name.In(language)))
+                .OrderBy(entry => entry.Item2, StringComparer.InvariantCultureIgnoreCase),
         ];
 
     /// <summary>The things that fit, by kind and key.</summary>
@@ -117,7 +117,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
             return null;
         return new(
             await ItemAsync(thing, viewer.Today, await reach.RunningAsync(viewer.ForReads(), cancel), language, cancel),
-            [.. thing.Laid.Reverse().Select(one => StretchView(thing, one, look, language))],
+            [.. thing.Laid.Reverse().Select(stretch => StretchView(thing, stretch, look, language))],
             [
                 .. look
                     .Layer.Entries.Where(entry => entry.Kind == known.Id && entry.Key == key)
@@ -147,9 +147,14 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
                         thing.Kind.Name.In(language),
                         thing.Key,
                         Name(thing, viewer.Today, language),
-                        StretchView(thing, thing.Laid.First(one => one.Entry?.Number == own.Number), look, language),
-                        [.. OwnThing.Remembered(own).Select(one => StretchView(thing, one, look, language))],
-                        [.. thing.Shipped.Select(one => StretchView(thing, one, look, language))],
+                        StretchView(
+                            thing,
+                            thing.Laid.First(stretch => stretch.Entry?.Number == own.Number),
+                            look,
+                            language
+                        ),
+                        [.. OwnThing.Remembered(own).Select(stretch => StretchView(thing, stretch, look, language))],
+                        [.. thing.Shipped.Select(stretch => StretchView(thing, stretch, look, language))],
                         own.Number
                     )
                     {
@@ -215,18 +220,18 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     private static string Name(OwnThing thing, DateOnly today, Language language) =>
         thing.Kind.NameOf(thing.Key, thing.Shown(today).Content).In(language);
 
-    private static OverridePeriodView StretchView(OwnThing thing, Stretch one, OwnLook look, Language language) =>
+    private static OverridePeriodView StretchView(OwnThing thing, Stretch stretch, OwnLook look, Language language) =>
         new(
-            one.From,
-            one.To,
-            thing.Kind.Words(thing.Key, one.Content, look).In(language),
-            thing.Kind.Short(thing.Key, one.Content)?.In(language),
-            BasisOf(one, language),
-            thing.Kind.HasBasis ? StateOf(one.State) : null,
-            NoteOf(thing, one, language),
-            one.Covers(look.Today),
-            one.Content,
-            one.Entry is { } entry ? EntryView(thing, entry, look, language) : null
+            stretch.From,
+            stretch.To,
+            thing.Kind.Words(thing.Key, stretch.Content, look).In(language),
+            thing.Kind.Short(thing.Key, stretch.Content)?.In(language),
+            BasisOf(stretch, language),
+            thing.Kind.HasBasis ? StateOf(stretch.State) : null,
+            NoteOf(thing, stretch, language),
+            stretch.Covers(look.Today),
+            stretch.Content,
+            stretch.Entry is { } entry ? EntryView(thing, entry, look, language) : null
         );
 
     private static OverrideEntryView EntryView(OwnThing thing, OwnEntry entry, OwnLook look, Language language) =>

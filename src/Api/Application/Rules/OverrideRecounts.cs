@@ -72,12 +72,12 @@ public sealed class OverrideRecounts(
         var later = current
             .Own.Entries.Where(entry => entry.Number > done)
             .Select(entry => (entry.From, Kind: OwnKinds.Find(entry.Kind), entry))
-            .Select(one => (one.From, Rule: one.Kind?.CountsBy(one.entry.Key), one.Kind, one.entry))
+            .Select(row => (row.From, Rule: row.Kind?.CountsBy(row.entry.Key), row.Kind, row.entry))
             .ToArray();
         if (later.Length == 0)
             return 0;
         var recounted = 0;
-        foreach (var (from, rule, kind, entry) in later.Where(one => one.Rule is not null))
+        foreach (var (from, rule, kind, entry) in later.Where(entry => entry.Rule is not null))
         {
             var words = entry.Content is { } content
                 ? kind!.Words(entry.Key, content, current.ContextOn(clock.Today)).Vi

@@ -59,7 +59,7 @@ internal static class OverrideTables
         value switch
         {
             null => "",
-            JsonArray many => string.Join(", ", many.Select(one => Words(field, one, language))),
+            JsonArray many => string.Join(", ", many.Select(node => Words(field, node, language))),
             _ when value.GetValueKind() is JsonValueKind.True or JsonValueKind.False => value.GetValue<bool>()
                 ? new Text("có", "yes").In(language)
                 : new Text("không", "no").In(language),

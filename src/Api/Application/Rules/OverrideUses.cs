@@ -34,12 +34,12 @@ public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVer
     )
     {
         var now = await KnownAsync(cancel);
-        return now.Uses.GetOrAdd((kind, key), one =>
+        return now.Uses.GetOrAdd((kind, key), entry =>
             [
                 .. now
                     .Drawings.Select(drawing => new UsingProcedure(
                         drawing,
-                        [.. one.Kind.UsedIn(drawing, one.Key).Distinct()]
+                        [.. entry.Kind.UsedIn(drawing, entry.Key).Distinct()]
                     ))
                     .Where(use => !use.Places.IsEmpty),
             ]
@@ -50,18 +50,18 @@ public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVer
     {
         var current = referenceData.Current;
         Definition[] drawn = [.. current.Definitions.Drawn];
-        var of = $"{current.Own.Last} {string.Join(' ', drawn.Select(one => one.VersionId))}";
+        var of = $"{current.Own.Last} {string.Join(' ', drawn.Select(definition => definition.VersionId))}";
         if (known is { } same && same.Of == of)
             return same;
-        var texts = await versions.JsonAsync(drawn.Select(one => one.VersionId), cancel);
+        var texts = await versions.JsonAsync(drawn.Select(definition => definition.VersionId), cancel);
         var facts = ReferenceDataCache.CheckFacts(current, null);
         return known = new(
             of,
             [
                 .. drawn
-                    .Where(one => texts.ContainsKey(one.VersionId))
-                    .OrderBy(one => one.Name.Vi, StringComparer.InvariantCultureIgnoreCase)
-                    .Select(one => new Drawing(WorkflowDocument.Parse(texts[one.VersionId]), facts)),
+                    .Where(definition => texts.ContainsKey(definition.VersionId))
+                    .OrderBy(definition => definition.Name.Vi, StringComparer.InvariantCultureIgnoreCase)
+                    .Select(definition => new Drawing(WorkflowDocument.Parse(texts[definition.VersionId]), facts)),
             ],
             new()
         );

@@ -61,16 +61,16 @@ public sealed class Recounts(
                 .ToList();
             if (left.Count == 0)
                 break;
-            var shown = left.Count(one => one.Shown);
+            var shown = left.Count(entry => entry.Shown);
             foreach (var block in left.Chunk(Block))
             {
                 await Parallel.ForEachAsync(
                     block,
                     new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
-                    async (one, stop) => await RecountAsync(one.Case, change, stop)
+                    async (entry, stop) => await RecountAsync(entry.Case, change, stop)
                 );
-                tried.UnionWith(block.Select(one => one.Case));
-                shown -= block.Count(one => one.Shown);
+                tried.UnionWith(block.Select(command => command.Case));
+                shown -= block.Count(command => command.Shown);
                 await store.ProgressAsync(change.Id, shown, done: false, cancel);
             }
         }

@@ -71,7 +71,8 @@ internal sealed class RuleList(OverrideQueries own) : ITakenList
                         ?
                         [
                             new Text(
-                                own.Procedures(language).FirstOrDefault(one => one.Id == procedure).Name ?? procedure
+                                own.Procedures(language).FirstOrDefault(entry => entry.Id == procedure).Name
+                                    ?? procedure
                             ),
                         ]
                         : Array.Empty<Text>(),

@@ -66,7 +66,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
             {
                 var number = await AuditLog.NextAsync(session, 0);
                 var calls = new List<Call>();
-                foreach (var (series, used) in last.OrderBy(one => one.Key, StringComparer.Ordinal))
+                foreach (var (series, used) in last.OrderBy(pair => pair.Key, StringComparer.Ordinal))
                 {
                     if (!known.Contains(series))
                         return Refusal.At(
@@ -116,7 +116,8 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
                     number = await AuditLog.NextAsync(session);
                     var words = string.Join(
                         "; ",
-                        last.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one => $"{one.Key}: {one.Value}")
+                        last.OrderBy(pair => pair.Key, StringComparer.Ordinal)
+                            .Select(pair => $"{pair.Key}: {pair.Value}")
                     );
                     calls.Add(
                         AuditLog.Adding(

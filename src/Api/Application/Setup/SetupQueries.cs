@@ -52,7 +52,9 @@ public sealed class SetupQueries(
         var context = views.Context(viewer, language);
         var (directory, today) = (referenceData.Current.Directory, viewer.Today);
         var root = directory.Get(directory.Root);
-        var below = directory.All.Where(one => one.Id != directory.Root && one.Exists(today)).ToArray();
+        var below = directory
+            .All.Where(organisation => organisation.Id != directory.Root && organisation.Exists(today))
+            .ToArray();
         var counted = await members.CountAsync(directory.Root);
         var held = await posts.ListAsync(viewer, new PostQuery(), language);
         var ready = held.All - held.Open;
@@ -97,8 +99,8 @@ public sealed class SetupQueries(
                 below.Length == 0
                     ? context.Say("Nhập từ tệp Excel, hoặc thêm từng tổ chức", "From an Excel file, or one by one")
                     : context.Say(
-                        $"{N(directory.ChildrenAt(directory.Root, today).Count())} đảng bộ trực thuộc, {N(below.Count(one => OrganisationTypes.IsGrassroots(directory.TypeAt(one.Id, today))))} tổ chức cơ sở đảng",
-                        $"{N(directory.ChildrenAt(directory.Root, today).Count())} directly below, {N(below.Count(one => OrganisationTypes.IsGrassroots(directory.TypeAt(one.Id, today))))} grassroots organisations"
+                        $"{N(directory.ChildrenAt(directory.Root, today).Count())} đảng bộ trực thuộc, {N(below.Count(organisation => OrganisationTypes.IsGrassroots(directory.TypeAt(organisation.Id, today))))} tổ chức cơ sở đảng",
+                        $"{N(directory.ChildrenAt(directory.Root, today).Count())} directly below, {N(below.Count(organisation => OrganisationTypes.IsGrassroots(directory.TypeAt(organisation.Id, today))))} grassroots organisations"
                     ),
                 below.Length > 0,
                 Pages.Organisations,
@@ -152,8 +154,10 @@ public sealed class SetupQueries(
     private async Task<SetupStepView> ProceduresAsync(Viewer viewer, ViewContext context)
     {
         var days = await firstDays.AllAsync();
-        var daily = referenceData.Current.Definitions.Published.Where(one => one.Start.OpensByItself).ToArray();
-        var missing = daily.Where(one => !days.ContainsKey(one.Id)).ToArray();
+        var daily = referenceData
+            .Current.Definitions.Published.Where(definition => definition.Start.OpensByItself)
+            .ToArray();
+        var missing = daily.Where(definition => !days.ContainsKey(definition.Id)).ToArray();
         var opened = (await cases.ListAsync(viewer.ForReads(), new CaseFilter(Size: 1))).Items.Length > 0;
         var state =
             missing.Length > 0

@@ -50,7 +50,7 @@ public sealed class SwitchCommands
         return
         [
             .. definitions
-                .Drawn.Where(one => definitions.Switches.ContainsKey(one.Id))
+                .Drawn.Where(definition => definitions.Switches.ContainsKey(definition.Id))
                 .Select(one => (one, Order: definitions.Switches[one.Id]))
                 .Select(each => new SwitchView(
                     each.one.Id,

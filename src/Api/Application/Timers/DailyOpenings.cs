@@ -51,7 +51,7 @@ public sealed class DailyOpenings(
         var rollouts = await firstDays.RolloutsAsync(cancel);
         var begun = rollouts.Where(rollout => rollout.Value.EarliestDay() <= now.Day).ToDictionary();
         var opened = 0;
-        foreach (var definition in current.Definitions.Published.Where(one => begun.ContainsKey(one.Id)))
+        foreach (var definition in current.Definitions.Published.Where(definition => begun.ContainsKey(definition.Id)))
         {
             if (definition.Start.Daily is { } daily)
                 opened += await OpenAsync(definition, daily, begun[definition.Id], current, now.Day, cancel);

@@ -80,17 +80,17 @@ public sealed class DueWork(
             reminded = 0;
         // deadlines of one case one after the other, in their order; the cases beside each other
         await Parallel.ForEachAsync(
-            due.GroupBy(one => one.Case),
+            due.GroupBy(deadline => deadline.Case),
             new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
             async (ofCase, stop) =>
             {
-                foreach (var one in ofCase)
+                foreach (var deadline in ofCase)
                 {
-                    if (!await PassAsync(one, stop))
+                    if (!await PassAsync(deadline, stop))
                         continue;
                     Measures.DeadlinePassed();
                     // a deadline's own moments begin a day; its reminders leave in the morning
-                    if (one.At == Instant.StartOf(one.At.Day))
+                    if (deadline.At == Instant.StartOf(deadline.At.Day))
                         Interlocked.Increment(ref passed);
                     else
                         Interlocked.Increment(ref reminded);

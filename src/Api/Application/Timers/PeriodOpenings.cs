@@ -82,24 +82,24 @@ public sealed class PeriodOpenings(
         if (Own(definition).Any(opening => opening.OfOrganisations))
         {
             var had = await HadAsync(definition, ofOrganisations: true, current, now, cancel);
-            Organisation[] asked = [.. current.Directory.All.Where(one => !had.All(one.Id.Value))];
+            Organisation[] asked = [.. current.Directory.All.Where(organisation => !had.All(organisation.Id.Value))];
             if (asked.Length > 0)
                 foreach (var (key, value) in await reads.NotedAsync(current.Directory, cancel))
                     noted[key] = value;
             var facts = Facts(current, noted);
-            foreach (var one in asked)
+            foreach (var organisation in asked)
             foreach (
                 var occasion in await OccasionsAsync(
                     facts,
-                    new Subject(Subject.OrganisationKind, null, one.Id, one.Name),
-                    one.Id,
-                    period => had.Of(period, one.Id.Value)
+                    new Subject(Subject.OrganisationKind, null, organisation.Id, organisation.Name),
+                    organisation.Id,
+                    period => had.Of(period, organisation.Id.Value)
                 )
             )
                 yield return new OpenCase(
                     CaseIds.New(),
-                    one.Id,
-                    new Subject(Subject.OrganisationKind, null, one.Id, one.Name),
+                    organisation.Id,
+                    new Subject(Subject.OrganisationKind, null, organisation.Id, organisation.Name),
                     NothingGiven
                 )
                 {
@@ -213,7 +213,9 @@ public sealed class PeriodOpenings(
             var roles = posts.SelectMany(asked => asked!).Distinct().ToArray();
             foreach (
                 var person in directory
-                    .All.SelectMany(one => roles.SelectMany(role => directory.PostAt(one.Id, role, today)))
+                    .All.SelectMany(organisation =>
+                        roles.SelectMany(role => directory.PostAt(organisation.Id, role, today))
+                    )
                     .Select(post => post.Person)
                     .Distinct()
                     .Where(person => !had.All(person.Value))

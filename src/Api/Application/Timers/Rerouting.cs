@@ -114,14 +114,14 @@ public sealed class Rerouting(
                         sentences.Add(change.Change.Reason.Vi);
                 }
                 var blocks = reasons
-                    .Select(one =>
+                    .Select(pair =>
                         (
-                            one.Key,
+                            pair.Key,
                             (Command)
-                                new RerouteWork(string.Join(' ', one.Value))
+                                new RerouteWork(string.Join(' ', pair.Value))
                                 {
                                     By = Actor.Clock,
-                                    Moved = moved.Contains(one.Key),
+                                    Moved = moved.Contains(pair.Key),
                                 }
                         )
                     )
@@ -188,8 +188,8 @@ public sealed class Rerouting(
         {
             log.LogWarning(e, "A block of {Cases} cases is routed again one by one.", block.Length);
             var written = 0;
-            foreach (var one in block)
-                written += await FollowAsync([one], cancel);
+            foreach (var command in block)
+                written += await FollowAsync([command], cancel);
             return written;
         }
         catch (Exception e) when (e is not OperationCanceledException && !DatabaseFaults.IsAway(e))

@@ -76,8 +76,8 @@ public sealed record BulkCompletionView(
     public BulkLineView LineOf(BulkCompletionRowView row) =>
         (
             places ??= Lines
-                .SelectMany(line => line.Rows.Select(one => (one.Key, line)))
-                .ToDictionary(one => one.Key, one => one.line)
+                .SelectMany(line => line.Rows.Select(otherRow => (otherRow.Key, line)))
+                .ToDictionary(entry => entry.Key, entry => entry.line)
         )[row.Key];
 }
 

@@ -50,8 +50,8 @@ public sealed class HandOver(
         return
         [
             .. (await ReceiversAsync(viewer, people, language))
-                .OrderBy(one => one.AwayUntil is not null)
-                .ThenBy(one => one.Items),
+                .OrderBy(receiver => receiver.AwayUntil is not null)
+                .ThenBy(receiver => receiver.Items),
         ];
     }
 
@@ -124,7 +124,7 @@ public sealed class HandOver(
                         Fate.Cannot,
                         context.Say($"đồng chí {context.NameOf(other)} đang giữ.", $"{context.NameOf(other)} has it.")
                     ),
-                    _ when item.Assignees.All(one => one.Person == viewer.Person) => (
+                    _ when item.Assignees.All(assignee => assignee.Person == viewer.Person) => (
                         Fate.Cannot,
                         context.Say(
                             "chỉ đồng chí được giao việc này. Đề nghị chọn người nhận.",

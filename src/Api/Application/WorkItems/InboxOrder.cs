@@ -49,11 +49,11 @@ internal readonly record struct InboxPlace(long First, long Second, string Name,
 
     public static InboxPlace? Read(string? cursor) =>
         Cursor.Read(cursor, 4) is [var first, var second, var id, var item]
-        && long.TryParse(first, CultureInfo.InvariantCulture, out var one)
+        && long.TryParse(first, CultureInfo.InvariantCulture, out var firstNumber)
         && long.TryParse(second, CultureInfo.InvariantCulture, out var two)
         && Guid.TryParse(id, out var @case)
         && int.TryParse(item, CultureInfo.InvariantCulture, out var number)
-            ? new(one, two, "", @case, number)
+            ? new(firstNumber, two, "", @case, number)
             : null;
 
     public InboxPlace Named(string name) => this with { Name = NameOrder.Of(name) };

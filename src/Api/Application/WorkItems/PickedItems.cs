@@ -15,12 +15,12 @@ public static class PickedItems
     public static string Write(IEnumerable<WorkItemKey> items)
     {
         var bytes = new List<byte>();
-        Span<byte> one = stackalloc byte[Size];
+        Span<byte> buffer = stackalloc byte[Size];
         foreach (var item in items.Distinct().Take(Most))
         {
-            item.Case.Value.TryWriteBytes(one, bigEndian: true, out _);
-            BinaryPrimitives.WriteUInt16BigEndian(one[16..], (ushort)item.Item);
-            bytes.AddRange(one);
+            item.Case.Value.TryWriteBytes(buffer, bigEndian: true, out _);
+            BinaryPrimitives.WriteUInt16BigEndian(buffer[16..], (ushort)item.Item);
+            bytes.AddRange(buffer);
         }
         return Base64Url.EncodeToString(bytes.ToArray());
     }
@@ -38,9 +38,9 @@ public static class PickedItems
                 .. bytes
                     .Chunk(Size)
                     .Take(Most)
-                    .Select(one => new WorkItemKey(
-                        new CaseId(new Guid(one.AsSpan(0, 16), bigEndian: true)),
-                        BinaryPrimitives.ReadUInt16BigEndian(one.AsSpan(16))
+                    .Select(chunk => new WorkItemKey(
+                        new CaseId(new Guid(chunk.AsSpan(0, 16), bigEndian: true)),
+                        BinaryPrimitives.ReadUInt16BigEndian(chunk.AsSpan(16))
                     ))
                     .Distinct(),
             ];

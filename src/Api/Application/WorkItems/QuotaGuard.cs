@@ -59,11 +59,11 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
 
     private Task<Counted[]> CountedAsync(IReadOnlyList<(CaseState Case, Command Command)> commands) =>
         CountedAsync([
-            .. from one in commands.Index()
-            let completion = one.Item.Command as CompleteWorkItem
-            let item = completion is null ? null : one.Item.Case.WorkItems.GetValueOrDefault(completion.WorkItem)
-            where item is not null && IsCounted(one.Item.Case, item)
-            select (one.Index, new SheetDryRun(one.Item.Case, item, completion.By, completion.Data)),
+            .. from numbered in commands.Index()
+            let completion = numbered.Item.Command as CompleteWorkItem
+            let item = completion is null ? null : numbered.Item.Case.WorkItems.GetValueOrDefault(completion.WorkItem)
+            where item is not null && IsCounted(numbered.Item.Case, item)
+            select (numbered.Index, new SheetDryRun(numbered.Item.Case, item, completion.By, completion.Data)),
         ]);
 
     /// <summary>The rows as the engine grades them; none where nobody asks for a place that can be refused.</summary>
@@ -71,13 +71,13 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
     {
         if (asked.Count == 0)
             return [];
-        var lines = await dryRuns.RowsAsync([.. asked.Select(one => one.DryRun)]);
+        var lines = await dryRuns.RowsAsync([.. asked.Select(request => request.DryRun)]);
         Counted[] rows =
         [
             .. asked
                 .Zip(lines)
-                .Where(one => one.Second.Quota is not null)
-                .Select(one => new Counted(one.First.At, one.First.DryRun, one.Second.Quota!)),
+                .Where(pair => pair.Second.Quota is not null)
+                .Select(pair => new Counted(pair.First.At, pair.First.DryRun, pair.Second.Quota!)),
         ];
         return rows.Any(row => row.AsksForPlace) ? rows : [];
     }
@@ -93,7 +93,9 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
             return refusals;
         // what else is wrong with a row is said first; it is held back all the same, since an earlier row of the sheet may mend that
         foreach (
-            var ((at, why), other) in over.Zip(await dryRuns.RefusalsOfAsync([.. over.Select(one => commands[one.At])]))
+            var ((at, why), other) in over.Zip(
+                await dryRuns.RefusalsOfAsync([.. over.Select(entry => commands[entry.At])])
+            )
         )
             refusals[at] = other ?? Refusal.At(GradedFields.Down, "over-quota", why);
         return refusals;

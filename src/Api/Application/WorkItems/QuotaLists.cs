@@ -46,25 +46,29 @@ public sealed class QuotaLists(SheetStore sheets, CaseDryRun dryRuns)
             return rows;
 
         var items = found
-            .Select(one =>
-                (one.State, one.Step, Item: one.State.WorkItems.Values.FirstOrDefault(item => item.Step == one.Step))
+            .Select(pair =>
+                (
+                    pair.State,
+                    pair.Step,
+                    Item: pair.State.WorkItems.Values.FirstOrDefault(item => item.Step == pair.Step)
+                )
             )
-            .ToLookup(one => one.Item is not null);
+            .ToLookup(row => row.Item is not null);
         SheetDryRun[] open =
         [
             .. items[true]
-                .Select(one => new SheetDryRun(
-                    one.State,
-                    one.Item!,
+                .Select(item => new SheetDryRun(
+                    item.State,
+                    item.Item!,
                     by,
-                    one.Item!.Pending is { } entered ? JsonElement.Parse(entered.Data) : null
+                    item.Item!.Pending is { } entered ? JsonElement.Parse(entered.Data) : null
                 )),
         ];
         foreach (var (dryRun, line) in open.Zip(await dryRuns.RowsAsync(open)))
             Add(dryRun.Case, dryRun.Item.Step, line, dryRun.Typed is null || IsDown(dryRun.Typed));
-        (CaseState State, string Step)[] decided = [.. items[false].Select(one => (one.State, one.Step))];
-        foreach (var (one, line) in decided.Zip(await dryRuns.DecidedAsync(decided, by)))
-            Add(one.State, one.Step, line, false);
+        (CaseState State, string Step)[] decided = [.. items[false].Select(item => (item.State, item.Step))];
+        foreach (var (entry, line) in decided.Zip(await dryRuns.DecidedAsync(decided, by)))
+            Add(entry.State, entry.Step, line, false);
         return rows;
 
         void Add(CaseState @case, string step, OfferedLine line, bool takesNoPlace)

@@ -33,20 +33,22 @@ public sealed class SheetCommands(
     {
         var (refusals, commands) = await CommandsAsync(viewer, sheet, rows);
         var written = await quota.WriteAsync(
-            [.. commands.Select(one => (one.Case, one.Command))],
+            [.. commands.Select(command => (command.Case, command.Command))],
             views.Context(viewer, Language.Vietnamese),
             async over =>
             {
                 var within = commands.Where((_, at) => over[at] is null).ToArray();
-                var results = await runner.HandleInOrderAsync([.. within.Select(one => (one.Case.Id, one.Command))]);
+                var results = await runner.HandleInOrderAsync([
+                    .. within.Select(command => (command.Case.Id, command.Command)),
+                ]);
                 return commands
                     .Zip(over)
-                    .Where(one => one.Second is not null)
+                    .Where(pair => pair.Second is not null)
                     .Concat(within.Zip(results.Select(result => CaseCommands.Result(result).Refusal)));
             }
         );
-        foreach (var (one, refusal) in written)
-            refusals[one.At] = refusal;
+        foreach (var (entry, refusal) in written)
+            refusals[entry.At] = refusal;
         // done or taken meanwhile: the act itself says what became of it
         foreach (var at in Missing(refusals, commands))
             refusals[at] = rows[at] is { PutOff: { } off } row
@@ -63,14 +65,14 @@ public sealed class SheetCommands(
     )
     {
         var (refusals, commands) = await CommandsAsync(viewer, sheet, rows);
-        (CaseState, Command)[] asked = [.. commands.Select(one => (one.Case, one.Command))];
+        (CaseState, Command)[] asked = [.. commands.Select(command => (command.Case, command.Command))];
         foreach (
-            var (one, refusal, over) in commands.Zip(
+            var (entry, refusal, over) in commands.Zip(
                 await dryRuns.RefusalsOfAsync(asked),
                 await quota.RefusalsOfAsync(asked, views.Context(viewer, Language.Vietnamese))
             )
         )
-            refusals[one.At] = refusal ?? over;
+            refusals[entry.At] = refusal ?? over;
         foreach (var at in Missing(refusals, commands))
             refusals[at] = Refusal.AlreadyDone;
         return refusals;
@@ -121,7 +123,7 @@ public sealed class SheetCommands(
         [
             .. Enumerable
                 .Range(0, refusals.Length)
-                .Except(commands.Select(one => one.At))
+                .Except(commands.Select(command => command.At))
                 .Where(at => refusals[at] is null),
         ];
 }

@@ -43,10 +43,12 @@ public sealed record SheetQuota(
         if (rows.FirstOrDefault()?.Item is not { } first)
             return null;
         var drawn = first.Together!.Quota!;
-        var ballot = first.Form.Fields.Select(field => field.Ballot).FirstOrDefault(one => one is not null);
+        var ballot = first
+            .Form.Fields.Select(field => field.Ballot)
+            .FirstOrDefault(otherBallot => otherBallot is not null);
         // where nobody votes the grade is chosen
-        var field = first.Form.Fields.FirstOrDefault(one =>
-            one.Type == "choice" && one.Options?.Any(option => option.Id == drawn.Grade) == true
+        var field = first.Form.Fields.FirstOrDefault(otherField =>
+            otherField.Type == "choice" && otherField.Options?.Any(option => option.Id == drawn.Grade) == true
         );
         OptionView[] grades = ballot is not null
             ? [.. ballot.Grades.Select(grade => new OptionView(grade.Id, grade.Short))]
@@ -101,7 +103,7 @@ public sealed record SheetQuota(
 
         string? Word(string? field) =>
             field is null ? null
-            : row.Item.Form.Fields.FirstOrDefault(one => one.Id == field)?.Value is not { } value ? null
+            : row.Item.Form.Fields.FirstOrDefault(otherField => otherField.Id == field)?.Value is not { } value ? null
             : value.ValueKind == JsonValueKind.String ? value.GetString()
             : value.GetRawText();
     }

@@ -32,7 +32,7 @@ public sealed record SheetView(
                         done.By == default ? context.Say("Hệ thống", "System") : context.NameOf(done.By),
                         done.Number,
                         done.Words is { } words ? context.Say(words) : null,
-                        step.Parts.All(one => one.Id != done.Part || !one.Stands)
+                        step.Parts.All(otherPart => otherPart.Id != done.Part || !otherPart.Stands)
                     )),
             ],
             [

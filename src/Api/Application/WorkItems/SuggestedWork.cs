@@ -61,14 +61,14 @@ public sealed class SuggestedWork(
             [
                 .. found
                     .Take(size)
-                    .Select(one => new SuggestionView(
-                        one.Id,
-                        definitions.Latest(one.Procedure) is { } definition
+                    .Select(suggestion => new SuggestionView(
+                        suggestion.Id,
+                        definitions.Latest(suggestion.Procedure) is { } definition
                             ? context.Say(definition.Name)
-                            : one.Procedure,
-                        context.Say(one.Words),
-                        context.Organisation(one.Place),
-                        one.Since
+                            : suggestion.Procedure,
+                        context.Say(suggestion.Words),
+                        context.Organisation(suggestion.Place),
+                        suggestion.Since
                     )),
             ],
             found.Length > size ? Cursor.Write(found[size - 1].Id) : null

@@ -127,8 +127,13 @@ public sealed class Suggesting(
             count += await KeepAsync(
                 [
                     .. current
-                        .Directory.All.Where(one => one.Exists(now.Day))
-                        .Select(one => (new Subject(Subject.OrganisationKind, null, one.Id, one.Name), one.Id)),
+                        .Directory.All.Where(organisation => organisation.Exists(now.Day))
+                        .Select(organisation =>
+                            (
+                                new Subject(Subject.OrganisationKind, null, organisation.Id, organisation.Name),
+                                organisation.Id
+                            )
+                        ),
                 ],
                 places
             );
@@ -164,7 +169,7 @@ public sealed class Suggesting(
             if (found.Count > 0)
                 await suggestions.PutAsync(
                     definition.Id,
-                    found.DistinctBy(one => Convert.ToHexString(one.Key)),
+                    found.DistinctBy(suggestion => Convert.ToHexString(suggestion.Key)),
                     now.Day,
                     cancel
                 );

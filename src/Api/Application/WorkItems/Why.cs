@@ -13,8 +13,8 @@ internal static class Why
 
     public static string Of(ImmutableArray<Assignee> assignees, bool confirms, ViewContext context)
     {
-        if (assignees.FirstOrDefault(one => one.Person == context.Viewer.Person) is not { } mine)
-            return Waiting(assignees.Select(one => one.Role), context);
+        if (assignees.FirstOrDefault(assignee => assignee.Person == context.Viewer.Person) is not { } mine)
+            return Waiting(assignees.Select(assignee => assignee.Role), context);
         return confirms
             ? context.Say("vì đồng chí là người kiểm phiếu thứ hai", "because you are the second teller")
             : Of(mine.Role, mine.How, context);

@@ -361,7 +361,7 @@ public sealed class WorkItemCommands(
     /// <summary>Through which post somebody does a work item: the one it was given to him through, else (on behalf) his own nearest.</summary>
     public static Actor Actor(Viewer viewer, CaseState @case, WorkItem item, ViewContext context)
     {
-        if (item.Assignees.FirstOrDefault(one => one.Person == viewer.Person) is { } mine)
+        if (item.Assignees.FirstOrDefault(assignee => assignee.Person == viewer.Person) is { } mine)
             return new Actor(viewer.Person, viewer.Name, mine.Role, mine.Organisation, viewer.Administrator);
         var officer = viewer.Posts.FirstOrDefault(post => post.Role == Roles.OrganisationOfficer);
         return officer is null

@@ -271,10 +271,10 @@ public sealed class WorkItemQueries(
         var (rows, context) = await TypedAsync(viewer, sheet, typed, language);
         var lines = await dryRuns.RowsAsync([.. rows.Select(row => row.DryRun)]);
         return rows.Zip(lines)
-            .Where(one => one.Second.Warnings.Length > 0)
+            .Where(pair => pair.Second.Warnings.Length > 0)
             .ToDictionary(
-                one => one.First.Key,
-                one => (IReadOnlyList<string>)[.. one.Second.Warnings.Select(warning => context.Say(warning))]
+                pair => pair.First.Key,
+                pair => (IReadOnlyList<string>)[.. pair.Second.Warnings.Select(warning => context.Say(warning))]
             );
     }
 
@@ -293,9 +293,9 @@ public sealed class WorkItemQueries(
         var offers = await dryRuns.OfferManyAsync([.. rows.Select(row => row.DryRun)], withExamples: false);
         return rows.Zip(offers)
             .ToDictionary(
-                one => one.First.Key,
-                one =>
-                    one.Second.Scores.ToDictionary(
+                pair => pair.First.Key,
+                pair =>
+                    pair.Second.Scores.ToDictionary(
                         field => field.Key,
                         field => MeasuredFields.Scores(field.Value, context)
                     )

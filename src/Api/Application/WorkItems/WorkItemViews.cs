@@ -149,7 +149,7 @@ public static class WorkItemViews
     public static string? GoesBackTo(WorkItem item, PersonId holder) =>
         item.ClaimedBy != holder ? null
         : item.DelegatedBy is not null ? Lender
-        : item.Assignees.Any(one => one.Person != holder) ? Queue
+        : item.Assignees.Any(assignee => assignee.Person != holder) ? Queue
         : null;
 
     /// <summary>Work that has left the viewer's sheet: done, closed, or waiting for a second person.</summary>

@@ -27,7 +27,9 @@ internal static class DemoGreeting
             $"Trình diễn / demo: {string.Join(", ", addresses)}    đồng hồ / clock: {clock.Now.InVietnam:dd/MM/yyyy HH:mm}    mật khẩu / password: {DemoMode.Password}"
         );
         // one account for each post of an organisation is enough to carry a case from the cell to the province
-        foreach (var account in accounts.DistinctBy(one => (one.Role, one.Organisation.Id)).Take(MostAccounts))
+        foreach (
+            var account in accounts.DistinctBy(account => (account.Role, account.Organisation.Id)).Take(MostAccounts)
+        )
             Console.WriteLine($"  {account.UserName, -24} {account.Post}, {account.Organisation.Name}");
         Console.WriteLine();
     }

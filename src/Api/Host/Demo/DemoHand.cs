@@ -67,9 +67,13 @@ internal sealed class DemoHand(
     {
         var step = views.Definition(@case).Step(item.Step);
         var result = ActResult.No(Refusal.NotYours);
-        foreach (var one in item.Assignees.OrderBy(one => step.Who.TakeWhile(who => who.Role != one.Role).Count()))
+        foreach (
+            var assignee in item.Assignees.OrderBy(otherAssignee =>
+                step.Who.TakeWhile(who => who.Role != otherAssignee.Role).Count()
+            )
+        )
             if (!result.IsDone)
-                result = await DoAsync(@case, item, Viewer(one.Person), turn, answers ?? []);
+                result = await DoAsync(@case, item, Viewer(assignee.Person), turn, answers ?? []);
         Report(result.Refusal, $"{@case.Number} {item.Step}");
         return result.IsDone;
     }
@@ -100,7 +104,7 @@ internal sealed class DemoHand(
             ? offer.FindsOutcome
                 ? null
                 : offer.Outcomes.FirstOrDefault()
-            : offer.Outcomes.FirstOrDefault(one => one.Outcome.Id == turn.Outcome);
+            : offer.Outcomes.FirstOrDefault(otherOutcome => otherOutcome.Outcome.Id == turn.Outcome);
         var sheet = item.Pending is null;
         var step = offer.Step ?? views.Definition(@case).Step(item.Step);
         var dossier = sheet

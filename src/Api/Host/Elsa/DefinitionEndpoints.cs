@@ -290,10 +290,10 @@ internal static class DefinitionEndpoints
     {
         using var memory = new MemoryStream();
         using (var archive = new ZipArchive(memory, ZipArchiveMode.Create, leaveOpen: true))
-            foreach (var one in stored)
+            foreach (var definition in stored)
             {
-                using var entry = archive.CreateEntry(FileName(one.Version)).Open();
-                entry.Write(Bytes(DefinitionAnswers.Export(one.Version, one.Json)));
+                using var entry = archive.CreateEntry(FileName(definition.Version)).Open();
+                entry.Write(Bytes(DefinitionAnswers.Export(definition.Version, definition.Json)));
             }
         return TypedResults.File(memory.ToArray(), "application/zip", "quy-trinh.zip");
     }

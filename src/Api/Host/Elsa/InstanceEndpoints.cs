@@ -172,7 +172,7 @@ internal static class InstanceEndpoints
         string[] procedures =
         [
             .. request.DefinitionIds ?? [],
-            .. request.DefinitionId is { Length: > 0 } one ? [one] : Array.Empty<string>(),
+            .. request.DefinitionId is { Length: > 0 } single ? [single] : Array.Empty<string>(),
         ];
         var statuses = Given(request.Statuses, request.Status);
         var sub = Given(request.SubStatuses, request.SubStatus);
@@ -234,8 +234,8 @@ internal static class InstanceEndpoints
         );
     }
 
-    private static string[] Given(string[]? several, string? one) =>
-        [.. several ?? [], .. one is { Length: > 0 } ? [one] : Array.Empty<string>()];
+    private static string[] Given(string[]? several, string? single) =>
+        [.. several ?? [], .. single is { Length: > 0 } ? [single] : Array.Empty<string>()];
 
     private static async Task<IResult> With(
         InstanceFinder finder,

@@ -68,7 +68,7 @@ internal sealed class InstanceWatch(
 
     public void Remove(string connection)
     {
-        if (!watching.TryRemove(connection, out var left) || watching.Values.Any(one => one.Case == left.Case))
+        if (!watching.TryRemove(connection, out var left) || watching.Values.Any(watcher => watcher.Case == left.Case))
             return;
         seen.TryRemove(left.Case, out _);
         told.TryRemove(left.Case, out _);
@@ -106,10 +106,10 @@ internal sealed class InstanceWatch(
         told[id] = instance.Entries;
         // whose post has ended watches no longer
         var directory = (await referenceData.RefreshAsync(cancel)).Directory;
-        foreach (var (connection, one) in watching)
+        foreach (var (connection, entry) in watching)
             if (
-                one.Case == id
-                && !directory.PostsOf(one.Person, clock.Today).Any(post => post.Role == Roles.Administrator)
+                entry.Case == id
+                && !directory.PostsOf(entry.Person, clock.Today).Any(post => post.Role == Roles.Administrator)
             )
             {
                 await hub.Groups.RemoveFromGroupAsync(connection, id.ToString(), cancel);

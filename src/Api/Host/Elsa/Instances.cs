@@ -137,24 +137,30 @@ internal sealed class Instance
     public IEnumerable<JsonObject> Records(string? nodeId, bool whole) =>
         nodeId == root
             ? [RecordOf(Own, whole)]
-            : executions.Where(one => nodeId is null || NodeOf(one.Node) == nodeId).Select(one => RecordOf(one, whole));
+            : executions
+                .Where(execution => nodeId is null || NodeOf(execution.Node) == nodeId)
+                .Select(execution => RecordOf(execution, whole));
 
     public JsonObject? Record(string id) =>
-        executions.Append(Own).FirstOrDefault(one => one.Id == id) is { } found ? RecordOf(found, whole: true) : null;
+        executions.Append(Own).FirstOrDefault(execution => execution.Id == id) is { } found
+            ? RecordOf(found, whole: true)
+            : null;
 
     public IEnumerable<JsonObject> Stats(IReadOnlyCollection<string>? nodeIds) =>
         executions
-            .GroupBy(one => one.Node)
+            .GroupBy(execution => execution.Node)
             .Where(group => nodeIds is not { Count: > 0 } || nodeIds.Contains(NodeOf(group.Key)))
             .Select(group => new JsonObject
             {
                 ["activityId"] = group.Key,
                 ["activityNodeId"] = NodeOf(group.Key),
                 ["startedCount"] = group.Count(),
-                ["completedCount"] = group.Count(one => one.Status is Execution.Completed or Execution.Canceled),
-                ["uncompletedCount"] = group.Count(one => one.CompletedAt is null),
-                ["isBlocked"] = group.Any(one => one.Status == Execution.Running),
-                ["isFaulted"] = group.Any(one => one.Status == Execution.Faulted),
+                ["completedCount"] = group.Count(execution =>
+                    execution.Status is Execution.Completed or Execution.Canceled
+                ),
+                ["uncompletedCount"] = group.Count(execution => execution.CompletedAt is null),
+                ["isBlocked"] = group.Any(execution => execution.Status == Execution.Running),
+                ["isFaulted"] = group.Any(execution => execution.Status == Execution.Faulted),
                 ["metadata"] = new JsonObject(),
             });
 
@@ -221,18 +227,21 @@ internal sealed class Instance
                     Leave(consumed.Token, entry, [], Execution.Completed);
                     break;
                 case TokenFaulted { Token: var parked }
-                    when executions.FindLast(one => one.Token == parked) is { } last:
+                    when executions.FindLast(execution => execution.Token == parked) is { } last:
                     Note(last, entry.At, "Faulted");
                     break;
                 case CaseFinished:
                     foreach (
-                        var open in executions.Where(one => one.CompletedAt is null).Select(one => one.Token).ToArray()
+                        var open in executions
+                            .Where(execution => execution.CompletedAt is null)
+                            .Select(execution => execution.Token)
+                            .ToArray()
                     )
                         Leave(
                             open,
                             entry,
                             [],
-                            executions.FindLast(one => one.Token == open)!.Node is var node
+                            executions.FindLast(execution => execution.Token == open)!.Node is var node
                             && definition.Nodes.GetValueOrDefault(node) is FinishNode
                                 ? Execution.Completed
                                 : Execution.Canceled
@@ -260,7 +269,7 @@ internal sealed class Instance
 
     private void Leave(int token, CaseEntry entry, ImmutableArray<string> outcomes, string status)
     {
-        var at = executions.FindLastIndex(one => one.Token == token && one.CompletedAt is null);
+        var at = executions.FindLastIndex(execution => execution.Token == token && execution.CompletedAt is null);
         if (at < 0)
             return;
         executions[at] = executions[at] with { CompletedAt = entry.At, Status = status, Outcomes = outcomes };
@@ -272,17 +281,24 @@ internal sealed class Instance
     {
         foreach (
             var gone in executions
-                .Where(one => one.CompletedAt is null && before.Tokens.GetValueOrDefault(one.Token)?.Node != one.Node)
-                .Select(one => one.Token)
+                .Where(execution =>
+                    execution.CompletedAt is null
+                    && before.Tokens.GetValueOrDefault(execution.Token)?.Node != execution.Node
+                )
+                .Select(execution => execution.Token)
                 .ToArray()
         )
             Leave(gone, entry, [], Execution.Canceled);
         foreach (
             var token in before.Tokens.Values.Where(token =>
-                !executions.Any(one => one.Token == token.Id && one.CompletedAt is null)
+                !executions.Any(execution => execution.Token == token.Id && execution.CompletedAt is null)
             )
         )
-            if (executions.FindLastIndex(one => one.Token == token.Id && one.Node == token.Node) is >= 0 and var at)
+            if (
+                executions.FindLastIndex(execution => execution.Token == token.Id && execution.Node == token.Node)
+                is >= 0
+                    and var at
+            )
             {
                 executions[at] = executions[at] with { CompletedAt = null, Status = Execution.Running, Outcomes = [] };
                 Note(executions[at], entry.At, "Resumed");
@@ -365,17 +381,17 @@ internal sealed class Instance
             ["isSystem"] = false,
             ["bookmarks"] = new JsonArray([
                 .. executions
-                    .Where(one => one.Status == Execution.Running)
-                    .Select(one => new JsonObject
+                    .Where(execution => execution.Status == Execution.Running)
+                    .Select(execution => new JsonObject
                     {
-                        ["id"] = one.Id,
-                        ["name"] = TypeOf(one.Node),
+                        ["id"] = execution.Id,
+                        ["name"] = TypeOf(execution.Node),
                         ["hash"] = "",
                         ["payload"] = null,
-                        ["activityId"] = one.Node,
-                        ["activityNodeId"] = NodeOf(one.Node),
-                        ["activityInstanceId"] = one.Id,
-                        ["createdAt"] = one.StartedAt.ToString(),
+                        ["activityId"] = execution.Node,
+                        ["activityNodeId"] = NodeOf(execution.Node),
+                        ["activityInstanceId"] = execution.Id,
+                        ["createdAt"] = execution.StartedAt.ToString(),
                         ["autoBurn"] = true,
                         ["callbackMethodName"] = null,
                         ["autoComplete"] = true,
@@ -384,38 +400,38 @@ internal sealed class Instance
             ]),
             ["incidents"] = new JsonArray([
                 .. executions
-                    .Where(one => one.Status == Execution.Faulted)
-                    .Select(one => new JsonObject
+                    .Where(execution => execution.Status == Execution.Faulted)
+                    .Select(execution => new JsonObject
                     {
-                        ["activityId"] = one.Node,
-                        ["activityNodeId"] = NodeOf(one.Node),
-                        ["activityType"] = TypeOf(one.Node),
+                        ["activityId"] = execution.Node,
+                        ["activityNodeId"] = NodeOf(execution.Node),
+                        ["activityType"] = TypeOf(execution.Node),
                         ["message"] = $"Bước gặp trục trặc; lý do ghi trong hồ sơ {state.Number}.",
                         ["exception"] = null,
-                        ["timestamp"] = one.StartedAt.ToString(),
+                        ["timestamp"] = execution.StartedAt.ToString(),
                     }),
             ]),
             ["fault"] = null,
             ["completionCallbacks"] = new JsonArray(),
             ["activityExecutionContexts"] = new JsonArray([
                 .. executions
-                    .Where(one => one.CompletedAt is null)
+                    .Where(execution => execution.CompletedAt is null)
                     .Prepend(Own)
-                    .Select(one => new JsonObject
+                    .Select(execution => new JsonObject
                     {
-                        ["id"] = one.Id,
-                        ["parentContextId"] = one.Node.Length == 0 ? null : $"{Id}.root",
-                        ["scheduledActivityNodeId"] = NodeOf(one.Node),
-                        ["ownerActivityNodeId"] = one.Node.Length == 0 ? null : root,
+                        ["id"] = execution.Id,
+                        ["parentContextId"] = execution.Node.Length == 0 ? null : $"{Id}.root",
+                        ["scheduledActivityNodeId"] = NodeOf(execution.Node),
+                        ["ownerActivityNodeId"] = execution.Node.Length == 0 ? null : root,
                         ["properties"] = new JsonObject(),
                         ["metadata"] = new JsonObject(),
                         ["activityState"] = new JsonObject(),
                         ["dynamicVariables"] = new JsonArray(),
-                        ["status"] = one.Status,
+                        ["status"] = execution.Status,
                         ["isExecuting"] = false,
-                        ["faultCount"] = one.Status == Execution.Faulted ? 1 : 0,
-                        ["startedAt"] = one.StartedAt.ToString(),
-                        ["completedAt"] = one.CompletedAt?.ToString(),
+                        ["faultCount"] = execution.Status == Execution.Faulted ? 1 : 0,
+                        ["startedAt"] = execution.StartedAt.ToString(),
+                        ["completedAt"] = execution.CompletedAt?.ToString(),
                         ["callStackDepth"] = 0,
                         ["tag"] = null,
                     }),

@@ -44,8 +44,8 @@ internal sealed class ListFile : IListFile
             questions = Questions.Of([.. looked.Select(l => l.Survey)], plans, findings, names, saysWhoIsOfficial);
         }
         var scope =
-            plans.Select(p => p.Scope).Distinct().ToArray() is [var one] && one != context.Scope
-                ? one
+            plans.Select(p => p.Scope).Distinct().ToArray() is [var organisation] && organisation != context.Scope
+                ? organisation
                 : (OrganisationId?)null;
         Head = new ReadHead(
             kind,

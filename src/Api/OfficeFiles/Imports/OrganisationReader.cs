@@ -168,7 +168,7 @@ internal sealed class OrganisationReader(
             if (OrganisationNames.Code(told) is { } code && (codes.Contains(code) || names.ByCode(code) is not null))
                 return (code, true);
             return byName[OrganisationNames.Key(told)].Distinct().ToArray() is [var line] ? (line, true)
-                : names.Anywhere(told) is [var one] ? (context.Directory.Get(one).Code, true)
+                : names.Anywhere(told) is [var organisation] ? (context.Directory.Get(organisation).Code, true)
                 : (null, false);
         }
         if (draft.Code is { } own)

@@ -50,7 +50,7 @@ internal static class OrganisationRowReader
         {
             founded = (
                 At(Field.Founded).Kind == CellKind.Day ? Days.OfNumber(At(Field.Founded).Number)
-                : Days.Of(day, today) is [var one] ? one
+                : Days.Of(day, today) is [var otherDay] ? otherDay
                 : null
             )?.First;
             if (founded is null)

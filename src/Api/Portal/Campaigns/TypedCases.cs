@@ -25,7 +25,10 @@ internal static class TypedCases
     )
     {
         if (
-            cases.Where(one => one.Sheet is not null).GroupBy(one => one.Sheet).MaxBy(rows => rows.Count())
+            cases
+                .Where(subCase => subCase.Sheet is not null)
+                .GroupBy(subCase => subCase.Sheet)
+                .MaxBy(rows => rows.Count())
                 is not { } rows
             || SheetKey.Read(rows.Key) is not { } key
         )
@@ -33,7 +36,7 @@ internal static class TypedCases
         var sheet = await reads.ReadAsync(
             viewer,
             key,
-            [.. rows.Select(one => WorkItemKey.Parse(one.Work!, null))],
+            [.. rows.Select(subCase => WorkItemKey.Parse(subCase.Work!, null))],
             language
         );
         // what is typed once for a whole sheet stands in each form already, and has no place in the table

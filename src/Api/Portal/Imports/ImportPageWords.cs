@@ -20,8 +20,8 @@ internal static class ImportPageWords
                 (import.Counts.Conflict, Say("cần chọn", "to choose")),
                 (import.Counts.Error, Say("lỗi", "errors")),
             }
-                .Where(one => one.Item1 > 0)
-                .Select(one => $"{Written.Number(one.Item1)} {one.Item2}")
+                .Where(entry => entry.Item1 > 0)
+                .Select(entry => $"{Written.Number(entry.Item1)} {entry.Item2}")
         );
         return import.State switch
         {

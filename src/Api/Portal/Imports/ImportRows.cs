@@ -41,10 +41,10 @@ public sealed record ImportRows(
                 Only = state,
                 Listed = (await queries.RowsAsync(viewer, import.Number, state, cursor, language))!,
             };
-        async Task<Page<ImportRowView>> Of(RowState one, int size = First) =>
-            import.Counts.Of(one) == 0
+        async Task<Page<ImportRowView>> Of(RowState otherState, int size = First) =>
+            import.Counts.Of(otherState) == 0
                 ? Nobody
-                : (await queries.RowsAsync(viewer, import.Number, one.Id(), null, language, size))!;
+                : (await queries.RowsAsync(viewer, import.Number, otherState.Id(), null, language, size))!;
         var (cells, all) = await queries.EffectsAsync(viewer, import.Number, language);
         return new(
             null,

@@ -290,7 +290,9 @@ public sealed class UserChanges
         var gone = last < absence.From;
         absences =
         [
-            .. Directory.AllAbsences.Where(one => one.Person != absence.Person || one.From != absence.From),
+            .. Directory.AllAbsences.Where(allAbsence =>
+                allAbsence.Person != absence.Person || allAbsence.From != absence.From
+            ),
             .. gone ? Array.Empty<Absence>() : [absence with { To = last }],
         ];
         calls.Add(

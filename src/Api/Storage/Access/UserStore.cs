@@ -161,8 +161,8 @@ public sealed class UserStore
     {
         await using var db = database.Open();
         var rows = part is null ? db.AdministrationActs : Concerning(db, part);
-        if (person is { } one)
-            rows = rows.Where(row => row.Person == one);
+        if (person is { } otherPerson)
+            rows = rows.Where(row => row.Person == otherPerson);
         rows = act switch
         {
             null => rows.Where(row => !SignInActs.All.Contains(row.Act)),

@@ -455,28 +455,28 @@ public sealed class Verification(
         }
 
         /// <param name="mark">of a need-to-know case; null: everything is said of it</param>
-        public void Add(Count one, string? mark)
+        public void Add(Count count, string? mark)
         {
             if (mark is not null)
             {
-                if (one.wrong > 0)
+                if (count.wrong > 0)
                     Add($"restricted case {mark}: does not agree with its entries");
                 return;
             }
             (Cases, Entries, WorkItems, Deadlines) = (
-                Cases + one.Cases,
-                Entries + one.Entries,
-                WorkItems + one.WorkItems,
-                Deadlines + one.Deadlines
+                Cases + count.Cases,
+                Entries + count.Entries,
+                WorkItems + count.WorkItems,
+                Deadlines + count.Deadlines
             );
             (Mails, Papers, Meetings, MemberRows) = (
-                Mails + one.Mails,
-                Papers + one.Papers,
-                Meetings + one.Meetings,
-                MemberRows + one.MemberRows
+                Mails + count.Mails,
+                Papers + count.Papers,
+                Meetings + count.Meetings,
+                MemberRows + count.MemberRows
             );
-            wrong += one.wrong;
-            faults.AddRange(one.faults.Take(Math.Max(0, Most - faults.Count)));
+            wrong += count.wrong;
+            faults.AddRange(count.faults.Take(Math.Max(0, Most - faults.Count)));
         }
 
         public VerifyReport Report() =>
@@ -523,7 +523,7 @@ public sealed class Verification(
                 Put(row);
             if (rows.DrawsCircle)
             {
-                foreach (var past in assignees.Where(one => one.Value.Box == WorkItemAssigneeRow.Past).ToArray())
+                foreach (var past in assignees.Where(pair => pair.Value.Box == WorkItemAssigneeRow.Past).ToArray())
                     assignees.Remove(past.Key);
                 foreach (var done in items.Values.Where(item => item.DoneBy is not null).ToArray())
                     Put(done with { DoneBy = null });

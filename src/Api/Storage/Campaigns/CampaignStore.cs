@@ -333,19 +333,19 @@ public sealed class CampaignStore(IDatabase database)
         // many are of one cell
         var places = new Dictionary<OrganisationId, (string Path, OrganisationId Grassroots)>();
         var calls = JoinedCalls.Of(
-            block.Select(one =>
+            block.Select(subject =>
                 Lay.With(
                     campaign.Id,
                     campaign.Step,
-                    one.Key.Row,
-                    one.Organisation,
-                    one.Person,
-                    PlaceOf(one.Organisation).Path,
-                    PlaceOf(one.Organisation).Grassroots,
-                    one.Excluded is null ? SubCaseRow.Planned : SubCaseRow.Excluded,
+                    subject.Key.Row,
+                    subject.Organisation,
+                    subject.Person,
+                    PlaceOf(subject.Organisation).Path,
+                    PlaceOf(subject.Organisation).Grassroots,
+                    subject.Excluded is null ? SubCaseRow.Planned : SubCaseRow.Excluded,
                     false,
                     false,
-                    one.Excluded
+                    subject.Excluded
                 )
             )
         );
@@ -557,8 +557,8 @@ public sealed class CampaignStore(IDatabase database)
     )
     {
         var all = list.ToDictionary(
-            one => (one.Campaign.Id, one.Campaign.Step),
-            one => (one.Opens, Tallies: new Dictionary<OrganisationId, Tally>())
+            entry => (entry.Campaign.Id, entry.Campaign.Step),
+            entry => (entry.Opens, Tallies: new Dictionary<OrganisationId, Tally>())
         );
         CaseId[] ids = [.. all.Keys.Select(key => key.Id)];
         string[] steps = [.. all.Keys.Select(key => key.Step).Distinct()];
@@ -595,7 +595,7 @@ public sealed class CampaignStore(IDatabase database)
                 found.Tallies.Add(row.Organisation, tally = new Tally(today, found.Opens));
             tally.Add(row.Counted, row.N);
         }
-        return all.ToDictionary(one => one.Key, one => one.Value.Tallies);
+        return all.ToDictionary(pair => pair.Key, pair => pair.Value.Tallies);
     }
 
     /// <summary>The same of those alone who have a milestone of their own: looked up, for no sums are kept of them.</summary>

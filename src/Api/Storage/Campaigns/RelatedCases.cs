@@ -74,8 +74,8 @@ internal static class RelatedCases
         [
             .. facts
                 .Zip(found)
-                .Where(one => one.First.WithStates)
-                .SelectMany(one => one.Second)
+                .Where(pair => pair.First.WithStates)
+                .SelectMany(pair => pair.Second)
                 .Select(row => row.Id)
                 .OfType<CaseId>()
                 .Distinct(),

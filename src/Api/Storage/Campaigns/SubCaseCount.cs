@@ -25,12 +25,12 @@ internal sealed class SubCaseCount(CaseId parent, string step)
     /// <summary>In their order, and each commune's number of rows even where it stays: two who count in the same communes come one after the other.</summary>
     public IEnumerable<Call> Calls =>
         runs.SelectMany(run => Changes(run.Before, -run.Count).Concat(Changes(run.After, run.Count)))
-            .AggregateBy(one => one.Key, 0, (sum, one) => sum + one.By)
-            .Where(one => one.Value != 0 || one.Key.Counted.Length == 0)
-            .OrderBy(one => one.Key.Organisation.Value)
-            .ThenBy(one => one.Key.Counted, StringComparer.Ordinal)
-            .Select(one =>
-                SubCaseStatements.AddCount.With(parent, step, one.Key.Organisation, one.Key.Counted, one.Value)
+            .AggregateBy(entry => entry.Key, 0, (sum, entry) => sum + entry.By)
+            .Where(pair => pair.Value != 0 || pair.Key.Counted.Length == 0)
+            .OrderBy(pair => pair.Key.Organisation.Value)
+            .ThenBy(pair => pair.Key.Counted, StringComparer.Ordinal)
+            .Select(pair =>
+                SubCaseStatements.AddCount.With(parent, step, pair.Key.Organisation, pair.Key.Counted, pair.Value)
             );
 
     private static IEnumerable<((OrganisationId Organisation, string Counted) Key, int By)> Changes(
@@ -39,18 +39,18 @@ internal sealed class SubCaseCount(CaseId parent, string step)
     ) => Of(row).Prepend("").Select(counted => ((row.Grassroots, counted), by));
 
     /// <summary>In all that <see cref="Of"/> looks at.</summary>
-    private static bool AreAlike(SubCaseRow one, SubCaseRow other) =>
+    private static bool AreAlike(SubCaseRow row, SubCaseRow other) =>
         (
-            one.Grassroots,
-            ScopeKey.Of(one.Row).Opens,
-            one.State,
-            one.Reason,
-            one.Added,
-            one.Result,
-            one.Late,
-            one.NextDue,
-            one.Structure,
-            one.UndoneBy
+            row.Grassroots,
+            ScopeKey.Of(row.Row).Opens,
+            row.State,
+            row.Reason,
+            row.Added,
+            row.Result,
+            row.Late,
+            row.NextDue,
+            row.Structure,
+            row.UndoneBy
         )
             == (
                 other.Grassroots,
@@ -64,7 +64,7 @@ internal sealed class SubCaseCount(CaseId parent, string step)
                 other.Structure,
                 other.UndoneBy
             )
-        && one.Milestones.AsSpan().SequenceEqual(other.Milestones.AsSpan());
+        && row.Milestones.AsSpan().SequenceEqual(other.Milestones.AsSpan());
 
     /// <summary>Where a row is counted, in front of it the number of its procedure.</summary>
     private static IEnumerable<string> Of(SubCaseRow row)

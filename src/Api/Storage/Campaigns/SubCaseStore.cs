@@ -242,7 +242,7 @@ public sealed class SubCaseStore(IDatabase database)
         ];
         if (queries.Length > 0)
             await database.ReadAsync(cancel, queries);
-        return counts.ToLookup(one => one.Of, one => one.One);
+        return counts.ToLookup(count => count.Of, count => count.One);
     }
 
     /// <summary>The open work of these cases that is due first.</summary>
@@ -265,20 +265,20 @@ public sealed class SubCaseStore(IDatabase database)
                 item.Item,
                 item.SheetGroup,
                 IsSecret = item.Class >= NeedToKnow.From,
-                IsOwn = db.WorkItemAssignees.Any(one =>
-                    one.CaseId == item.CaseId
-                    && one.Item == item.Item
-                    && one.Person == viewer
-                    && (one.Box == WorkItemAssigneeRow.Mine || one.Box == WorkItemAssigneeRow.Queue)
+                IsOwn = db.WorkItemAssignees.Any(assignee =>
+                    assignee.CaseId == item.CaseId
+                    && assignee.Item == item.Item
+                    && assignee.Person == viewer
+                    && (assignee.Box == WorkItemAssigneeRow.Mine || assignee.Box == WorkItemAssigneeRow.Queue)
                 ),
                 Holder = db
-                    .WorkItemAssignees.Where(one =>
-                        one.CaseId == item.CaseId
-                        && one.Item == item.Item
-                        && (one.Box == WorkItemAssigneeRow.Mine || one.Box == WorkItemAssigneeRow.Queue)
+                    .WorkItemAssignees.Where(assignee =>
+                        assignee.CaseId == item.CaseId
+                        && assignee.Item == item.Item
+                        && (assignee.Box == WorkItemAssigneeRow.Mine || assignee.Box == WorkItemAssigneeRow.Queue)
                     )
-                    .OrderBy(one => one.Person)
-                    .Select(one => (PersonId?)one.Person)
+                    .OrderBy(assignee => assignee.Person)
+                    .Select(assignee => (PersonId?)assignee.Person)
                     .FirstOrDefault(),
             })
             .ToListAsync(cancel);
@@ -313,7 +313,7 @@ public sealed class SubCaseStore(IDatabase database)
             ? -1
             : drawn
                 .Milestones.Select((one, at) => (one, at))
-                .FirstOrDefault(one => one.one.Id == id, (null!, -1))
+                .FirstOrDefault(entry => entry.one.Id == id, (null!, -1))
                 .Item2;
         var n = milestone + 1;
         const string begun = "s.state in ('open', 'done', 'ended')";
@@ -329,7 +329,7 @@ public sealed class SubCaseStore(IDatabase database)
             (SubCaseFilter.Undone, null) => $"{begun} and s.state <> 'done' and s.undone_by is not null",
             (SubCaseFilter.Undone, not null) when IsId(id) => $"{begun} and s.state <> 'done' and s.undone_by = '{id}'",
             (SubCaseFilter.Structure, not null)
-                when drawn.Structure.Index().FirstOrDefault(one => one.Item.Id == id)
+                when drawn.Structure.Index().FirstOrDefault(indexed => indexed.Item.Id == id)
                     is { Item: not null, Index: var at } => $"s.state = 'done' and (s.structure & {1 << at}) <> 0",
             (SubCaseFilter.Reached, not null) when milestone >= 0 => $"{begun} and s.reached_{n} is not null",
             (SubCaseFilter.Late, not null) when milestone >= 0 =>
@@ -338,7 +338,7 @@ public sealed class SubCaseStore(IDatabase database)
                 $"{begun} and s.reached_{n} is null and s.due_{n} < $today",
             (SubCaseFilter.Result, not null) when IsId(id) =>
                 $"{begun} and (s.result = '{id}' or s.result like '{id}{ResultKey.Separator}%')",
-            (SubCaseFilter.Excluded, not null) when drawn.Excluded.Any(one => one.Id == id) && IsId(id) =>
+            (SubCaseFilter.Excluded, not null) when drawn.Excluded.Any(named => named.Id == id) && IsId(id) =>
                 $"s.state = 'excluded' and s.reason = '{id}'",
             _ => null,
         };

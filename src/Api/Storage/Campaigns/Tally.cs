@@ -66,7 +66,7 @@ public sealed class Tally(DateOnly today, int? opens = null)
             var sizes = Groups
                 .Where(group => most.Among.Contains(group.Key.Result))
                 .GroupBy(group => group.Key.Group)
-                .ToDictionary(group => group.Key, group => group.Sum(one => one.Value));
+                .ToDictionary(group => group.Key, group => group.Sum(pair => pair.Value));
             Allowed[result.Id] = Allowance.Of(
                 cap,
                 sizes,

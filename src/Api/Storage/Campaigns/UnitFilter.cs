@@ -34,7 +34,7 @@ public sealed record UnitFilter(string? Kind = null, string? Area = null, string
 
     /// <summary>What a commune is, all in it are.</summary>
     public static bool IsMarked(OrganisationId id, string mark, OrganisationDirectory directory, DateOnly today) =>
-        directory.AncestorsAt(id, today).Prepend(id).Any(one => directory.HasFlag(one, mark, today));
+        directory.AncestorsAt(id, today).Prepend(id).Any(organisation => directory.HasFlag(organisation, mark, today));
 
     private static string? Filled(string? word) => string.IsNullOrEmpty(word) ? null : word;
 
@@ -42,7 +42,7 @@ public sealed record UnitFilter(string? Kind = null, string? Area = null, string
     public int? MilestoneIn(Campaign drawn) =>
         drawn
             .Milestones.Index()
-            .Where(one => one.Item is { When: not null, Due: not null } && one.Item.Id == Only)
-            .Select(one => (int?)one.Index)
+            .Where(indexed => indexed.Item is { When: not null, Due: not null } && indexed.Item.Id == Only)
+            .Select(indexed => (int?)indexed.Index)
             .FirstOrDefault();
 }

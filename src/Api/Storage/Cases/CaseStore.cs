@@ -255,8 +255,8 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
                     )
                 )
             )
-            .Where(one => one.State is not null)
-            .ToDictionary(one => one.Key, one => one.State!);
+            .Where(entry => entry.State is not null)
+            .ToDictionary(entry => entry.Key, entry => entry.State!);
     }
 
     /// <summary>Which of these cases exist for these eyes, and of which they know the secret steps.</summary>

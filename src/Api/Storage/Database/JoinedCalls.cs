@@ -60,9 +60,9 @@ internal sealed class JoinedCalls
             if (columns is null && few.Count < Many)
                 return;
             columns ??= Array.ConvertAll(statement.Columns, column => new ValueList(column));
-            foreach (var one in few)
+            foreach (var call in few)
                 for (var i = 0; i < columns.Length; i++)
-                    columns[i].Add(one.Values[i]);
+                    columns[i].Add(call.Values[i]);
             few.Clear();
         }
 

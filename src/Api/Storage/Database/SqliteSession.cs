@@ -84,7 +84,7 @@ internal sealed class SqliteSession : IDisposable
     public int Execute(Call call)
     {
         watch?.Before(call.Statement.Sql);
-        return call.Statement.ListsOf is { } one ? Run(one, call.Values) : Run(call);
+        return call.Statement.ListsOf is { } statement ? Run(statement, call.Values) : Run(call);
     }
 
     private int Run(Call call)
@@ -103,7 +103,7 @@ internal sealed class SqliteSession : IDisposable
     }
 
     /// <summary>Rows that come column by column. Within one statement SQLite stays where it has put the last key of each index, and the next one mostly follows it.</summary>
-    private int Run(Statement one, object?[] lists)
+    private int Run(Statement otherStatement, object?[] lists)
     {
         // of each column where its next value stands, and the one that the statement still has in that place
         var (count, touched, next, kept) = (
@@ -116,7 +116,7 @@ internal sealed class SqliteSession : IDisposable
         for (var (row, before) = (0, 0); row < count; row += before)
         {
             var rows = count - row >= RowsAtOnce ? RowsAtOnce : 1;
-            var (statement, places, _) = PrepareRows(one, rows);
+            var (statement, places, _) = PrepareRows(otherStatement, rows);
             for (var column = 0; column < lists.Length; column++)
             {
                 var (list, at, was) = ((ValueList)lists[column]!, next[column], kept[column]);
@@ -126,7 +126,12 @@ internal sealed class SqliteSession : IDisposable
                     var old = rows == before ? list.At(was) : [];
                     if (!entry.SequenceEqual(old))
                         Check(
-                            SqliteValues.Bind(statement, places[i * lists.Length + column], one.Columns[column], entry)
+                            SqliteValues.Bind(
+                                statement,
+                                places[i * lists.Length + column],
+                                otherStatement.Columns[column],
+                                entry
+                            )
                         );
                     (at, was) = (at + entry.Length, was + old.Length);
                 }

@@ -49,7 +49,7 @@ public sealed class ScenarioStore
             );
     }
 
-    public bool IsShipped(string procedure, string name) => shipped[procedure].Any(one => one.Name == name);
+    public bool IsShipped(string procedure, string name) => shipped[procedure].Any(scenario => scenario.Name == name);
 
     /// <summary>Those that come with the program first. An updated copy replaces the shipped scenario of its name.</summary>
     public async Task<ImmutableArray<StoredScenario>> OfAsync(string procedure, CancellationToken cancel = default)

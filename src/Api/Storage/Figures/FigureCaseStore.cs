@@ -208,8 +208,8 @@ public sealed class FigureCaseStore(
             return;
         var milestone = drawn
             .Milestones.Index()
-            .Where(one => one.Item.Due is not null)
-            .Select(one => one.Index)
+            .Where(indexed => indexed.Item.Due is not null)
+            .Select(indexed => indexed.Index)
             .DefaultIfEmpty(-1)
             .First();
         if (milestone < 0 || row.DayOrNull(first + milestone * 2) is not { } due || !period.Covers(due))
@@ -292,8 +292,8 @@ public sealed class FigureCaseStore(
                 continue;
             var opens = drawn
                 .Opens.Index()
-                .Where(one => congresses.Contains(one.Item.Procedure))
-                .Select(one => one.Index)
+                .Where(indexed => congresses.Contains(indexed.Item.Procedure))
+                .Select(indexed => indexed.Index)
                 .DefaultIfEmpty(-1)
                 .First();
             if (opens >= 0 && await campaigns.OfAsync([head], cancel) is [var stored] && !stored.Class.IsNeedToKnow())

@@ -171,7 +171,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         };
 
         // its last day, and the days in which it may still be entered, have passed
-        bool IsOver(Period one) => MeetingPeriods.IsOver(one, referenceData.Current, today);
+        bool IsOver(Period otherPeriod) => MeetingPeriods.IsOver(otherPeriod, referenceData.Current, today);
     }
 
     /// <summary>One for each cell and month that has a case. Of two cases the one that was held counts.</summary>

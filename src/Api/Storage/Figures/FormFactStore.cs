@@ -66,7 +66,7 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
                 Note(row, data => ServiceForm.CardsOf(again: Value.At(data, "reason").Print() is not ("" or "new")))
             )
         );
-        return [.. counts.Select(one => new NotedFigure(one.Key.Item1, one.Key.Item2, one.Value))];
+        return [.. counts.Select(pair => new NotedFigure(pair.Key.Item1, pair.Key.Item2, pair.Value))];
 
         void Note(Row row, Func<JsonElement, string?> figureOf)
         {

@@ -124,8 +124,8 @@ public static class ImportLineStore
             Code =
                 row.TextOrNull(7) is { } listed
                 && !IsMember(listed)
-                && ImportJson.Read<ListedOrganisation>(listed) is { Provisional: false } one
-                    ? one.Code
+                && ImportJson.Read<ListedOrganisation>(listed) is { Provisional: false } organisation
+                    ? organisation.Code
                     : null,
             Post = row.TextOrNull(9),
             PostAt = row.OrganisationOrNull(10),

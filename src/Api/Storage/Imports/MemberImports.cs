@@ -63,7 +63,9 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
             ended.Length == 0
                 ? null
                 : directory.With(
-                    posts: directory.AllPosts.Select(post => ended.FirstOrDefault(one => one.Id == post.Id) ?? post)
+                    posts: directory.AllPosts.Select(post =>
+                        ended.FirstOrDefault(otherPost => otherPost.Id == post.Id) ?? post
+                    )
                 );
         return new(new(written, late, [.. ended.Select(post => post.Id)]), after);
     }
@@ -158,7 +160,7 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
         }
         var gone = cells.Where(cell => directory.Find(cell)?.Exists(import.AsOf) != true).ToArray();
         var touched = await session.WriteAsync([
-            .. late.Select(one => ImportStatements.Late.With(import.Number, one.Key, ImportJson.Write(one.Value))),
+            .. late.Select(pair => ImportStatements.Late.With(import.Number, pair.Key, ImportJson.Write(pair.Value))),
             .. gone.Select(cell => ImportStatements.LateCell.With(import.Number, cell, ImportJson.Write(CellGone))),
         ]);
         return touched.Sum();

@@ -75,14 +75,14 @@ public static class OrganisationImportStore
             more = false;
             for (var at = 0; at < late.Length; at++)
             {
-                if (matched[at] is not { State: RowState.New or RowState.Changed, Organisation: { } one })
+                if (matched[at] is not { State: RowState.New or RowState.Changed, Organisation: { } organisation })
                     continue;
-                late[at] |= one.Parents[^1].Value is { } above && waiting.Contains(above);
+                late[at] |= organisation.Parents[^1].Value is { } above && waiting.Contains(above);
                 if (late[at] && matched[at].State == RowState.New)
-                    more |= waiting.Add(one.Id);
+                    more |= waiting.Add(organisation.Id);
             }
         }
-        var (after, calls) = (directory.All.ToDictionary(one => one.Id), new List<Call>());
+        var (after, calls) = (directory.All.ToDictionary(organisation => organisation.Id), new List<Call>());
         for (var at = 0; at < late.Length; at++)
         {
             if (late[at])
@@ -104,18 +104,18 @@ public static class OrganisationImportStore
                     )
                 );
             }
-            else if (matched[at] is { State: RowState.New or RowState.Changed, Organisation: { } one })
+            else if (matched[at] is { State: RowState.New or RowState.Changed, Organisation: { } organisation })
             {
                 calls.Add(
                     SetWritten.With(
                         import.Number,
                         rows[at].Number,
-                        one.Id,
-                        after.TryGetValue(one.Id, out var was) ? ImportJson.Write(was) : null
+                        organisation.Id,
+                        after.TryGetValue(organisation.Id, out var was) ? ImportJson.Write(was) : null
                     )
                 );
-                calls.AddRange(OrganisationRows.Of(one));
-                after[one.Id] = one;
+                calls.AddRange(OrganisationRows.Of(organisation));
+                after[organisation.Id] = organisation;
             }
         }
         var written = late.Zip(rows).Count(pair => !pair.First && pair.Second.State is ("new" or "changed"));
@@ -145,7 +145,7 @@ public static class OrganisationImportStore
             )
         );
         var (after, calls, kept, back) = (
-            directory.All.ToDictionary(one => one.Id),
+            directory.All.ToDictionary(organisation => organisation.Id),
             new List<Call>(),
             new List<string>(),
             0
@@ -155,23 +155,23 @@ public static class OrganisationImportStore
             used.UnionWith(directory.AncestorsAt(id, import.AsOf));
         foreach (var (number, isNew, id, was) in rows)
         {
-            var one = after[id];
+            var organisation = after[id];
             if (isNew ? used.Contains(id) : was is null)
             {
-                kept.Add(one.Name);
+                kept.Add(organisation.Name);
                 calls.Add(Keep.With(import.Number, number));
                 continue;
             }
             // a dissolved organisation gives its code back: the list may come again
             after[id] = isNew
-                ? one with
+                ? organisation with
                 {
-                    Dissolved = one.Founded.AddDays(-1),
-                    Code = $"{one.Code} (đợt {import.Number})",
+                    Dissolved = organisation.Founded.AddDays(-1),
+                    Code = $"{organisation.Code} (đợt {import.Number})",
                 }
                 : was! with
                 {
-                    FormerNames = one.FormerNames,
+                    FormerNames = organisation.FormerNames,
                 };
             calls.AddRange(OrganisationRows.Of(after[id]));
             back++;

@@ -169,7 +169,7 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
                 }), new(CardsOf.With(ids), row => cards[row.Person(0)] = (NumberOf(row.Text(1)), row.IsNull(2) ? 0 : row.Long(2), row.IsNull(3) ? 0 : row.Long(3))), new(Emails.With(ids), row => emails[row.Person(0)] = row.Text(1)), new(OpenCases.With(ids), row => cases[row.Person(0)] = $"{procedureName(row.Text(1))} {row.Text(2)}")]);
             foreach (var (person, rows) in histories)
             {
-                ImmutableArray<MemberRow> history = [.. rows.Select(one => one.Row)];
+                ImmutableArray<MemberRow> history = [.. rows.Select(row => row.Row)];
                 var record = MemberHistory.AsOf(history, on, new Instant(long.MaxValue))
                     ?? history.MinBy(row => row.ValidFrom)!.Record;
                 var card = cards.GetValueOrDefault(person);

@@ -289,7 +289,7 @@ public sealed class DigestStore
                         secret,
                         row.Text(12),
                         place is { } at ? [at] : [head.Organisation],
-                        person is { } one ? [one] : [],
+                        person is { } otherPerson ? [otherPerson] : [],
                         referenceData.CalendarOf(head.Organisation, today),
                         every
                     )
@@ -335,7 +335,7 @@ public sealed class DigestStore
             if (drawn.TryGetValue((version, of), out var known))
                 return known;
             var definition = referenceData.Definitions.Find(version);
-            var span = definition?.Spans.FirstOrDefault(one => one.Id == of);
+            var span = definition?.Spans.FirstOrDefault(otherSpan => otherSpan.Id == of);
             var ladder = span is not null
                 ? span.Ladder
                 : (definition?.Nodes.GetValueOrDefault(of) as HumanStep)?.Deadline?.Ladder;

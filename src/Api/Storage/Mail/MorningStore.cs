@@ -129,7 +129,7 @@ public sealed class MorningStore
             cancel,
             new Query(ReadUntold.With(), row => untold.Add((row.Person(0), row.Organisation(1), row.DayOrNull(2))))
         );
-        return untold.ToLookup(one => one.Person, one => (one.Place, one.Due));
+        return untold.ToLookup(line => line.Person, line => (line.Place, line.Due));
     }
 
     /// <summary>A person's open work; need-to-know work is marked and never named.</summary>

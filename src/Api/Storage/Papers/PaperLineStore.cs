@@ -282,12 +282,12 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
         [
             .. rows.Select(row =>
             {
-                if (row.CaseId is not { } id || !cases.TryGetValue(id, out var one))
+                if (row.CaseId is not { } id || !cases.TryGetValue(id, out var found))
                     return new BookLine(row, null, row.CaseId is not null);
                 var restricted = Projection
-                    .ClassOf(row.Step, one.Class, referenceData.Current.Definitions.Find(one.DefinitionVersion))
+                    .ClassOf(row.Step, found.Class, referenceData.Current.Definitions.Find(found.DefinitionVersion))
                     .IsNeedToKnow();
-                return new BookLine(row, !restricted && seen.Contains(id) ? (id, one.Number) : null, restricted)
+                return new BookLine(row, !restricted && seen.Contains(id) ? (id, found.Number) : null, restricted)
                 {
                     Scan = restricted ? null : ScanOf(row),
                 };

@@ -202,7 +202,7 @@ public sealed class RatingStore(IDatabase database)
         ];
         if (queries.Length > 0)
             await database.ReadAsync(cancel, queries);
-        return ratings.OrderBy(one => one.Rating.Id).ToLookup(one => one.Path, one => one.Rating);
+        return ratings.OrderBy(rating => rating.Rating.Id).ToLookup(rating => rating.Path, rating => rating.Rating);
     }
 
     private static StoredRating Rating(Row row)
@@ -274,9 +274,9 @@ public sealed class RatingStore(IDatabase database)
         if (queries.Length > 0)
             await database.ReadAsync(cancel, queries);
         var rated = years
-            .OrderBy(one => one.Year.Year)
-            .ThenBy(one => one.Id)
-            .ToLookup(one => one.Person, one => one.Year);
+            .OrderBy(year => year.Year.Year)
+            .ThenBy(year => year.Id)
+            .ToLookup(year => year.Person, year => year.Year);
         return asked.ToDictionary(
             person => person,
             person => (rated[person].ToList(), awards.TryGetValue(person, out var last) ? last : (int?)null)

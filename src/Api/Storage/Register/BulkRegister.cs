@@ -52,7 +52,10 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
             seed.Absences,
             seed.BodyMembers
         );
-        var paths = seed.Organisations.ToDictionary(one => one.Id, one => directory.PathAt(one.Id, seed.Today));
+        var paths = seed.Organisations.ToDictionary(
+            organisation => organisation.Id,
+            organisation => directory.PathAt(organisation.Id, seed.Today)
+        );
         var emails = seed
             .Accounts.Where(account => account.Email is not null)
             .DistinctBy(account => account.Person)
@@ -79,24 +82,24 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                         "successor",
                     ],
                     [Int, Str, Str, Str, Str, Str, Day, Day, Str, Str, Str, Day, Str, Flag, Int],
-                    seed.Organisations.Select(one =>
+                    seed.Organisations.Select(organisation =>
                         new object?[]
                         {
-                            one.Id,
-                            one.Code,
-                            one.Name,
-                            one.NameEn,
-                            Folded.Of($"{one.Name} {one.NameEn} {one.Code}"),
-                            one.Area,
-                            one.Founded,
-                            one.Dissolved,
-                            one.Kind,
-                            one.Place,
-                            one.Symbol,
-                            one.Term?.From,
-                            one.Term?.Name,
-                            one.ProvisionalCode,
-                            one.Successor,
+                            organisation.Id,
+                            organisation.Code,
+                            organisation.Name,
+                            organisation.NameEn,
+                            Folded.Of($"{organisation.Name} {organisation.NameEn} {organisation.Code}"),
+                            organisation.Area,
+                            organisation.Founded,
+                            organisation.Dissolved,
+                            organisation.Kind,
+                            organisation.Place,
+                            organisation.Symbol,
+                            organisation.Term?.From,
+                            organisation.Term?.Name,
+                            organisation.ProvisionalCode,
+                            organisation.Successor,
                         }
                     )
                 ),
@@ -104,46 +107,59 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                     "organisation_parents",
                     ["organisation", "valid_from", "valid_to", "parent"],
                     [Int, Day, Day, Int],
-                    seed.Organisations.SelectMany(one =>
-                        one.Parents.Select(row => new object?[] { one.Id, row.From, row.To, row.Value })
+                    seed.Organisations.SelectMany(organisation =>
+                        organisation.Parents.Select(row =>
+                            new object?[] { organisation.Id, row.From, row.To, row.Value }
+                        )
                     )
                 ),
                 new(
                     "organisation_types",
                     ["organisation", "valid_from", "valid_to", "type"],
                     [Int, Day, Day, Str],
-                    seed.Organisations.SelectMany(one =>
-                        one.Types.Select(row => new object?[] { one.Id, row.From, row.To, row.Value })
+                    seed.Organisations.SelectMany(organisation =>
+                        organisation.Types.Select(row => new object?[] { organisation.Id, row.From, row.To, row.Value })
                     )
                 ),
                 new(
                     "organisation_flags",
                     ["organisation", "flag", "valid_from", "valid_to"],
                     [Int, Str, Day, Day],
-                    seed.Organisations.SelectMany(one =>
-                        one.Flags.Select(row => new object?[] { one.Id, row.Value, row.From, row.To })
+                    seed.Organisations.SelectMany(organisation =>
+                        organisation.Flags.Select(row => new object?[] { organisation.Id, row.Value, row.From, row.To })
                     )
                 ),
                 new(
                     "positions",
                     ["id", "person", "name", "organisation", "role", "valid_from", "valid_to"],
                     [Int, Int, Str, Int, Str, Day, Day],
-                    seed.Positions.Select(one =>
-                        new object?[] { one.Id, one.Person, one.Name, one.Organisation, one.Role, one.From, one.To }
+                    seed.Positions.Select(post =>
+                        new object?[]
+                        {
+                            post.Id,
+                            post.Person,
+                            post.Name,
+                            post.Organisation,
+                            post.Role,
+                            post.From,
+                            post.To,
+                        }
                     )
                 ),
                 new(
                     "absences",
                     ["person", "first_day", "last_day", "substitute"],
                     [Int, Day, Day, Int],
-                    seed.Absences.Select(one => new object?[] { one.Person, one.From, one.To, one.Substitute })
+                    seed.Absences.Select(absence =>
+                        new object?[] { absence.Person, absence.From, absence.To, absence.Substitute }
+                    )
                 ),
                 new(
                     "body_members",
                     ["organisation", "body", "person", "name", "valid_from", "valid_to"],
                     [Int, Str, Int, Str, Day, Day],
-                    seed.BodyMembers.Select(one =>
-                        new object?[] { one.Organisation, one.Body, one.Person, one.Name, one.From, one.To }
+                    seed.BodyMembers.Select(seat =>
+                        new object?[] { seat.Organisation, seat.Body, seat.Person, seat.Name, seat.From, seat.To }
                     )
                 ),
                 new(
@@ -165,22 +181,22 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                     ],
                     [Int, Str, Str, Str, Day, Str, Str, Int, Str, Day, Day, Int, Int],
                     Newest(seed.Members())
-                        .Select(one =>
+                        .Select(member =>
                             new object?[]
                             {
-                                one.Id,
-                                one.Name,
-                                Folded.Of(one.Name),
-                                NameOrder.Of(one.Name),
-                                one.BirthDate,
-                                emails.GetValueOrDefault(one.Id),
-                                one.State,
-                                one.Cell,
-                                paths[one.Cell],
-                                one.JoinDate,
-                                one.ProbationEnd,
-                                one.BirthKnown,
-                                one.JoinKnown,
+                                member.Id,
+                                member.Name,
+                                Folded.Of(member.Name),
+                                NameOrder.Of(member.Name),
+                                member.BirthDate,
+                                emails.GetValueOrDefault(member.Id),
+                                member.State,
+                                member.Cell,
+                                paths[member.Cell],
+                                member.JoinDate,
+                                member.ProbationEnd,
+                                member.BirthKnown,
+                                member.JoinKnown,
                             }
                         )
                 ),
@@ -218,16 +234,16 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                     "records",
                     ["kind", "organisation", "unit_path", "valid_from", "recorded_at", "cause", "data"],
                     [Str, Int, Str, Day, Long, Str, Str],
-                    seed.Records.Select(one =>
+                    seed.Records.Select(record =>
                         new object?[]
                         {
-                            one.Record.Kind,
-                            one.Organisation,
-                            paths[one.Organisation],
-                            one.Record.From,
-                            Instant.StartOf(one.Record.From),
+                            record.Record.Kind,
+                            record.Organisation,
+                            paths[record.Organisation],
+                            record.Record.From,
+                            Instant.StartOf(record.Record.From),
                             "seed",
-                            one.Record.Data.GetRawText(),
+                            record.Record.Data.GetRawText(),
                         }
                     )
                 ),
@@ -235,18 +251,18 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                     "records",
                     ["kind", "person", "unit_path", "valid_from", "valid_to", "recorded_at", "cause", "data"],
                     [Str, Int, Str, Day, Day, Long, Str, Str],
-                    seed.MemberRecords.Select(one =>
+                    seed.MemberRecords.Select(memberRecord =>
                         new object?[]
                         {
-                            one.Record.Kind,
-                            one.Member.Id,
-                            paths[one.Member.Cell],
-                            one.Record.From,
-                            one.Record.To,
-                            Instant.StartOf(one.Record.From),
+                            memberRecord.Record.Kind,
+                            memberRecord.Member.Id,
+                            paths[memberRecord.Member.Cell],
+                            memberRecord.Record.From,
+                            memberRecord.Record.To,
+                            Instant.StartOf(memberRecord.Record.From),
                             "seed",
                             // without white space, as cases write it: the keeper is searched for as text
-                            JsonSerializer.Serialize(one.Record.Data),
+                            JsonSerializer.Serialize(memberRecord.Record.Data),
                         }
                     )
                 ),
@@ -255,12 +271,12 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                     ["user_name", "password_hash", "person", "enabled", "place"],
                     [Str, Str, Int, Flag, Int],
                     seed.Accounts.Select(
-                        (one, index) =>
+                        (account, index) =>
                             new object?[]
                             {
-                                AccountStore.Key(one.UserName),
-                                one.PasswordHash,
-                                one.Person,
+                                AccountStore.Key(account.UserName),
+                                account.PasswordHash,
+                                account.Person,
                                 true,
                                 index + 1,
                             }

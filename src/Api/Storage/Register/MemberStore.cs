@@ -244,7 +244,7 @@ public sealed class MemberStore
         return
         [
             .. directory
-                .All.Select(one => one.Id)
+                .All.Select(organisation => organisation.Id)
                 .Where(id => SanctionRights.Of(id, scope.Person, directory, today) != SanctionsTold.Nothing),
         ];
     }
@@ -260,8 +260,8 @@ public sealed class MemberStore
             .Select(row => row.Cause)
             .Distinct()
             .Select(cause => (Cause: cause, Case: RegisterRows.CaseOf(cause)))
-            .Where(one => one.Case is not null)
-            .ToLookup(one => one.Case!.Value, one => one.Cause);
+            .Where(entry => entry.Case is not null)
+            .ToLookup(entry => entry.Case!.Value, entry => entry.Cause);
         if (causes.Count == 0 || scope.IsHost)
             return [];
         CaseId[] ids = [.. causes.Select(of => of.Key)];

@@ -74,38 +74,40 @@ internal static class OrganisationRows
     );
 
     /// <summary>Writes it as it is now, new or known; the dated rows are written whole.</summary>
-    public static IEnumerable<Call> Of(Organisation one) =>
+    public static IEnumerable<Call> Of(Organisation organisation) =>
         [
-            .. Undated(one),
-            DropParents.With(one.Id),
-            .. one.Parents.Select(row => AddParent.With(one.Id, row.From, row.To, row.Value)),
-            DropTypes.With(one.Id),
-            .. one.Types.Select(row => AddType.With(one.Id, row.From, row.To, row.Value)),
-            DropFlags.With(one.Id),
-            .. one.Flags.Select(row => AddFlag.With(one.Id, row.Value, row.From, row.To)),
+            .. Undated(organisation),
+            DropParents.With(organisation.Id),
+            .. organisation.Parents.Select(row => AddParent.With(organisation.Id, row.From, row.To, row.Value)),
+            DropTypes.With(organisation.Id),
+            .. organisation.Types.Select(row => AddType.With(organisation.Id, row.From, row.To, row.Value)),
+            DropFlags.With(organisation.Id),
+            .. organisation.Flags.Select(row => AddFlag.With(organisation.Id, row.Value, row.From, row.To)),
         ];
 
     /// <summary>Its own row and its former names. The term that it had is kept before the row is overwritten.</summary>
-    public static IEnumerable<Call> Undated(Organisation one) =>
+    public static IEnumerable<Call> Undated(Organisation organisation) =>
         [
-            KeepTerm.With(one.Id),
+            KeepTerm.With(organisation.Id),
             Put.With(
-                one.Id,
-                one.Code,
-                one.Name,
-                one.NameEn,
-                Folded.Of($"{one.Name} {one.NameEn} {one.Code}"),
-                one.Area,
-                one.Founded,
-                one.Dissolved,
-                one.Kind,
-                one.Place,
-                one.Symbol,
-                one.Term?.From,
-                one.Term?.Name,
-                one.ProvisionalCode,
-                one.Successor
+                organisation.Id,
+                organisation.Code,
+                organisation.Name,
+                organisation.NameEn,
+                Folded.Of($"{organisation.Name} {organisation.NameEn} {organisation.Code}"),
+                organisation.Area,
+                organisation.Founded,
+                organisation.Dissolved,
+                organisation.Kind,
+                organisation.Place,
+                organisation.Symbol,
+                organisation.Term?.From,
+                organisation.Term?.Name,
+                organisation.ProvisionalCode,
+                organisation.Successor
             ),
-            .. one.FormerNames.Select(name => PutName.With(one.Id, name.Until, name.Name, name.NameEn, name.Place)),
+            .. organisation.FormerNames.Select(name =>
+                PutName.With(organisation.Id, name.Until, name.Name, name.NameEn, name.Place)
+            ),
         ];
 }

@@ -69,12 +69,12 @@ public static class RegisterRows
         ),
     ];
 
-    public static IEnumerable<Call> Of(Organisation one) =>
+    public static IEnumerable<Call> Of(Organisation organisation) =>
         [
-            .. OrganisationRows.Undated(one),
-            .. one.Parents.Select(row => PutParent.With(one.Id, row.From, row.To, row.Value)),
-            .. one.Types.Select(row => PutType.With(one.Id, row.From, row.To, row.Value)),
-            .. one.Flags.Select(row => PutFlag.With(one.Id, row.Value, row.From, row.To)),
+            .. OrganisationRows.Undated(organisation),
+            .. organisation.Parents.Select(row => PutParent.With(organisation.Id, row.From, row.To, row.Value)),
+            .. organisation.Types.Select(row => PutType.With(organisation.Id, row.From, row.To, row.Value)),
+            .. organisation.Flags.Select(row => PutFlag.With(organisation.Id, row.Value, row.From, row.To)),
         ];
 
     public static Call Of(Position post) =>

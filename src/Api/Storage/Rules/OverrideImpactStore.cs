@@ -148,10 +148,10 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
     {
         var drawn = referenceData
             .Definitions.All.SelectMany(definition =>
-                DeadlinesBy(definition, rules).Select(one => (Key: (definition.VersionId, one.Of), one.Rule))
+                DeadlinesBy(definition, rules).Select(entry => (Key: (definition.VersionId, entry.Of), entry.Rule))
             )
-            .DistinctBy(one => one.Key)
-            .ToDictionary(one => one.Key, one => one.Rule);
+            .DistinctBy(entry => entry.Key)
+            .ToDictionary(entry => entry.Key, entry => entry.Rule);
         if (drawn.Count == 0)
             return [];
         string[] versions = [.. drawn.Keys.Select(key => key.VersionId).Distinct()],
@@ -179,41 +179,41 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
             }
         ).ToListAsync(cancel);
         var moves = ImmutableArray.CreateBuilder<DeadlineMove>();
-        foreach (var one in rows)
+        foreach (var deadline in rows)
         {
             if (
-                !drawn.TryGetValue((one.DefinitionVersion, one.row.Of), out var rule)
-                || !referenceData.Rules.TryAt(rule, one.row.Start, out var value, referenceData.Province)
+                !drawn.TryGetValue((deadline.DefinitionVersion, deadline.row.Of), out var rule)
+                || !referenceData.Rules.TryAt(rule, deadline.row.Start, out var value, referenceData.Province)
             )
                 continue;
             // a rule may be chosen by another day of the case than that from which it is counted
             if (
                 value.Content is DurationRule { ChosenBy: { } field }
-                && (await cases.FindAsync(ReadScope.ForSystem, one.row.CaseId, cancel))?.State.LatestDay(field)
+                && (await cases.FindAsync(ReadScope.ForSystem, deadline.row.CaseId, cancel))?.State.LatestDay(field)
                     is { } chosen
             )
                 referenceData.Rules.TryAt(rule, chosen, out value, referenceData.Province);
             if (value?.Content is not DurationRule { Duration: var length })
                 continue;
-            var calendar = referenceData.CalendarOf(one.Organisation, today);
+            var calendar = referenceData.CalendarOf(deadline.Organisation, today);
             var due = calendar.AddWorkingDays(
-                DeadlineArithmetic.Due(one.row.Start, length, calendar),
-                one.row.ExtendedBy
+                DeadlineArithmetic.Due(deadline.row.Start, length, calendar),
+                deadline.row.ExtendedBy
             );
-            if (due != one.row.Due)
+            if (due != deadline.row.Due)
                 moves.Add(
                     new(
-                        one.row.CaseId,
-                        one.row.Deadline,
-                        one.row.Of,
-                        one.row.Statutory,
-                        one.row.Due,
+                        deadline.row.CaseId,
+                        deadline.row.Deadline,
+                        deadline.row.Of,
+                        deadline.row.Statutory,
+                        deadline.row.Due,
                         due,
-                        one.Number,
-                        one.SubjectName,
-                        one.Organisation,
-                        one.DefinitionVersion,
-                        one.row.Class.IsNeedToKnow() || one.Class.IsNeedToKnow()
+                        deadline.Number,
+                        deadline.SubjectName,
+                        deadline.Organisation,
+                        deadline.DefinitionVersion,
+                        deadline.row.Class.IsNeedToKnow() || deadline.Class.IsNeedToKnow()
                     )
                 );
         }

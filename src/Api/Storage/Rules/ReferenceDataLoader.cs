@@ -128,13 +128,13 @@ internal static class ReferenceDataLoader
         var flagsOf = flags.ToLookup(row => row.Of, row => row.Row);
         var namesOf = names.ToLookup(row => row.Of, row => row.Row);
         var tree = organisations
-            .Select(one =>
-                one with
+            .Select(organisation =>
+                organisation with
                 {
-                    Parents = [.. parentsOf[one.Id]],
-                    Types = [.. typesOf[one.Id]],
-                    Flags = [.. flagsOf[one.Id]],
-                    FormerNames = [.. namesOf[one.Id]],
+                    Parents = [.. parentsOf[organisation.Id]],
+                    Types = [.. typesOf[organisation.Id]],
+                    Flags = [.. flagsOf[organisation.Id]],
+                    FormerNames = [.. namesOf[organisation.Id]],
                 }
             )
             .ToArray();

@@ -73,7 +73,7 @@ internal sealed class CaseBlocks(
         var cases = new (CaseState? State, string UnitPath, byte[] Head)[commands.Count];
         long version = 0;
         await session.ReadAsync([
-            .. commands.Select((one, at) => new Query(StepStatements.ReadCase.With(one.Case), row =>
+            .. commands.Select((command, at) => new Query(StepStatements.ReadCase.With(command.Case), row =>
                     {
                         cases[at] = (StoredCases.StateOf(row, 0), row.Text(2), row.Bytes(3));
                         version = row.Long(4);
@@ -86,8 +86,8 @@ internal sealed class CaseBlocks(
         var results = ImmutableArray.CreateBuilder<RunResult>(commands.Count);
         var written = new List<Task<StepRows>>(commands.Count);
         Asker AskerOf(CaseState @case) => Asker.Of(@case, current.Directory, now.Day);
-        AskedAt? AskedOf(int one) =>
-            commands[one].Command is CompleteWorkItem done ? AskedAt.Of(cases[one].State, done.WorkItem) : null;
+        AskedAt? AskedOf(int place) =>
+            commands[place].Command is CompleteWorkItem done ? AskedAt.Of(cases[place].State, done.WorkItem) : null;
         for (var at = 0; at < commands.Count; at++)
         {
             var ((id, command), (before, unitPath, head), asked) = (commands[at], cases[at], AskedOf(at));
@@ -137,8 +137,8 @@ internal sealed class CaseBlocks(
                     loader.Asked,
                     Enumerable
                         .Range(at + 1, commands.Count - at - 1)
-                        .Where(one => AskedOf(one) == step)
-                        .Select(one => AskerOf(cases[one].State!))
+                        .Where(index => AskedOf(index) == step)
+                        .Select(index => AskerOf(cases[index].State!))
                 );
             if (decision is Refused refused)
             {

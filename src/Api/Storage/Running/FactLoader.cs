@@ -74,7 +74,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             {
                 facts.Add(
                     key,
-                    together is not null && together.TryGetValue(key, out var one) ? one : await LoadAsync(key)
+                    together is not null && together.TryGetValue(key, out var fact) ? fact : await LoadAsync(key)
                 );
             }
         }

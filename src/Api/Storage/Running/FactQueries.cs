@@ -39,8 +39,8 @@ internal static class FactQueries
                 WhoseHistory(key) is null && key is not (AccountFact or RecordsFact { Person: not null })
             )
             .Select(key => (Key: key, Ask: Of(key, now)))
-            .Where(one => one.Ask is not null)
-            .Select(one => (one.Key, one.Ask!.Value.Query, one.Ask.Value.Answer))
+            .Where(entry => entry.Ask is not null)
+            .Select(entry => (entry.Key, entry.Ask!.Value.Query, entry.Ask.Value.Answer))
             .ToArray();
         var records = new PeoplesRecords(keys);
         var related = keys.OfType<RelatedFact>().ToArray();
@@ -51,11 +51,11 @@ internal static class FactQueries
                 accounts.Add(row.Person(0))
             ),
             .. records.Queries(),
-            .. asked.Select(one => one.Query),
+            .. asked.Select(request => request.Query),
         ];
         if (queries.Length > 0)
             await read(queries);
-        var found = asked.ToDictionary(one => one.Key, one => one.Answer());
+        var found = asked.ToDictionary(request => request.Key, request => request.Answer());
         foreach (var key in keys)
             if (key is AccountFact account)
                 found[key] = accounts.Contains(account.Person);

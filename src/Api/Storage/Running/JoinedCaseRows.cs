@@ -43,23 +43,23 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
             new Unwritten(new HashSet<string>())
         );
         unwritten.Add(answered);
-        while (next.TryDequeue(out var one))
+        while (next.TryDequeue(out var entry))
         {
             // two may have joined each other
-            if (unwritten.Has(one.Case))
+            if (unwritten.Has(entry.Case))
                 continue;
             try
             {
                 // one that was closed, or answered by itself meanwhile, has nothing to write; one that refuses stays with whoever has it
                 if (
-                    await BesideAsync(session, one.Case, one.Command, current, now, unwritten)
+                    await BesideAsync(session, entry.Case, entry.Command, current, now, unwritten)
                     is not
                     (Accepted { Events.IsEmpty: false } alike, { } drawn, { } write)
                 )
                     continue;
                 if (!WritesOnlyItself(alike, drawn))
                 {
-                    later.Add(one);
+                    later.Add(entry);
                     continue;
                 }
                 foreach (var call in (await write()).Calls)
@@ -70,7 +70,7 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
             }
             catch (AskedTooEarly)
             {
-                later.Add(one);
+                later.Add(entry);
             }
         }
         return later.ToImmutable();

@@ -119,7 +119,7 @@ internal sealed class OpeningBlock
     /// <summary>Who is decided about after that one.</summary>
     public IEnumerable<Asker> AskersAfter(OpenCase opening, OrganisationDirectory directory, DateOnly today) =>
         Plan
-            .Openings.SkipWhile(one => !ReferenceEquals(one, opening))
+            .Openings.SkipWhile(otherOpening => !ReferenceEquals(otherOpening, opening))
             .Skip(1)
             .Select(next => Asker.Of(next, directory, today));
 

@@ -84,8 +84,8 @@ public static class Projection
                 assignees.AddRange(now is null ? [] : AssigneesOf(after.Id, item, open: true));
                 gone.AddRange(
                     (before?.WorkItems.GetValueOrDefault(id)?.Assignees ?? [])
-                        .Where(one => now?.Assignees.Any(still => still.Person == one.Person) != true)
-                        .Select(one => (id, one.Person))
+                        .Where(assignee => now?.Assignees.Any(still => still.Person == assignee.Person) != true)
+                        .Select(assignee => (id, assignee.Person))
                         .Distinct()
                 );
                 continue;
@@ -93,7 +93,7 @@ public static class Projection
             assignees.AddRange(AssigneesOf(after.Id, item, now is not null));
             if (now is not null && before?.WorkItems.GetValueOrDefault(id) is { } was && was.Assignees != now.Assignees)
                 assignees.AddRange(
-                    was.Assignees.Where(left => now.Assignees.All(one => one.Person != left.Person))
+                    was.Assignees.Where(left => now.Assignees.All(assignee => assignee.Person != left.Person))
                         .DistinctBy(left => left.Person)
                         .Select(left => AssigneeOf(after.Id, was, left, WorkItemAssigneeRow.Past))
                 );
@@ -254,28 +254,30 @@ public static class Projection
         item.Assignees is [var only]
             ? [AssigneeOf(@case, item, only, open ? BoxOf(item, only) : WorkItemAssigneeRow.Past)]
             : item
-                .Assignees.DistinctBy(one => one.Person)
-                .Select(one => AssigneeOf(@case, item, one, open ? BoxOf(item, one) : WorkItemAssigneeRow.Past));
+                .Assignees.DistinctBy(assignee => assignee.Person)
+                .Select(assignee =>
+                    AssigneeOf(@case, item, assignee, open ? BoxOf(item, assignee) : WorkItemAssigneeRow.Past)
+                );
 
-    private static WorkItemAssigneeRow AssigneeOf(CaseId @case, WorkItem item, Assignee one, string box) =>
+    private static WorkItemAssigneeRow AssigneeOf(CaseId @case, WorkItem item, Assignee assignee, string box) =>
         new()
         {
             CaseId = @case,
             Item = item.Id,
-            Person = one.Person,
-            Role = one.Role,
-            Organisation = one.Organisation,
-            How = one.How,
+            Person = assignee.Person,
+            Role = assignee.Role,
+            Organisation = assignee.Organisation,
+            How = assignee.How,
             Box = box,
             Returned = item.Returned is not null,
         };
 
-    private static string BoxOf(WorkItem item, Assignee one) =>
+    private static string BoxOf(WorkItem item, Assignee assignee) =>
         item.ClaimedBy is { } by
-            ? by == one.Person
+            ? by == assignee.Person
                 ? WorkItemAssigneeRow.Mine
                 : WorkItemAssigneeRow.Taken
-            : item.Assignees.All(other => other.Person == one.Person)
+            : item.Assignees.All(other => other.Person == assignee.Person)
                 ? WorkItemAssigneeRow.Mine
                 : WorkItemAssigneeRow.Queue;
 

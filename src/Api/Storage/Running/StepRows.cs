@@ -154,10 +154,19 @@ internal sealed class StepRows(DataCipher cipher)
                         item.Part
                     )
             );
-        foreach (var one in rows.Assignees)
+        foreach (var assignee in rows.Assignees)
             calls.Add(
                 Put(StepStatements.PutAssignee)
-                    .With(one.CaseId, one.Item, one.Person, one.Role, one.Organisation, one.How, one.Box, one.Returned)
+                    .With(
+                        assignee.CaseId,
+                        assignee.Item,
+                        assignee.Person,
+                        assignee.Role,
+                        assignee.Organisation,
+                        assignee.How,
+                        assignee.Box,
+                        assignee.Returned
+                    )
             );
         calls.AddRange(CircleStatements.Of(after.Id, rows));
         foreach (var item in rows.WorkItems)

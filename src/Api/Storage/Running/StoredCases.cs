@@ -111,17 +111,17 @@ internal static class StoredCases
         Dictionary<CaseId, int> versions
     )
     {
-        var entries = versions.ToDictionary(one => one.Key, one => new List<CaseEntry>(one.Value));
+        var entries = versions.ToDictionary(pair => pair.Key, pair => new List<CaseEntry>(pair.Value));
         await read([.. ReadHistories.Of(versions.Keys, row =>
             {
                 var id = row.Case(8);
                 if (row.Int(0) <= versions[id])
                     entries[id].Add(Entries.Read(row));
             })]);
-        var states = entries.ToDictionary(one => one.Key, one => Fold(one.Value));
-        CaseId[] destroyed = [.. states.Where(one => one.Value is null).Select(one => one.Key)];
+        var states = entries.ToDictionary(pair => pair.Key, pair => Fold(pair.Value));
+        CaseId[] destroyed = [.. states.Where(pair => pair.Value is null).Select(pair => pair.Key)];
         var outlines = destroyed.Length == 0 ? [] : await OutlinesAsync(read, destroyed);
-        return states.ToDictionary(one => one.Key, one => one.Value ?? outlines[one.Key]);
+        return states.ToDictionary(pair => pair.Key, pair => pair.Value ?? outlines[pair.Key]);
     }
 
     /// <summary>Null when the payload of an entry was destroyed: then nothing can be replayed.</summary>

@@ -46,8 +46,8 @@ internal static class Subjects
         }
         if (found.Count > 0)
         {
-            person = found.FirstOrDefault(one => one.Cell == command.Organisation, found[0]).Person;
-            if (samePerson is null && found.All(one => one.Cell != command.Organisation))
+            person = found.FirstOrDefault(entry => entry.Cell == command.Organisation, found[0]).Person;
+            if (samePerson is null && found.All(entry => entry.Cell != command.Organisation))
                 return (command, person);
         }
         if (person is null)

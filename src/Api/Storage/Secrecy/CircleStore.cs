@@ -162,7 +162,7 @@ public sealed class CircleStore(IDatabase database)
             )
         );
         return new(
-            [.. looks.Take(size).Select(one => one.Entry)],
+            [.. looks.Take(size).Select(look => look.Entry)],
             looks.Count > size ? Cursor.Write(looks[size - 1].Hour, looks[size - 1].Entry.Person) : null
         );
     }

@@ -61,8 +61,8 @@ internal static class Gate
                                 ? kept.Contains(row.Organisation)
                                 : inspected.Contains(row.Organisation)
                         )
-                        && !db.Circle.Any(one =>
-                            one.CaseId == row.CaseId && one.Person == person && one.Part == Knower.Involved
+                        && !db.Circle.Any(knower =>
+                            knower.CaseId == row.CaseId && knower.Person == person && knower.Part == Knower.Involved
                         )
                     )
                 );

@@ -32,7 +32,7 @@ internal sealed record Secrets
                 step.Outcomes.Where(outcome => outcome.Class.IsNeedToKnow())
                     .Select(outcome => (Key: (step.Id, outcome.Id), Told: step.InPlaceOf(outcome)))
             )
-            .GroupBy(one => one.Key)
+            .GroupBy(entry => entry.Key)
             .ToImmutableDictionary(same => same.Key, same => (same.Last().Told.Id, same.Last().Told.Label));
         spans =
         [
@@ -80,7 +80,11 @@ internal sealed record Secrets
     /// <summary>Null when there is nothing to keep: the drawings have no secrets, or the whole case is one and who sees it belongs to its circle.</summary>
     public static Secrets? Of(CaseState @case, IReadOnlyList<Definition> versions) =>
         !@case.Class.IsNeedToKnow()
-        && (versions is [var only] ? OfOne.GetValue(only, one => new Secrets([one])) : new Secrets(versions))
+        && (
+            versions is [var only]
+                ? OfOne.GetValue(only, definition => new Secrets([definition]))
+                : new Secrets(versions)
+        )
             is { IsEmpty: false } secrets
             ? secrets
             : null;

@@ -146,7 +146,9 @@ public sealed class DueWorkStore
             .Where(mail => mail.Case is not null && mail.Entry is not null)
             .Select(mail => (Case: mail.Case!.Value, Entry: mail.Entry!.Value))
             .Distinct()
-            .Select(one => new Query(ReadEntry.With(one.Case, one.Entry), row => entries.Add(one, Entries.Read(row))));
+            .Select(entry => new Query(ReadEntry.With(entry.Case, entry.Entry), row =>
+                entries.Add(entry, Entries.Read(row))
+            ));
         var cases = await StoredCases.ReadAsync(
             queries => database.ReadAsync(cancel, queries),
             mails.Select(mail => mail.Case).OfType<CaseId>(),

@@ -79,10 +79,10 @@ public sealed class OpeningStore(IDatabase database)
                 );
             }));
         return directory
-            .All.SelectMany(one =>
+            .All.SelectMany(organisation =>
                 RecordKinds
                     .All.Where(kind => kind.OfOrganisations || kind.Id is RecordKinds.Rating or RecordKinds.Award)
-                    .Select(kind => (kind.Id, one.Id))
+                    .Select(kind => (kind.Id, organisation.Id))
             )
             .ToDictionary(
                 key => (FactKey)new RecordsFact(key.Item1, null, key.Item2),

@@ -262,7 +262,7 @@ public sealed class InboxStore(IDatabase database)
             .Chunk(Assignees[^1].Columns.Length / 2)
             .Select(some =>
             {
-                var statement = Assignees.First(one => one.Columns.Length / 2 >= some.Length);
+                var statement = Assignees.First(assignee => assignee.Columns.Length / 2 >= some.Length);
                 // no item has the number -1: it stands for those that are missing
                 return new Query(
                     statement.With([

@@ -109,7 +109,7 @@ public sealed class ReroutingStore
     }
 
     public Task RemoveAsync(IEnumerable<PendingRerouting> done, CancellationToken cancel) =>
-        database.WriteAsync([.. done.Select(one => Remove.With(one.Id))], cancel);
+        database.WriteAsync([.. done.Select(rerouting => Remove.With(rerouting.Id))], cancel);
 
     /// <summary>The open cases whose work the change may concern. Whether it does, the engine says.</summary>
     public async Task<HashSet<CaseId>> CasesAsync(

@@ -259,7 +259,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         }
         IEnumerable<Call> done = list.Campaign is { } campaign
             ? [DoneInCampaign.With(first, last, campaign, path, end)]
-            : like.Select(one => DoneInPeriod.With(first, last, one, path, end));
+            : like.Select(id => DoneInPeriod.With(first, last, id, path, end));
         // what is open is read first, so that nothing is missed that is done in between
         await database.ReadAsync(
             cancel,
@@ -273,9 +273,9 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         found.ExceptWith(known);
         var states = await StoredCases.ReadAsync(
             queries => database.ReadAsync(cancel, queries),
-            found.Select(one => one.Case)
+            found.Select(entry => entry.Case)
         );
-        return [.. found.Select(one => (states[one.Case], one.Step))];
+        return [.. found.Select(entry => (states[entry.Case], entry.Step))];
     }
 
     /// <summary>Who else has typed into it since then, the last first.</summary>

@@ -131,18 +131,18 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     ) =>
         database.WriteAsync(
             [
-                .. found.Select(one =>
+                .. found.Select(suggestion =>
                     Put.With(
                         procedure,
-                        one.Key,
-                        one.Person,
-                        one.Place,
-                        one.Suggestion.At,
-                        one.Suggestion.Role,
-                        one.Suggestion.Words.Vi,
-                        one.Suggestion.Words.English,
-                        JsonSerializer.Serialize(one.Suggestion.Occasion, CaseJson.Options),
-                        one.Suggestion.Data.GetRawText(),
+                        suggestion.Key,
+                        suggestion.Person,
+                        suggestion.Place,
+                        suggestion.Suggestion.At,
+                        suggestion.Suggestion.Role,
+                        suggestion.Suggestion.Words.Vi,
+                        suggestion.Suggestion.Words.English,
+                        JsonSerializer.Serialize(suggestion.Suggestion.Occasion, CaseJson.Options),
+                        suggestion.Suggestion.Data.GetRawText(),
                         today,
                         today
                     )
@@ -186,7 +186,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
                     )),
             ]
         );
-        return [.. found.OrderBy(one => one.Id).Take(count)];
+        return [.. found.OrderBy(suggestion => suggestion.Id).Take(count)];
     }
 
     public async Task<int> CountAsync(

@@ -36,7 +36,7 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
             new(Again, new("Kết nạp lại", "Admitted again"), 1),
             .. MemberLines.OfAges(Of, look),
             new(null, new("Trình độ học vấn", "Education")),
-            .. Schooling.Select(one => new FormRow(Education + one.Id, one.Name, 1)),
+            .. Schooling.Select(level => new FormRow(Education + level.Id, level.Name, 1)),
             new(null, new("Nghề nghiệp", "Occupation")),
             .. MembershipForm.Occupations(Of),
             new(null, new("Tổ chức cơ sở đảng", "Grassroots organisations")) { Mark = "II" },
@@ -48,31 +48,31 @@ public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới k�
     {
         var people = unit.Moves.AdmittedIn(unit.Unit);
         var known = unit.Knows(people.Count);
-        MemberLines.Count(Of, [.. people.Select(one => one.Who)], unit, known, tally);
+        MemberLines.Count(Of, [.. people.Select(move => move.Who)], unit, known, tally);
         tally.Set(
             Figure.AdmittedDecided,
             unit.Moves.Of(unit.Unit, UnitMoves.Decided),
             unit.Knows(unit.Moves.Of(unit.Unit, UnitMoves.Decided))
         );
         tally.Leave(MembershipForm.Occupations(Of));
-        tally.Set(Again, people.Count(one => one.Who.Readmitted), known);
+        tally.Set(Again, people.Count(move => move.Who.Readmitted), known);
 
-        AdmittedPerson?[] asked = [.. people.Select(one => unit.Admissions.GetValueOrDefault(one.Person))];
+        AdmittedPerson?[] asked = [.. people.Select(move => unit.Admissions.GetValueOrDefault(move.Person))];
         tally.Set(
             Union,
-            asked.Count(one => one?.YouthUnion == true),
-            known && asked.All(one => one?.YouthUnion is not null)
+            asked.Count(admitted => admitted?.YouthUnion == true),
+            known && asked.All(admitted => admitted?.YouthUnion is not null)
         );
         tally.Set(
             Religion,
-            asked.Count(one => one is { Religion.Length: > 0 }),
-            known && asked.All(one => one?.Religion is not null)
+            asked.Count(admitted => admitted is { Religion.Length: > 0 }),
+            known && asked.All(admitted => admitted?.Religion is not null)
         );
-        var schooled = known && asked.All(one => one?.Education is not null);
+        var schooled = known && asked.All(admitted => admitted?.Education is not null);
         foreach (var (id, _) in Schooling)
-            tally.Set(Education + id, asked.Count(one => one?.Education == id), schooled);
+            tally.Set(Education + id, asked.Count(admitted => admitted?.Education == id), schooled);
 
-        var grassroots = unit.Organisations.Count(one => OrganisationTypes.IsGrassroots(one.Type));
+        var grassroots = unit.Organisations.Count(organisation => OrganisationTypes.IsGrassroots(organisation.Type));
         tally.Set(Admitting, unit.GrassrootsAdmitting, known);
         tally.Set(NotAdmitting, Math.Max(0, grassroots - unit.GrassrootsAdmitting), known);
     }

@@ -53,12 +53,12 @@ public sealed record EthnicityForm()
 
     internal override void Count(UnitFacts unit, FormTally tally)
     {
-        foreach (var one in unit.Members)
+        foreach (var member in unit.Members)
         {
             // an imported spelling may hold a point, which ends an id
-            var id = one.Ethnicity.Length == 0 ? Unsaid : one.Ethnicity.Replace('.', ' ');
+            var id = member.Ethnicity.Length == 0 ? Unsaid : member.Ethnicity.Replace('.', ' ');
             tally.Add(Of + id, unit.IsKnown);
-            tally.Add(Women + id, unit.IsKnown, one.Sex == "female" ? 1 : 0);
+            tally.Add(Women + id, unit.IsKnown, member.Sex == "female" ? 1 : 0);
         }
     }
 }

@@ -54,9 +54,9 @@ public sealed record KindForm()
                 tally.Set($"{part.Id}.{id}", 0, unit.IsKnown);
         }
         var kinds = new Dictionary<OrganisationId, string>();
-        foreach (var (one, type, kind) in unit.Organisations)
+        foreach (var (organisation, type, kind) in unit.Organisations)
         {
-            kinds[one.Id] = kind;
+            kinds[organisation.Id] = kind;
             foreach (var part in Parts.Where(part => part.Is(type)))
                 Add(part.Id, kind, 1);
         }

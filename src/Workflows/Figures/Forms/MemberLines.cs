@@ -34,14 +34,14 @@ internal static class MemberLines
     )
     {
         tally.Set(figure, people.Count, known);
-        tally.Set(figure + Women, people.Count(one => one.Sex == "female"), known);
+        tally.Set(figure + Women, people.Count(member => member.Sex == "female"), known);
         tally.Set(figure + Minority, people.Count(IsOfMinority), known);
         foreach (var (id, _) in unit.Bands.AgeGroups)
             tally.Set($"{figure}.{id}", 0, known);
         var (years, of) = (0L, 0L);
-        foreach (var one in people)
+        foreach (var member in people)
         {
-            if (one.AgeOn(unit.On) is not { } age)
+            if (member.AgeOn(unit.On) is not { } age)
             {
                 tally.Add($"{figure}.age-unknown", known);
                 continue;
@@ -52,5 +52,5 @@ internal static class MemberLines
         tally.Set(figure + Ages, years, known, of);
     }
 
-    private static bool IsOfMinority(CountedMember one) => one.Ethnicity.Length > 0 && one.Ethnicity != Kinh;
+    private static bool IsOfMinority(CountedMember member) => member.Ethnicity.Length > 0 && member.Ethnicity != Kinh;
 }

@@ -60,11 +60,11 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
     {
         MemberLines.Count(Of, [.. unit.Members], unit, unit.IsKnown, tally);
         tally.Leave([.. Occupations(Of), .. Schooling, EthnicityForm.OfReligion]);
-        tally.Set(Probationary, unit.Members.Count(one => one.State == MemberStates.Probationary), unit.IsKnown);
-        tally.Set(Exempt, unit.Members.Count(one => one.Exempt), unit.IsKnown);
+        tally.Set(Probationary, unit.Members.Count(member => member.State == MemberStates.Probationary), unit.IsKnown);
+        tally.Set(Exempt, unit.Members.Count(member => member.Exempt), unit.IsKnown);
         foreach (var (id, _) in unit.Bands.JoinedGroups)
             tally.Set($"{Of}.{id}", 0, unit.IsKnown);
-        foreach (var one in unit.Members)
-            tally.Add(one.JoinDate is { } joined ? $"{Of}.{unit.Bands.GroupOf(joined)}" : Unsaid, unit.IsKnown);
+        foreach (var member in unit.Members)
+            tally.Add(member.JoinDate is { } joined ? $"{Of}.{unit.Bands.GroupOf(joined)}" : Unsaid, unit.IsKnown);
     }
 }

@@ -45,8 +45,8 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
         OfProbationers = Figure.StruckOff + ".probationary";
 
     /// <summary>What comes to the opening figure, and what goes from it.</summary>
-    public static readonly ImmutableArray<string> Increases = [.. In.Select(one => one.Figure)],
-        Decreases = [.. Out.Select(one => one.Figure)];
+    public static readonly ImmutableArray<string> Increases = [.. In.Select(figure => figure.Figure)],
+        Decreases = [.. Out.Select(figure => figure.Figure)];
 
     /// <summary>Whether the sum of the members' coming and going is made of it.</summary>
     public static bool IsPart(string figure) =>
@@ -55,16 +55,16 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
     /// <summary>Whether it counts moves between organisations of the province, which are none for the one above both.</summary>
     public static bool IsWithin(string figure) =>
         In.Concat(Out)
-            .Any(one => one.Figure == figure && one.Kind is UnitMoves.ArrivedWithin or UnitMoves.DepartedWithin);
+            .Any(entry => entry.Figure == figure && entry.Kind is UnitMoves.ArrivedWithin or UnitMoves.DepartedWithin);
 
     public override IEnumerable<FormRow> Rows(FormLook look) =>
         [
             new(Opening, new("Đảng viên đầu kỳ", "Members when the period began")) { Mark = "A" },
             new(Increase, new("Tăng trong kỳ", "Came in the period")) { Mark = "B", Sum = Increases },
-            .. In.Select((one, at) => new FormRow(one.Figure, one.Name, 1) { Mark = $"{at + 1}" }),
+            .. In.Select((figure, at) => new FormRow(figure.Figure, figure.Name, 1) { Mark = $"{at + 1}" }),
             new(Decrease, new("Giảm trong kỳ", "Went in the period")) { Mark = "C", Sum = Decreases },
-            .. Out.Where(one => one.Figure != Others || look.Shown.Contains(Others))
-                .SelectMany((one, at) => One(one.Figure, one.Name, at)),
+            .. Out.Where(figure => figure.Figure != Others || look.Shown.Contains(Others))
+                .SelectMany((figure, at) => One(figure.Figure, figure.Name, at)),
             .. look.Shown.Contains(Adjusted)
                 ?
                 [

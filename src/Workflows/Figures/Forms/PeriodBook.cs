@@ -40,9 +40,9 @@ public sealed class PeriodBook
     public PeriodBook(PeriodFacts facts)
     {
         this.facts = facts;
-        members = facts.Members.On(facts.On).ToLookup(one => one.Cell);
+        members = facts.Members.On(facts.On).ToLookup(member => member.Cell);
         before = Opening().ToFrozenDictionary();
-        noted = facts.Noted.ToLookup(one => one.Place);
+        noted = facts.Noted.ToLookup(figure => figure.Place);
         moves = UnitMoves.Of(facts.Members, facts.Period, facts.Tree);
     }
 
@@ -73,22 +73,22 @@ public sealed class PeriodBook
             [.. facts.Grades.Select(grade => grade.Id)]
         )
         {
-            Members = [.. within.SelectMany(one => members[one])],
-            Opening = opened.Sum(one => before.GetValueOrDefault(one)),
+            Members = [.. within.SelectMany(organisation => members[organisation])],
+            Opening = opened.Sum(organisation => before.GetValueOrDefault(organisation)),
             Begins = facts.Members.Begins(within.Union(opened)),
             Moves = moves,
             Organisations =
             [
                 .. within
                     .Select(tree.Get)
-                    .Where(one => one.Exists(facts.On))
+                    .Where(organisation => organisation.Exists(facts.On))
                     .Select(one => (one, tree.TypeAt(one.Id, facts.On), TreeCounts.KindOf(one, tree, facts.On))),
             ],
             GrassrootsAdmitting = moves.AdmittedIn(unit).Select(GrassrootsOf).Distinct().Count(),
             Noted = within
-                .SelectMany(one => noted[one])
-                .GroupBy(one => one.Figure)
-                .ToFrozenDictionary(same => same.Key, same => same.Sum(one => one.Count)),
+                .SelectMany(organisation => noted[organisation])
+                .GroupBy(figure => figure.Figure)
+                .ToFrozenDictionary(same => same.Key, same => same.Sum(figure => figure.Count)),
             Admissions = facts.Admissions,
         };
         var tally = new FormTally();
@@ -107,14 +107,14 @@ public sealed class PeriodBook
         var first = facts.Period.First;
         var listed = facts
             .Members.On(first)
-            .Where(one => one.From == first && one.JoinDate != first && BeginsOn(one.Cell, first))
-            .ToDictionary(one => one.Person, one => one.Cell);
+            .Where(member => member.From == first && member.JoinDate != first && BeginsOn(member.Cell, first))
+            .ToDictionary(member => member.Person, member => member.Cell);
         var counts = new Dictionary<OrganisationId, int>();
-        foreach (var one in facts.Members.On(first.AddDays(-1)))
+        foreach (var member in facts.Members.On(first.AddDays(-1)))
         {
             // he came from another cell
-            listed.Remove(one.Person);
-            counts[one.Cell] = counts.GetValueOrDefault(one.Cell) + 1;
+            listed.Remove(member.Person);
+            counts[member.Cell] = counts.GetValueOrDefault(member.Cell) + 1;
         }
         foreach (var cell in listed.Values)
             counts[cell] = counts.GetValueOrDefault(cell) + 1;
@@ -128,5 +128,8 @@ public sealed class PeriodBook
         facts
             .Tree.AncestorsAt(move.Cell, move.Day)
             .Prepend(move.Cell)
-            .FirstOrDefault(one => OrganisationTypes.IsGrassroots(facts.Tree.TypeAt(one, move.Day)), move.Cell);
+            .FirstOrDefault(
+                organisation => OrganisationTypes.IsGrassroots(facts.Tree.TypeAt(organisation, move.Day)),
+                move.Cell
+            );
 }

@@ -61,13 +61,14 @@ public sealed record ServiceForm() : ReportForm(7, new("Nghiệp vụ công tác
     {
         foreach (
             var figure in Objects
-                .SelectMany(one => Forms.Select(form => $"{Award}{one.Id}.{form.Id}"))
+                .SelectMany(kind => Forms.Select(form => $"{Award}{kind.Id}.{form.Id}"))
                 .Concat([CardsOf(false), CardsOf(true)])
         )
             Set(figure, unit.Noted.GetValueOrDefault(figure));
         Set(
             Badges,
-            unit.Noted.Where(one => one.Key.StartsWith(Badges + ".", StringComparison.Ordinal)).Sum(one => one.Value)
+            unit.Noted.Where(pair => pair.Key.StartsWith(Badges + ".", StringComparison.Ordinal))
+                .Sum(pair => pair.Value)
         );
         foreach (var (figure, count) in unit.Noted)
             if (figure.StartsWith(Badges + ".", StringComparison.Ordinal))

@@ -48,11 +48,11 @@ public sealed class UnitMoves
         // what hung elsewhere the day before has brought everybody whom it had then
         foreach (
             var day in directory
-                .All.SelectMany(one => one.Parents.Select(row => row.From).Order().Skip(1))
+                .All.SelectMany(organisation => organisation.Parents.Select(row => row.From).Order().Skip(1))
                 .Where(period.Covers)
                 .Distinct()
         )
-        foreach (var (cell, count) in members.On(day.AddDays(-1)).CountBy(one => one.Cell))
+        foreach (var (cell, count) in members.On(day.AddDays(-1)).CountBy(member => member.Cell))
             moves.Move(WayUp(directory, cell, day.AddDays(-1)), WayUp(directory, cell, day), count);
         return moves;
     }

@@ -39,7 +39,7 @@ public static class FigureLocking
         if (open.Length > 0 && !forThoseBelow)
         {
             var direct = book.Below(unit).ToArray();
-            var (left, all) = (direct.Count(one => !book.IsLocked(one)), direct.Length);
+            var (left, all) = (direct.Count(organisation => !book.IsLocked(organisation)), direct.Length);
             return No(
                 Refusal.At(
                     "below",
@@ -51,17 +51,23 @@ public static class FigureLocking
                 )
             );
         }
-        foreach (var one in open.Append(unit))
-            if (FaultOf(book, one) is { } fault)
+        foreach (var organisation in open.Append(unit))
+            if (FaultOf(book, organisation) is { } fault)
                 return No(
-                    new("does-not-add-up", $"{tree.NameOf(one)}: {fault.Vi}", $"{tree.NameOf(one, true)}: {fault.En}")
+                    new(
+                        "does-not-add-up",
+                        $"{tree.NameOf(organisation)}: {fault.Vi}",
+                        $"{tree.NameOf(organisation, true)}: {fault.En}"
+                    )
                 );
         return new(null, [.. open.Append(unit).Select(one => (one, book.Of(one)))]);
     }
 
     /// <summary>Those below that have not locked, the lowest first.</summary>
     public static IEnumerable<OrganisationId> OpenBelow(ReportBook book, OrganisationId unit) =>
-        book.Below(unit).Where(one => !book.IsLocked(one)).SelectMany(one => OpenBelow(book, one).Append(one));
+        book.Below(unit)
+            .Where(organisation => !book.IsLocked(organisation))
+            .SelectMany(organisation => OpenBelow(book, organisation).Append(organisation));
 
     /// <summary>Why an organisation's figures cannot be locked; null: they can.</summary>
     public static Text? FaultOf(ReportBook book, OrganisationId unit)

@@ -43,8 +43,8 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
     public IEnumerable<OrganisationId> MergedInto(OrganisationId unit) =>
         IsLocked(unit)
             ? []
-            : facts.Locked.Keys.Where(one =>
-                register.Tree.Find(one) is { Successor: not null } ended
+            : facts.Locked.Keys.Where(organisation =>
+                register.Tree.Find(organisation) is { Successor: not null } ended
                 && !ended.Exists(register.On)
                 && LastOf(ended, register.Tree) == unit
             );
@@ -85,12 +85,12 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
     private Dictionary<string, FigureNumber> Make(OrganisationId unit)
     {
         var counted = register.Of(unit);
-        var figures = counted.ToDictionary(one => one.Key, one => one.Value.Number, StringComparer.Ordinal);
+        var figures = counted.ToDictionary(pair => pair.Key, pair => pair.Value.Number, StringComparer.Ordinal);
         OrganisationId[] below = [.. Below(unit).Concat(merged[unit]).Where(Differs)];
         var all = Below(unit).Count();
         foreach (
             var figure in below
-                .SelectMany(one => Of(one).Keys)
+                .SelectMany(organisation => Of(organisation).Keys)
                 .Distinct()
                 .Where(figure => AddsUp(figure, counted))
                 .ToArray()
@@ -101,16 +101,19 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
                 ? found
                 : new(0, null, counted[Figure.Members].IsKnown);
             var theirs = below
-                .Select(one =>
-                    (Said: Of(one).GetValueOrDefault(figure), Counted: register.Of(one).GetValueOrDefault(figure))
+                .Select(organisation =>
+                    (
+                        Said: Of(organisation).GetValueOrDefault(figure),
+                        Counted: register.Of(organisation).GetValueOrDefault(figure)
+                    )
                 )
-                .Where(one => one.Said.IsKnown)
+                .Where(entry => entry.Said.IsKnown)
                 .ToArray();
             // nobody can count it, but everybody below has said it
             if (ours.IsKnown || theirs.Length > 0 && theirs.Length >= all)
                 figures[figure] = new(
-                    ours.N + theirs.Sum(one => one.Said.N!.Value - one.Counted.N),
-                    ours.Of + theirs.Sum(one => (one.Said.Of ?? 0) - (one.Counted.Of ?? 0))
+                    ours.N + theirs.Sum(entry => entry.Said.N!.Value - entry.Counted.N),
+                    ours.Of + theirs.Sum(entry => (entry.Said.Of ?? 0) - (entry.Counted.Of ?? 0))
                 );
         }
         foreach (var entry in facts.Typed[unit])
@@ -150,23 +153,23 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
         return facts
             .Locked.Keys.Where(unit => tree.Find(unit) is not null && !ReportingUnits.Reports(unit, tree, on))
             .Select(unit => (Unit: unit, Into: Into(unit)))
-            .Where(one => one.Into is not null)
+            .Where(entry => entry.Into is not null)
             .ToLookup(
-                one =>
-                    tree.AncestorsAt(one.Into!.Value, on)
+                entry =>
+                    tree.AncestorsAt(entry.Into!.Value, on)
                         .FirstOrDefault(above => ReportingUnits.Reports(above, tree, on)),
-                one => one.Unit
+                entry => entry.Unit
             );
 
         OrganisationId? Into(OrganisationId unit)
         {
             for (
                 var next = tree.Get(unit).Successor;
-                next is { } one && tree.Find(one) is { } found;
+                next is { } organisation && tree.Find(organisation) is { } found;
                 next = found.Successor
             )
-                if (facts.Locked.ContainsKey(one))
-                    return one;
+                if (facts.Locked.ContainsKey(organisation))
+                    return organisation;
             return null;
         }
     }

@@ -6,8 +6,8 @@ namespace Procedures.Figures.Locks;
 public static class ReportingUnits
 {
     public static bool Reports(OrganisationId unit, OrganisationDirectory tree, DateOnly on) =>
-        tree.Find(unit) is { } one
-        && one.Exists(on)
+        tree.Find(unit) is { } organisation
+        && organisation.Exists(on)
         && tree.TypeAt(unit, on) is var type
         && (
             OrganisationTypes.IsGrassroots(type)
@@ -19,8 +19,8 @@ public static class ReportingUnits
         OrganisationTypes.IsGrassroots(tree.TypeAt(unit, on))
             ? []
             : tree.ChildrenAt(unit, on)
-                .Where(one => Reports(one, tree, on))
-                .OrderBy(one => tree.Get(one).Code, StringComparer.Ordinal);
+                .Where(organisation => Reports(organisation, tree, on))
+                .OrderBy(organisation => tree.Get(organisation).Code, StringComparer.Ordinal);
 
     /// <summary>Whether somebody keeps the figures of an organisation: who keeps its members, and the secretary of a grassroots cell.</summary>
     public static bool MayKeep(OrganisationId unit, PersonId by, OrganisationDirectory tree, DateOnly today) =>

@@ -30,17 +30,17 @@ public sealed record Competence(
 
     /// <summary>What a body may do with a grade; null: it is not on its ballot. A body that the row does not name may propose every grade.</summary>
     public Power? PowerOf(OrganisationId organisation, string body, string grade) =>
-        Named.Where(one => one.Is(organisation, body)).ToArray() is { Length: > 0 } named
-            ? named.Max(one => one.May.Over(grade))
+        Named.Where(otherBody => otherBody.Is(organisation, body)).ToArray() is { Length: > 0 } named
+            ? named.Max(otherBody => otherBody.May.Over(grade))
             : Power.Propose;
 
     /// <summary>The rule value that the vote of a body must reach, where the row names all bodies; null: it does not name this one.</summary>
     public string? RuleOf(OrganisationId organisation, string body) =>
-        IsByGrade ? Named.FirstOrDefault(one => one.Is(organisation, body))?.Rule : null;
+        IsByGrade ? Named.FirstOrDefault(named => named.Is(organisation, body))?.Rule : null;
 
     /// <summary>Whether a body may decide any grade at all.</summary>
     public bool DecidesAny(OrganisationId organisation, string body) =>
-        Named.Any(one => one.Is(organisation, body) && one.DecidesAny);
+        Named.Any(named => named.Is(organisation, body) && named.DecidesAny);
 
     /// <summary>The row of a table that names all bodies, before anybody has voted.</summary>
     internal static Competence ByGrade(string @case, ImmutableArray<CompetentBody> named, string state, string basis) =>
@@ -61,8 +61,8 @@ public sealed record Competence(
             return this;
         var voted = last is null
             ? -1
-            : Array.FindIndex(Named.ToArray(), one =>
-                one.Organisation == last.Organisation && (last.Body is null || one.Body == last.Body)
+            : Array.FindIndex(Named.ToArray(), body =>
+                body.Organisation == last.Organisation && (last.Body is null || body.Body == last.Body)
             );
         // who took the case himself is asked first, who has voted is not asked again
         var next = last is { Body: null } ? Math.Max(0, voted) : voted + 1;
@@ -78,7 +78,9 @@ public sealed record Competence(
         var between = Named
             .Take(decider)
             .Skip(next)
-            .LastOrDefault(one => one.IsCommittee && (last?.Grade is not { } grade || one.May.Over(grade) is not null));
+            .LastOrDefault(body =>
+                body.IsCommittee && (last?.Grade is not { } grade || body.May.Over(grade) is not null)
+            );
         return this with
         {
             Proposer = between?.Organisation,
@@ -96,7 +98,9 @@ public sealed record Competence(
             ? body.May.Over(grade) == Power.Decide
             : body.May.WithAll == Power.Decide
                 || body.May.WithAll is null
-                    && Named.SelectMany(one => one.May.ByGrade.Keys).All(each => body.May.Over(each) == Power.Decide);
+                    && Named
+                        .SelectMany(named => named.May.ByGrade.Keys)
+                        .All(each => body.May.Over(each) == Power.Decide);
 
     /// <summary>Who is competent on that day and by what document, for whoever meant another body.</summary>
     internal Text InWords(DateOnly on, OrganisationDirectory organisations) =>

@@ -224,8 +224,8 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
                 .. row.Bodies is { } all
                     ? all.Select(party => Fill(party, party.May!))
                     : new[] { (row.Proposer, Powers.Proposes), (row.Decider, Powers.Decides) }
-                        .Where(one => one.Item1 is not null)
-                        .Select(one => Fill(one.Item1!, one.Item2)),
+                        .Where(entry => entry.Item1 is not null)
+                        .Select(entry => Fill(entry.Item1!, entry.Item2)),
             ]),
             [Targets] = Words(row.When.SelectMany(condition => condition.Target ?? [])),
             [Terms] = Words(
@@ -252,8 +252,8 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
                 Power.Decide => "decide",
                 null => ByGrade,
             },
-            [Decides] = Words(may.ByGrade.Where(one => one.Value == Power.Decide).Select(one => one.Key)),
-            [Proposes] = Words(may.ByGrade.Where(one => one.Value == Power.Propose).Select(one => one.Key)),
+            [Decides] = Words(may.ByGrade.Where(pair => pair.Value == Power.Decide).Select(pair => pair.Key)),
+            [Proposes] = Words(may.ByGrade.Where(pair => pair.Value == Power.Propose).Select(pair => pair.Key)),
         };
 
     /// <summary>The rows in their new order. What does not go together is thrown at its field.</summary>
@@ -270,9 +270,9 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
                     Row: Row(row, letters)
                 )
             )
-            .OrderBy(one => one.Place)
-            .ThenBy(one => one.Place.CompareTo(one.Was))
-            .Select(one => one.Row)
+            .OrderBy(entry => entry.Place)
+            .ThenBy(entry => entry.Place.CompareTo(entry.Was))
+            .Select(entry => entry.Row)
             .ToImmutableArray();
         return now is null ? new(read, typed.Word("vi"), typed.Word("en")) : now with { Rows = read };
     }
@@ -350,8 +350,12 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
             .Words(Proposes)
             .Select(grade => (grade, Power.Propose))
             .Concat(typed.Words(Decides).Select(grade => (grade, Power.Decide)))
-            .GroupBy(one => one.grade)
-            .ToImmutableSortedDictionary(one => one.Key, one => one.Max(power => power.Item2), StringComparer.Ordinal);
+            .GroupBy(entry => entry.grade)
+            .ToImmutableSortedDictionary(
+                grouped => grouped.Key,
+                grouped => grouped.Max(power => power.Item2),
+                StringComparer.Ordinal
+            );
         if (typed.Word(May) == ByGrade && byGrade.IsEmpty)
             throw typed.Wrong(Decides, "Đề nghị chọn các mức.", "Choose the grades.");
         return new(

@@ -125,8 +125,8 @@ internal sealed class CompetenceKind : OwnKind
         drawing.Definition.Matter != key
             ? []
             : drawing
-                .Uses.Where(one => one.Use is MatterUse)
-                .Select(one => one.Node.Id)
+                .Uses.Where(use => use.Use is MatterUse)
+                .Select(use => use.Node.Id)
                 .Distinct()
                 .Select(node => new UsedAt(node))
                 .DefaultIfEmpty(new UsedAt(null));
@@ -161,13 +161,13 @@ internal sealed class CompetenceKind : OwnKind
             matter =>
                 table
                     .ShippedOf(matter.Id)
-                    .Select(one => new Stretch(
-                        one.From == DateOnly.MinValue ? null : one.From,
-                        one.To,
-                        new OwnCompetence(one.Rows, matter.Vi, matter.En).ToJson()
+                    .Select(stretch => new Stretch(
+                        stretch.From == DateOnly.MinValue ? null : stretch.From,
+                        stretch.To,
+                        new OwnCompetence(stretch.Rows, matter.Vi, matter.En).ToJson()
                     )
                     {
-                        State = one.Rows.Max(row => StateOf(row.State)),
+                        State = stretch.Rows.Max(row => StateOf(row.State)),
                     })
                     .ToImmutableArray()
         );

@@ -162,7 +162,7 @@ internal sealed record CompetenceCondition(
             return $"'{Of}' is none of cell, grassroots, above, province, case and subject";
         if (
             (Of == Subject) != (Target is not null)
-            || Target?.FirstOrDefault(one => !CompetenceTargets.All.Contains(one)) is not null
+            || Target?.FirstOrDefault(target => !CompetenceTargets.All.Contains(target)) is not null
         )
             return $"a condition on the subject, and no other, has a target: {string.Join(", ", CompetenceTargets.All)}";
         if ((Term is null) != (Is is null) || Term is not null && Of != Case)

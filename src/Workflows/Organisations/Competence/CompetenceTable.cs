@@ -43,7 +43,7 @@ public sealed class CompetenceTable
 
     /// <summary>What rows of a matter may ask of a case beside its organisations and whom it is about.</summary>
     internal IEnumerable<TermWords> ConditionsOf(string matter) =>
-        (file.Conditions ?? []).Where(one => one.Matters.Contains(matter));
+        (file.Conditions ?? []).Where(words => words.Matters.Contains(matter));
 
     /// <summary>What came with the program about a matter, from one change of its rows to the next.</summary>
     internal ImmutableArray<(DateOnly From, DateOnly? To, ImmutableArray<CompetenceRow> Rows)> ShippedOf(string matter)

@@ -118,17 +118,17 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
                     (May: Power.Decide, Says: en ? "decides on" : "quyết định"),
                     (May: Power.Propose, Says: en ? "proposes" : "đề nghị"),
                 }
-                    .Select(one =>
+                    .Select(entry =>
                         (
-                            one.Says,
+                            entry.Says,
                             Grades: grades
-                                .Where(grade => may.Over(grade.Id) == one.May)
+                                .Where(grade => may.Over(grade.Id) == entry.May)
                                 .Select(grade => Small(In(grade.Name, en)))
                                 .ToArray()
                         )
                     )
-                    .Where(one => one.Grades.Length > 0)
-                    .Select(one => $"{one.Says} {string.Join(", ", one.Grades)}")
+                    .Where(entry => entry.Grades.Length > 0)
+                    .Select(entry => $"{entry.Says} {string.Join(", ", entry.Grades)}")
             ),
         };
 
@@ -142,8 +142,8 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
                 );
         if (condition.Term is { } term)
             return
-                conditions.FirstOrDefault(one =>
-                    one.Term == term && Value.From(one.Is).IsSameAs(Value.From(condition.Is!.Value))
+                conditions.FirstOrDefault(words =>
+                    words.Term == term && Value.From(words.Is).IsSameAs(Value.From(condition.Is!.Value))
                 )
                     is { } known
                 ? Small(In(known.Name, en))

@@ -87,14 +87,17 @@ public static class Comparison
         var cell = line.Cells switch
         {
             [] => record.Cell,
-            [var one] => one,
+            [var organisation] => organisation,
             _ when line.Cells.Contains(record.Cell) => record.Cell,
-            _ => line.Cells.Select(one => (OrganisationId?)one).FirstOrDefault(one => chosen == $"cell/{one}")
+            _ => line.Cells.Select(otherOrganisation => (OrganisationId?)otherOrganisation)
+                .FirstOrDefault(otherOrganisation => chosen == $"cell/{otherOrganisation}")
                 ?? default,
         };
         if (cell == default)
         {
-            var words = line.Cells.Select(one => RowChoice.Of(one, new(cellName(one)))).ToImmutableArray();
+            var words = line
+                .Cells.Select(otherOrganisation => RowChoice.Of(otherOrganisation, new(cellName(otherOrganisation))))
+                .ToImmutableArray();
             return new(
                 RowState.Conflict,
                 record,

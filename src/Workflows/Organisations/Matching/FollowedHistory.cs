@@ -97,28 +97,28 @@ public static class FollowedHistory
     {
         T Then<T>(Func<MemberRecord, T> value) =>
             EqualityComparer<T>.Default.Equals(value(record), value(was)) ? value(now) : value(record);
-        var (born, joined) = (Then(one => one.Born), Then(one => one.Joined));
+        var (born, joined) = (Then(member => member.Born), Then(member => member.Joined));
         return record with
         {
-            Name = Then(one => one.Name),
+            Name = Then(member => member.Name),
             BirthDate = born?.First,
             BirthKnown = born?.Part ?? KnownPart.Day,
-            Sex = Then(one => one.Sex),
-            Ethnicity = Then(one => one.Ethnicity),
-            State = Then(one => one.State),
-            Cell = Then(one => one.Cell),
+            Sex = Then(member => member.Sex),
+            Ethnicity = Then(member => member.Ethnicity),
+            State = Then(member => member.State),
+            Cell = Then(member => member.Cell),
             JoinDate = joined?.First,
             JoinKnown = joined?.Part ?? KnownPart.Day,
-            DecisionDate = Then(one => one.DecisionDate),
-            ProbationEnd = Then(one => one.ProbationEnd),
-            OfficialDate = Then(one => one.OfficialDate),
-            VotingFrom = Then(one => one.VotingFrom),
-            MemberNumber = Then(one => one.MemberNumber),
-            TemporaryElsewhere = Then(one => one.TemporaryElsewhere),
-            TemporaryHere = Then(one => one.TemporaryHere),
-            Exempt = Then(one => one.Exempt),
-            Suspended = Then(one => one.Suspended),
-            TransferPending = Then(one => one.TransferPending),
+            DecisionDate = Then(member => member.DecisionDate),
+            ProbationEnd = Then(member => member.ProbationEnd),
+            OfficialDate = Then(member => member.OfficialDate),
+            VotingFrom = Then(member => member.VotingFrom),
+            MemberNumber = Then(member => member.MemberNumber),
+            TemporaryElsewhere = Then(member => member.TemporaryElsewhere),
+            TemporaryHere = Then(member => member.TemporaryHere),
+            Exempt = Then(member => member.Exempt),
+            Suspended = Then(member => member.Suspended),
+            TransferPending = Then(member => member.TransferPending),
         };
     }
 }

@@ -49,12 +49,15 @@ public sealed class OrganisationMatching
         (this.lines, this.directory, this.from, this.now) = (lines, directory, from, now);
         for (var at = 0; at < lines.Count; at++)
             lineOf.TryAdd(lines[at].Code, at);
-        Organisation[] standing = [.. directory.All.Where(one => one.Dissolved is not { } end || end >= from)];
-        foreach (var one in standing)
-            byCode.TryAdd(one.Code, one.Id);
+        Organisation[] standing =
+        [
+            .. directory.All.Where(organisation => organisation.Dissolved is not { } end || end >= from),
+        ];
+        foreach (var organisation in standing)
+            byCode.TryAdd(organisation.Code, organisation.Id);
         byName = standing.ToLookup(
-            one => (directory.ParentAt(one.Id, from) ?? default, SameWords.Of(one.Name)),
-            one => one.Id
+            organisation => (directory.ParentAt(organisation.Id, from) ?? default, SameWords.Of(organisation.Name)),
+            organisation => organisation.Id
         );
         byTheirCode =
         [
@@ -63,7 +66,7 @@ public sealed class OrganisationMatching
                 .Select(line => byCode[line.Code]),
         ];
         places = new (OrganisationId?, bool, Text?)[lines.Count];
-        next = directory.All.Max(one => one.Id.Value);
+        next = directory.All.Max(organisation => organisation.Id.Value);
     }
 
     /// <summary>One answer for each line, in their order.</summary>
@@ -142,7 +145,7 @@ public sealed class OrganisationMatching
             OrganisationId[] named =
             [
                 .. byName[(Above(at)!.Value, SameWords.Of(line.Name))]
-                    .Where(one => line.Provisional || !byTheirCode.Contains(one)),
+                    .Where(organisation => line.Provisional || !byTheirCode.Contains(organisation)),
             ];
             places[at] =
                 named.Length == 1 ? (named[0], true, null)
@@ -229,8 +232,11 @@ public sealed class OrganisationMatching
     /// <summary>A tree that bites its tail is refused where it does.</summary>
     private ImmutableArray<MatchedOrganisation> WithoutCircles(ImmutableArray<MatchedOrganisation>.Builder made)
     {
-        var parents = made.Where(one => one.Organisation is not null)
-            .ToDictionary(one => one.Organisation!.Id, one => one.Organisation!.Parents.RowAt(from)?.Value);
+        var parents = made.Where(organisation => organisation.Organisation is not null)
+            .ToDictionary(
+                organisation => organisation.Organisation!.Id,
+                organisation => organisation.Organisation!.Parents.RowAt(from)?.Value
+            );
         for (var at = 0; at < made.Count; at++)
         {
             if (made[at] is not { State: RowState.Changed, Organisation: { } moved })

@@ -150,7 +150,7 @@ public static class MemberActs
 
     /// <summary>Whether both are the same person as far as lists can tell: name, capitals aside, and date of birth as far as both know it.</summary>
     public static bool IsSame(string name, KnownDay? born, string otherName, KnownDay? otherBorn) =>
-        born is { } one && otherBorn is { } other && one.Agrees(other) && Matching.SameWords.Are(name, otherName);
+        born is { } day && otherBorn is { } other && day.Agrees(other) && Matching.SameWords.Are(name, otherName);
 
     /// <summary>A typed name with composed letters and single spaces.</summary>
     public static string Tidy(string? typed) =>

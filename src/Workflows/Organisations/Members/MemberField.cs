@@ -20,75 +20,80 @@ public sealed record MemberField(
     /// <summary>The fields in the order in which forms show them.</summary>
     public static readonly ImmutableArray<MemberField> All =
     [
-        new("name", new("Họ và tên", "Name"), one => one.Name, (one, from) => one with { Name = from.Name })
+        new("name", new("Họ và tên", "Name"), member => member.Name, (member, from) => member with { Name = from.Name })
         {
             Becomes = true,
         },
         new(
             "birthDate",
             new("Ngày sinh", "Date of birth"),
-            one => one.Born,
-            (one, from) => one with { BirthDate = from.BirthDate, BirthKnown = from.BirthKnown }
+            member => member.Born,
+            (member, from) => member with { BirthDate = from.BirthDate, BirthKnown = from.BirthKnown }
         ),
-        new("sex", new("Giới tính", "Sex"), one => one.Sex, (one, from) => one with { Sex = from.Sex }),
+        new("sex", new("Giới tính", "Sex"), member => member.Sex, (member, from) => member with { Sex = from.Sex }),
         new(
             "ethnicity",
             new("Dân tộc", "Ethnicity"),
-            one => one.Ethnicity,
-            (one, from) => one with { Ethnicity = from.Ethnicity }
+            member => member.Ethnicity,
+            (member, from) => member with { Ethnicity = from.Ethnicity }
         ),
-        new("cell", new("Chi bộ", "Cell"), one => one.Cell, (one, from) => one with { Cell = from.Cell })
+        new("cell", new("Chi bộ", "Cell"), member => member.Cell, (member, from) => member with { Cell = from.Cell })
         {
             Becomes = true,
         },
-        new("state", new("Diện", "State"), one => one.State, (one, from) => one with { State = from.State }),
+        new(
+            "state",
+            new("Diện", "State"),
+            member => member.State,
+            (member, from) => member with { State = from.State }
+        ),
         new(
             "decisionDate",
             new("Ngày quyết định kết nạp", "Decision on admission"),
-            one => one.DecisionDate,
-            (one, from) => one with { DecisionDate = from.DecisionDate }
+            member => member.DecisionDate,
+            (member, from) => member with { DecisionDate = from.DecisionDate }
         ),
         new(
             "admissionDecisionNo",
             new("Số quyết định kết nạp", "Number of the decision on admission"),
-            one => one.AdmissionDecisionNo,
-            (one, from) => one with { AdmissionDecisionNo = from.AdmissionDecisionNo }
+            member => member.AdmissionDecisionNo,
+            (member, from) => member with { AdmissionDecisionNo = from.AdmissionDecisionNo }
         ),
         new(
             "joinDate",
             new("Ngày vào Đảng", "Admitted"),
-            one => one.Joined,
-            (one, from) => one with { JoinDate = from.JoinDate, JoinKnown = from.JoinKnown }
+            member => member.Joined,
+            (member, from) => member with { JoinDate = from.JoinDate, JoinKnown = from.JoinKnown }
         ),
         new(
             "probationEnd",
             new("Hết thời gian dự bị", "Probation ends"),
-            one => one.ProbationEnd,
-            (one, from) => one with { ProbationEnd = from.ProbationEnd }
+            member => member.ProbationEnd,
+            (member, from) => member with { ProbationEnd = from.ProbationEnd }
         ),
         new(
             "officialDate",
             new("Ngày chính thức", "Full member since"),
-            one => one.OfficialDate,
-            (one, from) => one with { OfficialDate = from.OfficialDate }
+            member => member.OfficialDate,
+            (member, from) => member with { OfficialDate = from.OfficialDate }
         ),
         new(
             "recognitionDecisionNo",
             new("Số quyết định công nhận", "Number of the decision on recognition"),
-            one => one.RecognitionDecisionNo,
-            (one, from) => one with { RecognitionDecisionNo = from.RecognitionDecisionNo }
+            member => member.RecognitionDecisionNo,
+            (member, from) => member with { RecognitionDecisionNo = from.RecognitionDecisionNo }
         ),
         new(
             "votingFrom",
             new("Được biểu quyết từ", "Votes since"),
-            one => one.VotingFrom,
-            (one, from) => one with { VotingFrom = from.VotingFrom }
+            member => member.VotingFrom,
+            (member, from) => member with { VotingFrom = from.VotingFrom }
         ),
         new(
             "memberNumber",
             new("Số lý lịch", "Member number"),
-            one => one.MemberNumber,
-            (one, from) => one with { MemberNumber = from.MemberNumber }
+            member => member.MemberNumber,
+            (member, from) => member with { MemberNumber = from.MemberNumber }
         )
         {
             Becomes = true,
@@ -96,8 +101,8 @@ public sealed record MemberField(
         new(
             "exempt",
             new("Được miễn công tác và sinh hoạt đảng", "Excused from Party life"),
-            one => one.Exempt,
-            (one, from) => one with { Exempt = from.Exempt }
+            member => member.Exempt,
+            (member, from) => member with { Exempt = from.Exempt }
         )
         {
             Becomes = true,
@@ -105,8 +110,8 @@ public sealed record MemberField(
         new(
             "suspended",
             new("Đang bị đình chỉ sinh hoạt đảng", "Party life suspended"),
-            one => one.Suspended,
-            (one, from) => one with { Suspended = from.Suspended }
+            member => member.Suspended,
+            (member, from) => member with { Suspended = from.Suspended }
         )
         {
             Becomes = true,
@@ -114,8 +119,8 @@ public sealed record MemberField(
         new(
             "temporaryElsewhere",
             new("Đang sinh hoạt tạm thời nơi khác", "Active elsewhere for a time"),
-            one => one.TemporaryElsewhere,
-            (one, from) => one with { TemporaryElsewhere = from.TemporaryElsewhere }
+            member => member.TemporaryElsewhere,
+            (member, from) => member with { TemporaryElsewhere = from.TemporaryElsewhere }
         )
         {
             Becomes = true,
@@ -123,8 +128,8 @@ public sealed record MemberField(
         new(
             "temporaryHere",
             new("Sinh hoạt tạm thời tại đây", "Active here for a time"),
-            one => one.TemporaryHere,
-            (one, from) => one with { TemporaryHere = from.TemporaryHere }
+            member => member.TemporaryHere,
+            (member, from) => member with { TemporaryHere = from.TemporaryHere }
         )
         {
             Becomes = true,
@@ -132,8 +137,8 @@ public sealed record MemberField(
         new(
             "transferPending",
             new("Đang làm thủ tục chuyển sinh hoạt", "Transfer under way"),
-            one => one.TransferPending,
-            (one, from) => one with { TransferPending = from.TransferPending }
+            member => member.TransferPending,
+            (member, from) => member with { TransferPending = from.TransferPending }
         )
         {
             Becomes = true,
@@ -141,8 +146,8 @@ public sealed record MemberField(
         new(
             "overseas",
             new("Đang ở nước ngoài", "Abroad"),
-            one => one.Overseas,
-            (one, from) => one with { Overseas = from.Overseas }
+            member => member.Overseas,
+            (member, from) => member with { Overseas = from.Overseas }
         )
         {
             Becomes = true,

@@ -52,8 +52,8 @@ public static class MemberHistory
     public static OrganisationId? FormerCell(IReadOnlyList<MemberRow> rows, DateOnly on, Instant at)
     {
         var counted = Known(rows, at)
-            .Where(one => one.From <= on && one.Record.IsMember)
-            .Select(one => one.Record.Cell)
+            .Where(stretch => stretch.From <= on && stretch.Record.IsMember)
+            .Select(stretch => stretch.Record.Cell)
             .ToArray();
         return counted.Select(cell => (OrganisationId?)cell).LastOrDefault(cell => cell != counted[^1]);
     }

@@ -155,8 +155,8 @@ internal sealed class BodiesKind : OwnKind
 
     public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) =>
         drawing
-            .Uses.Where(one => one.Use is KindUse { OfBody: { } body } && body == key)
-            .Select(one => one.Node.Id)
+            .Uses.Where(use => use.Use is KindUse { OfBody: { } body } && body == key)
+            .Select(use => use.Node.Id)
             .Distinct()
             .Select(node => new UsedAt(node));
 }

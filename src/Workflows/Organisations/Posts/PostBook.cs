@@ -44,9 +44,9 @@ public sealed class PostBook
             throw new FormatException("The posts have a format version other than 1.");
         var book = new PostBook(file.Posts, file.Bodies);
         var fault = file
-            .Posts.Select(one => (one.Id, Fault: book.FaultOf(one)))
-            .Concat(file.Bodies.Select(one => (one.Id, Fault: FaultOf(one))))
-            .FirstOrDefault(one => one.Fault is not null);
+            .Posts.Select(kind => (kind.Id, Fault: book.FaultOf(kind)))
+            .Concat(file.Bodies.Select(kind => (kind.Id, Fault: FaultOf(kind))))
+            .FirstOrDefault(entry => entry.Fault is not null);
         return fault.Fault is { } text ? throw new FormatException($"{fault.Id}: {text.En}") : book;
     }
 
@@ -54,15 +54,15 @@ public sealed class PostBook
     public PostBook With(IReadOnlyCollection<PostKind> posts, IReadOnlyCollection<BodyKind> bodies) =>
         posts.Count + bodies.Count == 0
             ? this
-            : new(Laid(Roles.Kinds, posts, one => one.Id), Laid(Bodies.Kinds, bodies, one => one.Id));
+            : new(Laid(Roles.Kinds, posts, kind => kind.Id), Laid(Bodies.Kinds, bodies, kind => kind.Id));
 
     /// <summary>The same with what the office entered. Posts and bodies do not change from a day to a day: the last that was said of one is what it is. One of the office's own that is taken back stays known to who holds it.</summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
     public PostBook Over(OwnLayer layer)
     {
         return With(
-            Last<PostKind>(Posts, one => one with { Retired = true }, Roles.IsKnown),
-            Last<BodyKind>(BodiesOf, one => one with { Retired = true }, Bodies.IsKnown)
+            Last<PostKind>(Posts, kind => kind with { Retired = true }, Roles.IsKnown),
+            Last<BodyKind>(BodiesOf, kind => kind with { Retired = true }, Bodies.IsKnown)
         );
 
         T[] Last<T>(string kind, Func<T, T> retired, Func<string, bool> isShipped)
@@ -112,11 +112,11 @@ public sealed class PostBook
                 .StandIns.Concat(post.SameAs)
                 .Append(post.Above)
                 .OfType<string>()
-                .FirstOrDefault(one => !Roles.IsKnown(one)) is
+                .FirstOrDefault(role => !Roles.IsKnown(role)) is
             { } unknown
         )
             return new($"Không có chức danh “{unknown}”.", $"There is no post “{unknown}”.");
-        return post.Deputies.Any(one => !post.StandIns.Contains(one))
+        return post.Deputies.Any(role => !post.StandIns.Contains(role))
             ? new("Cấp phó phải là một trong những người làm thay.", "A deputy is one of those who step in.")
             : null;
     }
@@ -135,8 +135,8 @@ public sealed class PostBook
         var ofOffice = own.ToDictionary(id);
         return
         [
-            .. below.Select(one => ofOffice.GetValueOrDefault(id(one), one)),
-            .. own.Where(one => below.All(known => id(known) != id(one))),
+            .. below.Select(item => ofOffice.GetValueOrDefault(id(item), item)),
+            .. own.Where(item => below.All(known => id(known) != id(item))),
         ];
     }
 

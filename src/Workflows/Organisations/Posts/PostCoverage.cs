@@ -59,8 +59,9 @@ public sealed record PostCoverage(int Units, int Without)
         DateOnly on
     ) =>
         directory
-            .All.Where(one =>
-                (one.Dissolved is not { } end || on <= end) && OrganisationTypes.IsCell(directory.TypeAt(one.Id, on))
+            .All.Where(organisation =>
+                (organisation.Dissolved is not { } end || on <= end)
+                && OrganisationTypes.IsCell(directory.TypeAt(organisation.Id, on))
             )
             .Select(cell =>
                 place switch

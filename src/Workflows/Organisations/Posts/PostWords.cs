@@ -69,13 +69,13 @@ public static class PostWords
                 : null,
             post.StandIns.IsEmpty
                 ? null
-                : $"{(en ? "Steps in when nobody is there" : "Làm thay khi vắng")}: {string.Join(", ", post.StandIns.Select(one => Small(roles.NameOf(one, en))))}",
+                : $"{(en ? "Steps in when nobody is there" : "Làm thay khi vắng")}: {string.Join(", ", post.StandIns.Select(role => Small(roles.NameOf(role, en))))}",
             post.At.IsEmpty ? null
             : en ? Reads.En
             : Reads.Vi,
             .. post.May.Select(right => en ? Of(right).En : Of(right).Vi),
         ];
-        return string.Join(" ", said.OfType<string>().Select(one => one.TrimEnd('.') + "."));
+        return string.Join(" ", said.OfType<string>().Select(entry => entry.TrimEnd('.') + "."));
     }
 
     private static string Small(string text) => text.Length == 0 ? text : char.ToLowerInvariant(text[0]) + text[1..];

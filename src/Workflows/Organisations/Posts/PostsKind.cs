@@ -122,7 +122,11 @@ internal sealed class PostsKind : OwnKind
             [May] = Words(post.May.Select(WordOf)),
             [Retired] = post.Retired,
             [StandIns] = new JsonArray([
-                .. post.StandIns.Select(one => new JsonObject { [Post] = one, [Deputy] = post.Deputies.Contains(one) }),
+                .. post.StandIns.Select(role => new JsonObject
+                {
+                    [Post] = role,
+                    [Deputy] = post.Deputies.Contains(role),
+                }),
             ]),
         };
     }
@@ -189,16 +193,18 @@ internal sealed class PostsKind : OwnKind
         [
             .. UnknownRoleOrPlace
                 .Named(drawing)
-                .Where(one => one.Who.Role == key)
-                .Select(one => one.Node)
+                .Where(named => named.Who.Role == key)
+                .Select(named => named.Node)
                 .Concat(
                     drawing
-                        .Uses.Where(one => one.Use is KindUse { OfPost: { } post } && post == key)
-                        .Select(one => (string?)one.Node.Id)
+                        .Uses.Where(use => use.Use is KindUse { OfPost: { } post } && post == key)
+                        .Select(use => (string?)use.Node.Id)
                 )
                 .Distinct()
                 .Select(node => new UsedAt(node)),
-            .. drawing.Papers.Where(one => one.Paper.Signs == key).Select(one => new UsedAt(one.Node, one.Paper.Name)),
+            .. drawing
+                .Papers.Where(paper => paper.Paper.Signs == key)
+                .Select(paper => new UsedAt(paper.Node, paper.Paper.Name)),
         ];
 
     private static readonly Text NotToGive = new(

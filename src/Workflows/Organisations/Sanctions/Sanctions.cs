@@ -31,7 +31,7 @@ public static class Sanctions
 
     /// <summary>The name shown; an unknown grade shows as its id.</summary>
     public static Text NameOf(string grade) =>
-        Grades.FirstOrDefault(one => one.Id == grade) is { Name: { } name } ? name : new Text(grade);
+        Grades.FirstOrDefault(entry => entry.Id == grade) is { Name: { } name } ? name : new Text(grade);
 
     /// <summary>It lapses the day after its last, without a paper and without anybody writing it down.</summary>
     public static bool IsInForce(RegisterRecord sanction, DateOnly on) =>
@@ -46,16 +46,16 @@ public static class Sanctions
     public static DateOnly? NoPostUntil(IEnumerable<RegisterRecord> sanctions, Func<string, DateOnly, int> months) =>
         Last(
             sanctions
-                .Where(one => one.Counts && GradeOf(one) == Removal)
-                .Select(one => DecidedOn(one).AddMonths(months(RemovalBar, DecidedOn(one))))
+                .Where(record => record.Counts && GradeOf(record) == Removal)
+                .Select(record => DecidedOn(record).AddMonths(months(RemovalBar, DecidedOn(record))))
         );
 
     /// <summary>The last day on which nobody awards the person a badge; null: nothing puts it off.</summary>
     public static DateOnly? NoBadgeUntil(IEnumerable<RegisterRecord> sanctions, Func<string, DateOnly, int> months) =>
         Last(
             sanctions
-                .Where(one => one.Counts && GradeOf(one) is Removal or Warning or Reprimand)
-                .Select(one => DecidedOn(one).AddMonths(months(BadgeAfter + GradeOf(one), DecidedOn(one))))
+                .Where(record => record.Counts && GradeOf(record) is Removal or Warning or Reprimand)
+                .Select(record => DecidedOn(record).AddMonths(months(BadgeAfter + GradeOf(record), DecidedOn(record))))
         );
 
     /// <summary>The last day on which the person gets no higher post. The bar runs from the sanction's entry into force.</summary>

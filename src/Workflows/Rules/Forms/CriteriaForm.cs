@@ -44,7 +44,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                     },
                     .. Worth(now),
                     Continued.Field(
-                        (now?.Criteria ?? []).Select(one => (one.Id, one.Name)),
+                        (now?.Criteria ?? []).Select(criterion => (criterion.Id, criterion.Name)),
                         "Là tiêu chí nào trước đây",
                         "Which criterion it was"
                     ),
@@ -55,13 +55,13 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     private static ImmutableArray<FieldOption> Ways(CriteriaRule? now)
     {
         var typed = Options((Points, new("cho điểm", "points")), (Met, new("đạt hoặc không đạt", "all or none")));
-        return now is not null && now.Criteria.Any(one => one.By == CriterionKind.Computed)
+        return now is not null && now.Criteria.Any(criterion => criterion.By == CriterionKind.Computed)
             ? [.. typed, new(Computed, new("hệ thống tự tính", "computed"))]
             : typed;
     }
 
     private static ImmutableArray<Field> Worth(CriteriaRule? now) =>
-        now is null || now.Criteria.All(one => one.Worth.IsEmpty)
+        now is null || now.Criteria.All(criterion => criterion.Worth.IsEmpty)
             ? []
             :
             [
@@ -78,20 +78,22 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
         new()
         {
             ["criteria"] = new JsonArray([
-                .. now.Criteria.Select(one => new JsonObject
+                .. now.Criteria.Select(criterion => new JsonObject
                 {
-                    ["vi"] = one.Vi,
-                    ["group"] = one.Group is null ? null : now.InOrder.First(group => group.Id == one.Group).Vi,
-                    ["max"] = one.Max,
-                    ["step"] = one.Step == 0 ? null : one.Step,
-                    ["by"] = one.By switch
+                    ["vi"] = criterion.Vi,
+                    ["group"] = criterion.Group is null
+                        ? null
+                        : now.InOrder.First(group => group.Id == criterion.Group).Vi,
+                    ["max"] = criterion.Max,
+                    ["step"] = criterion.Step == 0 ? null : criterion.Step,
+                    ["by"] = criterion.By switch
                     {
                         CriterionKind.Points => Points,
                         CriterionKind.Met => Met,
                         CriterionKind.Computed => Computed,
                     },
-                    ["worth"] = one.Worth.IsEmpty ? null : string.Join("; ", one.Worth.Select(Print)),
-                    [Continued.Was] = one.Id,
+                    ["worth"] = criterion.Worth.IsEmpty ? null : string.Join("; ", criterion.Worth.Select(Print)),
+                    [Continued.Was] = criterion.Id,
                 }),
             ]),
         };
@@ -104,7 +106,8 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
         return new(
             [
                 .. rows.Select(
-                    (row, at) => One(row, ids[at], now?.Criteria.FirstOrDefault(one => one.Id == ids[at]), groups)
+                    (row, at) =>
+                        One(row, ids[at], now?.Criteria.FirstOrDefault(criterion => criterion.Id == ids[at]), groups)
                 ),
             ],
             [.. groups]
@@ -130,7 +133,7 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                 "Chỉ tiêu chí đã được vẽ là tự tính mới tự tính được; đề nghị chọn cách chấm khác.",
                 "Only a criterion that was drawn so is computed; choose another way."
             );
-        var group = row.Word("group") is { } name ? groups.First(one => one.Vi == name).Id : null;
+        var group = row.Word("group") is { } name ? groups.First(criteria => criteria.Vi == name).Id : null;
         return new(
             id,
             vi,
@@ -159,7 +162,9 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
                     && groups.All(taken => taken.Id != group.Id)
                     && rows.Any(row =>
                         row.Word("group") == name
-                        && now!.Criteria.Any(one => one.Id == row.Word(Continued.Was) && one.Group == group.Id)
+                        && now!.Criteria.Any(criterion =>
+                            criterion.Id == row.Word(Continued.Was) && criterion.Group == group.Id
+                        )
                     )
                 );
             groups.Add(

@@ -12,7 +12,7 @@ internal static class Continued
     public static Field Field(IEnumerable<(string Id, Text Name)> before, string vi, string en) =>
         new(Was, FieldType.Choice, new(vi, en))
         {
-            Options = [.. before.Select(one => new FieldOption(one.Id, one.Name))],
+            Options = [.. before.Select(entry => new FieldOption(entry.Id, entry.Name))],
             Help = new("Để trống nếu là dòng mới.", "Empty for a new row."),
         };
 

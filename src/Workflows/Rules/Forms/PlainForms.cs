@@ -107,7 +107,7 @@ internal sealed class DateForm : RuleForm<DateRule>
             {
                 Required = true,
                 Options =
-                    now is null || known.Any(one => one.Id == now.Date)
+                    now is null || known.Any(option => option.Id == now.Date)
                         ? known
                         : [.. known, new(now.Date, new(now.Date))],
             },

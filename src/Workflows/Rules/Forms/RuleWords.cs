@@ -109,7 +109,7 @@ internal static class RuleWords
 
     /// <summary>Among what a list chooses; empty: its items are free words.</summary>
     public static ImmutableArray<FieldOption> FamilyOf(ImmutableArray<string> items) =>
-        Families.FirstOrDefault(family => items.All(item => family.Any(one => one.Id == item)), []);
+        Families.FirstOrDefault(family => items.All(item => family.Any(option => option.Id == item)), []);
 
     /// <summary>Who may be named in a rule by post and place, as the shipped and own rules do, and who is named now.</summary>
     public static ImmutableArray<FieldOption> Posts(RuleFormContext context, params IEnumerable<string?> now) =>
@@ -157,5 +157,5 @@ internal static class RuleWords
             [] => new(who),
         };
 
-    private static Text Place(string place) => Places.All.FirstOrDefault(one => one.Id == place).Name ?? new(place);
+    private static Text Place(string place) => Places.All.FirstOrDefault(entry => entry.Id == place).Name ?? new(place);
 }

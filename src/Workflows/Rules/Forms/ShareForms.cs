@@ -46,7 +46,9 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
                 .Where(rule => rule.Id.StartsWith("vote.base.", StringComparison.Ordinal))
                 .Select(rule => rule with { Short = null }),
         ];
-        return now is null || known.Any(one => one.Id == now.Base) ? known : [.. known, new(now.Base, new(now.Base))];
+        return now is null || known.Any(option => option.Id == now.Base)
+            ? known
+            : [.. known, new(now.Base, new(now.Base))];
     }
 
     protected override JsonObject Fill(ThresholdRule now) =>

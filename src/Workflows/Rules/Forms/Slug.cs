@@ -31,7 +31,7 @@ internal static class Slug
             ? Enumerable
                 .Range(2, others.Count + 1)
                 .Select(number => $"{own}-{number.ToString(CultureInfo.InvariantCulture)}")
-                .First(one => !others.Contains(one))
+                .First(candidate => !others.Contains(candidate))
             : own;
     }
 }

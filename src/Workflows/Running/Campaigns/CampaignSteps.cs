@@ -148,13 +148,13 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     {
         RefuseUnless(
             State.WorkItems.Values.Any(item =>
-                item.Step == move.Step && item.Assignees.Any(one => one.Person == By.Person)
+                item.Step == move.Step && item.Assignees.Any(assignee => assignee.Person == By.Person)
             ),
             Refusal.NotAllowed
         );
         RequireReason(move.Reason);
         var campaign = Definition[move.Step].Campaign;
-        var milestone = campaign?.Milestones.FirstOrDefault(one => one.Id == move.Milestone);
+        var milestone = campaign?.Milestones.FirstOrDefault(otherMilestone => otherMilestone.Id == move.Milestone);
         if (
             campaign is null
             || milestone is null

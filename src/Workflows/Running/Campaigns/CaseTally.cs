@@ -22,13 +22,13 @@ public sealed record CaseTally(
     {
         JsonElement[] held =
         [
-            .. cases.Where(one => one.Result == Meeting.Held).Select(one => one.Meeting).OfType<JsonElement>(),
+            .. cases.Where(@case => @case.Result == Meeting.Held).Select(@case => @case.Meeting).OfType<JsonElement>(),
         ];
         decimal[] points = [.. held.Select(sheet => Value.At(sheet, VoteSheetFields.Score).Number).OfType<decimal>()];
         return new(
             cases.Count,
             cases
-                .Select(one => one.Result)
+                .Select(@case => @case.Result)
                 .OfType<string>()
                 .CountBy(result => result)
                 .ToImmutableSortedDictionary(StringComparer.Ordinal),

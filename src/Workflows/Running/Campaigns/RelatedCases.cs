@@ -15,25 +15,25 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
         if (
             path.Split('.') is not [var id, .. var asked]
             || !Campaigns.Related.Answers(asked)
-            || Definition.Related.FirstOrDefault(one => one.Id == id) is not { } related
+            || Definition.Related.FirstOrDefault(otherRelated => otherRelated.Id == id) is not { } related
         )
             return Value.Empty;
-        var cases = Facts.Related(FactOf(related)).Where(one => IsMeant(related, one)).ToArray();
+        var cases = Facts.Related(FactOf(related)).Where(otherRelated => IsMeant(related, otherRelated)).ToArray();
         return asked[0] switch
         {
             Campaigns.Related.Count => Value.Of(cases.Length),
-            Campaigns.Related.Open => Value.Of(cases.Count(one => one.IsOpen)),
-            Campaigns.Related.Names => Value.Of([.. cases.Select(one => Value.Of(one.Name))]),
+            Campaigns.Related.Open => Value.Of(cases.Count(@case => @case.IsOpen)),
+            Campaigns.Related.Names => Value.Of([.. cases.Select(@case => Value.Of(@case.Name))]),
             Campaigns.Related.Without => Value.Of(Without(related, cases, asked[1])),
-            Campaigns.Related.On => cases.Select(one => DoneOn(one, asked[1])).ToArray() is { Length: > 0 } days
+            Campaigns.Related.On => cases.Select(@case => DoneOn(@case, asked[1])).ToArray() is { Length: > 0 } days
             && days.All(day => day is not null)
                 ? Value.Of(days.Max())
                 : Value.Empty,
             Campaigns.Related.Said => cases
-                .Select(one => SaidIn(one, asked[1], string.Join('.', asked[2..])))
+                .Select(@case => SaidIn(@case, asked[1], string.Join('.', asked[2..])))
                 .LastOrDefault(value => !value.IsEmpty)
                 ?? Value.Empty,
-            _ => Value.Of(cases.Max(one => DayOf(one, asked[1]).Due)),
+            _ => Value.Of(cases.Max(@case => DayOf(@case, asked[1]).Due)),
         };
     }
 
@@ -58,17 +58,17 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
                 related.When is not null
             );
 
-    internal bool IsMeant(Related related, RelatedCase one)
+    internal bool IsMeant(Related related, RelatedCase otherRelated)
     {
         // who has no case yet is meant by the campaign alone
         if (
-            one.Case is null
-            && CampaignOf(one) is { } campaign
-            && campaign.Opens.ElementAtOrDefault(ScopeKey.Of(one.Row).Opens)?.Procedure != related.Procedure
+            otherRelated.Case is null
+            && CampaignOf(otherRelated) is { } campaign
+            && campaign.Opens.ElementAtOrDefault(ScopeKey.Of(otherRelated.Row).Opens)?.Procedure != related.Procedure
         )
             return false;
         return related.When is not { } when
-            || one.Case is { } other
+            || otherRelated.Case is { } other
                 && Facts.Drawings?.Invoke(other.DefinitionVersion) is { } drawing
                 && ReadsNoSecret(drawing, when)
                 && when.Holds(new Run(other, drawing, Facts, By, Now).Values());
@@ -80,19 +80,20 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
         && !when.References.Any(reference => secret.Contains(reference.Name.Split('.')[0]));
 
     /// <summary>What another case has behind it; null: it has not, or only a circle may know.</summary>
-    private Visit? Behind(RelatedCase one, string step) =>
-        one.Case is { } other
+    private Visit? Behind(RelatedCase related, string step) =>
+        related.Case is { } other
         && other.Visits.GetValueOrDefault(step) is { Lapsed: false } visit
         && other.WorkItems.Values.All(item => item.Step != step)
         && Facts.Drawings?.Invoke(other.DefinitionVersion)?.SecretSteps().Contains(step) != true
             ? visit
             : null;
 
-    private DateOnly? DoneOn(RelatedCase one, string step) => EnteredOn(one, step) ?? Behind(one, step)?.EventDate;
+    private DateOnly? DoneOn(RelatedCase related, string step) =>
+        EnteredOn(related, step) ?? Behind(related, step)?.EventDate;
 
     /// <summary>The day of a meeting whose counts only wait for their second person: what follows on the same sheet does not wait with them.</summary>
-    private DateOnly? EnteredOn(RelatedCase one, string step) =>
-        one.Case is { } other
+    private DateOnly? EnteredOn(RelatedCase related, string step) =>
+        related.Case is { } other
         && other.WorkItems.Values.FirstOrDefault(item => item.Step == step && item.Pending is not null)
             is { Pending: { } entered }
         && Facts.Drawings?.Invoke(other.DefinitionVersion) is { } drawing
@@ -106,7 +107,9 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
     {
         HashSet<long> left =
         [
-            .. cases.Where(one => one.State != "ended" && DayOf(one, milestone).Reached is null).Select(one => one.Row),
+            .. cases
+                .Where(@case => @case.State != "ended" && DayOf(@case, milestone).Reached is null)
+                .Select(@case => @case.Row),
         ];
         if (
             left.Count == 0
@@ -117,32 +120,32 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
             return left.Count;
         return Facts
             .Related(FactOf(related) with { WithStates = true })
-            .Count(one =>
-                left.Contains(one.Row)
-                && !(CampaignOf(one)?.Milestones.FirstOrDefault(drawn => drawn.Id == milestone)?.Reached ?? []).Any(
-                    step => EnteredOn(one, step.Split('.')[0]) is not null
-                )
+            .Count(otherRelated =>
+                left.Contains(otherRelated.Row)
+                && !(
+                    CampaignOf(otherRelated)?.Milestones.FirstOrDefault(drawn => drawn.Id == milestone)?.Reached ?? []
+                ).Any(step => EnteredOn(otherRelated, step.Split('.')[0]) is not null)
             );
     }
 
-    private Value SaidIn(RelatedCase one, string step, string path)
+    private Value SaidIn(RelatedCase related, string step, string path)
     {
-        if (Behind(one, step) is not { } visit)
+        if (Behind(related, step) is not { } visit)
             return Value.Empty;
-        var drawing = Facts.Drawings?.Invoke(one.Case!.DefinitionVersion);
+        var drawing = Facts.Drawings?.Invoke(related.Case!.DefinitionVersion);
         return visit.ValueAt(path, drawing?.Nodes.GetValueOrDefault(step));
     }
 
-    private Campaign? CampaignOf(RelatedCase one) =>
-        one is { Version: { } version, Step: { } step }
+    private Campaign? CampaignOf(RelatedCase related) =>
+        related is { Version: { } version, Step: { } step }
             ? Facts.Drawings?.Invoke(version)?.Nodes.GetValueOrDefault(step)?.Campaign
             : null;
 
-    internal MilestoneDay DayOf(RelatedCase one, string milestone) =>
-        CampaignOf(one)
+    internal MilestoneDay DayOf(RelatedCase related, string milestone) =>
+        CampaignOf(related)
             ?.Milestones.Select((drawn, at) => (drawn.Id, At: at))
             .FirstOrDefault(drawn => drawn.Id == milestone)
             is { Id: not null } found
-            ? one.Milestones.ElementAtOrDefault(found.At)
+            ? related.Milestones.ElementAtOrDefault(found.At)
             : default;
 }

@@ -125,10 +125,12 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
     private ImmutableArray<Recipient> Recipients(Deadline deadline, LadderRung rung)
     {
         var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
-        var span = deadline.IsSpan ? Definition.Spans.FirstOrDefault(one => one.Id == deadline.Of) : null;
+        var span = deadline.IsSpan ? Definition.Spans.FirstOrDefault(otherSpan => otherSpan.Id == deadline.Of) : null;
         var handlers =
             item is not null
-                ? item.Assignees.Where(one => item.ClaimedBy is null || one.Person == item.ClaimedBy).ToImmutableArray()
+                ? item
+                    .Assignees.Where(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy)
+                    .ToImmutableArray()
             : span is not null
                 ?
                 [
@@ -136,14 +138,14 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
                         .Who.SelectMany(who =>
                             StepContext.Try(() => Run.Routing.Assignees(who, null).ToArray(), out _) ?? []
                         )
-                        .DistinctBy(one => one.Person),
+                        .DistinctBy(assignee => assignee.Person),
                 ]
             : [];
         // where the rules cannot name somebody, the others are reminded all the same
         var found = rung.To.SelectMany(to =>
             StepContext.Try(() => RecipientsNamed(to, handlers).ToArray(), out _) ?? []
         );
-        return [.. found.DistinctBy(one => one.Person)];
+        return [.. found.DistinctBy(recipient => recipient.Person)];
     }
 
     private IEnumerable<Recipient> RecipientsNamed(string to, ImmutableArray<Assignee> handlers)

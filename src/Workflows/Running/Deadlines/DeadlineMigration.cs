@@ -64,7 +64,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
 
     internal void CarrySpansOver(string reason)
     {
-        foreach (var running in State.Deadlines.Values.Where(one => one is { IsSpan: true, Reminder: null }))
+        foreach (var running in State.Deadlines.Values.Where(deadline => deadline is { IsSpan: true, Reminder: null }))
         {
             if (Definition.Spans.FirstOrDefault(span => span.Id == running.Of) is { } drawn)
                 Change(
@@ -85,7 +85,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
         // a span that is new in this version runs when it would have begun by now
         foreach (
             var span in Definition.Spans.Where(span =>
-                State.Deadlines.Values.All(one => !one.IsSpan || one.Of != span.Id)
+                State.Deadlines.Values.All(deadline => !deadline.IsSpan || deadline.Of != span.Id)
             )
         )
             if (
@@ -184,7 +184,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
     {
         var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
         var handlers = item is not null
-            ? item.Assignees.Where(one => item.ClaimedBy is null || one.Person == item.ClaimedBy)
+            ? item.Assignees.Where(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy)
             : Definition
                 .Spans.FirstOrDefault(span => span.Id == deadline.Of)
                 ?.Who.SelectMany(who => Run.Routing.Assignees(who, null))
@@ -195,9 +195,9 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
         ImmutableArray<Recipient> to =
         [
             .. handlers
-                .Where(one => readers?.Contains(one.Person) != false)
-                .DistinctBy(one => one.Person)
-                .Select(one => new Recipient(one.Person, one.Name, "handler")),
+                .Where(assignee => readers?.Contains(assignee.Person) != false)
+                .DistinctBy(assignee => assignee.Person)
+                .Select(assignee => new Recipient(assignee.Person, assignee.Name, "handler")),
         ];
         if (to.IsEmpty)
             return;

@@ -23,7 +23,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
             new DeadlineChanged(
                 new Deadline
                 {
-                    Id = State.Deadlines.Values.FirstOrDefault(one => one.Reminder == Deadline.Closing)?.Id
+                    Id = State.Deadlines.Values.FirstOrDefault(deadline => deadline.Reminder == Deadline.Closing)?.Id
                         ?? Run.NextId(),
                     Of = Deadline.Closing,
                     Reminder = Deadline.Closing,
@@ -97,7 +97,10 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
             || !IsMissed(outcome) && !State.EnteredLater
         )
             return;
-        if (Definition.Start.Openings.FirstOrDefault(one => one.AlertAfter is not null) is not { } opening)
+        if (
+            Definition.Start.Openings.FirstOrDefault(otherOpening => otherOpening.AlertAfter is not null)
+            is not { } opening
+        )
             return;
         var after = Rule(opening.AlertAfter!, Today).Count;
         var before = InARow(Earlier());
@@ -124,8 +127,8 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
     {
         var later = InARow(
             Others(null)
-                .Where(one => string.CompareOrdinal(one.Period, period.Id) > 0)
-                .OrderBy(one => one.Period, StringComparer.Ordinal)
+                .Where(earlier => string.CompareOrdinal(earlier.Period, period.Id) > 0)
+                .OrderBy(earlier => earlier.Period, StringComparer.Ordinal)
         );
         if (before + 1 + later < after || Math.Max(before, later) >= after)
             return;
@@ -147,13 +150,13 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
     {
         var holders = opening
             .AlertTo.SelectMany(who => Run.Routing.Assignees(who, null))
-            .ToLookup(one => one.How == Holder.OnBehalf);
+            .ToLookup(assignee => assignee.How == Holder.OnBehalf);
         // who would act for a post that nobody holds is told only when nobody else is
         ImmutableArray<Recipient> to =
         [
             .. (holders.Contains(false) ? holders[false] : holders[true])
-                .DistinctBy(one => one.Person)
-                .Select(one => new Recipient(one.Person, one.Name, one.Role)),
+                .DistinctBy(assignee => assignee.Person)
+                .Select(assignee => new Recipient(assignee.Person, assignee.Name, assignee.Role)),
         ];
         if (!to.IsEmpty)
             Emit(new NoticeSent(of, to, subject, body));
@@ -162,7 +165,10 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
     private static bool IsMissed(string? outcome) => outcome is PeriodEnds.NoEntry or PeriodEnds.NotHeld;
 
     private static int InARow(IEnumerable<EarlierCase> cases) =>
-        cases.Where(one => one.Outcome != PeriodEnds.OutOfScope).TakeWhile(one => IsMissed(one.Outcome)).Count();
+        cases
+            .Where(earlier => earlier.Outcome != PeriodEnds.OutOfScope)
+            .TakeWhile(earlier => IsMissed(earlier.Outcome))
+            .Count();
 
     /// <summary>The subject's cases of this procedure before this one, the latest first.</summary>
     internal ImmutableArray<EarlierCase> Earlier() => Others(State.Occasion?.Period?.Id);

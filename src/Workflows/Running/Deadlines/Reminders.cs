@@ -90,11 +90,11 @@ internal sealed class Reminders(Run run) : RunPart(run)
         var handlers = State
             .WorkItems.Values.Where(item => item.Id == mail.WorkItem)
             .SelectMany(item => item.Assignees)
-            .DistinctBy(one => one.Person);
+            .DistinctBy(assignee => assignee.Person);
         Emit(
             new NoticeSent(
                 mail.Of,
-                [.. handlers.Select(one => new Recipient(one.Person, one.Name, "handler"))],
+                [.. handlers.Select(assignee => new Recipient(assignee.Person, assignee.Name, "handler"))],
                 new($"Xem lại hồ sơ tạm dừng {State.Number}", $"Look again at the suspended case {State.Number}"),
                 new(
                     $"Hồ sơ {State.Number} tạm dừng, hẹn xem lại ngày {mail.Due:dd/MM/yyyy}.",
@@ -109,7 +109,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
         var step = Definition.Step(item.Step);
         var parts = mail.Reminder!.Split(':');
         if (
-            step.Reminders.FirstOrDefault(one => one.Id == parts[0]) is not { } drawn
+            step.Reminders.FirstOrDefault(reminder => reminder.Id == parts[0]) is not { } drawn
             || IsAnswered(drawn, parts[1], item.Id)
         )
             return;
@@ -122,8 +122,8 @@ internal sealed class Reminders(Run run) : RunPart(run)
         [
             .. drawn
                 .To.SelectMany(who => Run.Routing.Assignees(who, null))
-                .DistinctBy(one => one.Person)
-                .Select(one => new Recipient(one.Person, one.Name, one.Role)),
+                .DistinctBy(assignee => assignee.Person)
+                .Select(assignee => new Recipient(assignee.Person, assignee.Name, assignee.Role)),
         ];
         Emit(
             new NoticeSent(

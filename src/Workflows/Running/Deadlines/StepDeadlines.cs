@@ -15,13 +15,13 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         if (step.Part(State.WorkItems[item].Part)?.Due is { } ofPart)
             drawn = drawn with { Rule = null, From = null, Due = ofPart };
         if (
-            State.Deadlines.Values.FirstOrDefault(one =>
-                one.Of == step.Id
-                && !one.IsSpan
-                && one.Reminder is null
-                && one.WorkItem is null
-                && !one.AwaitsSupplement
-                && one.Token == State.WorkItems[item].Token
+            State.Deadlines.Values.FirstOrDefault(otherDeadline =>
+                otherDeadline.Of == step.Id
+                && !otherDeadline.IsSpan
+                && otherDeadline.Reminder is null
+                && otherDeadline.WorkItem is null
+                && !otherDeadline.AwaitsSupplement
+                && otherDeadline.Token == State.WorkItems[item].Token
             ) is
             { } own
         )
@@ -40,7 +40,12 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             Attach(item, own.Id);
             return;
         }
-        if (State.Deadlines.Values.FirstOrDefault(one => one.Of == step.Id && one.AwaitsSupplement) is { } resting)
+        if (
+            State.Deadlines.Values.FirstOrDefault(otherDeadline =>
+                otherDeadline.Of == step.Id && otherDeadline.AwaitsSupplement
+            ) is
+            { } resting
+        )
         {
             var back = Run.Counting.AfterRest(resting, State.Visits.GetValueOrDefault(step.Id)?.At.Day) with
             {
@@ -161,7 +166,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             State.Deadlines.TryGetValue(extend.Deadline, out var deadline),
             new Refusal("no-such-deadline", "Thời hạn này không còn.", "There is no such deadline any more.")
         );
-        var span = Definition.Spans.FirstOrDefault(one => one.Id == deadline!.Of);
+        var span = Definition.Spans.FirstOrDefault(otherSpan => otherSpan.Id == deadline!.Of);
         RefuseUnless(
             span?.Extension is not null,
             new Refusal("not-extendable", "Thời hạn này không được gia hạn.", "This deadline may not be extended.")
@@ -170,7 +175,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             By.Person is { } person
                 && span!
                     .ExtendedBy.SelectMany(who => Run.Routing.Assignees(who, null))
-                    .Any(one => one.Person == person),
+                    .Any(assignee => assignee.Person == person),
             Refusal.NotAllowed
         );
         RequireReason(extend.Reason);
@@ -232,8 +237,10 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
     internal void RecountRunning(string reason)
     {
         foreach (
-            var deadline in State.Deadlines.Values.Where(one =>
-                one.RestingWith is null && one.Length is not null && (!State.IsClosed || Run.Spans.OutlivesCase(one))
+            var deadline in State.Deadlines.Values.Where(deadline =>
+                deadline.RestingWith is null
+                && deadline.Length is not null
+                && (!State.IsClosed || Run.Spans.OutlivesCase(deadline))
             )
         )
         {
@@ -263,8 +270,8 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
     internal void FollowDays(string head, string reason)
     {
         foreach (
-            var deadline in State.Deadlines.Values.Where(one =>
-                one is { Reminder: null, RestingWith: null, Length: null }
+            var deadline in State.Deadlines.Values.Where(deadline =>
+                deadline is { Reminder: null, RestingWith: null, Length: null }
             )
         )
             if (
@@ -352,10 +359,12 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         var own = item.Deadline is { } id ? State.Deadlines.GetValueOrDefault(id) : null;
         var spans = Definition
             .Spans.Where(span => span.Until.Contains(step.Id) && !span.Watch)
-            .Select(span => State.Deadlines.Values.FirstOrDefault(one => one.IsSpan && one.Of == span.Id));
+            .Select(span =>
+                State.Deadlines.Values.FirstOrDefault(deadline => deadline.IsSpan && deadline.Of == span.Id)
+            );
         return spans
             .Prepend(own)
             .OfType<Deadline>()
-            .FirstOrDefault(one => one.Statutory && one.RestingWith is null && Today > one.Due);
+            .FirstOrDefault(deadline => deadline.Statutory && deadline.RestingWith is null && Today > deadline.Due);
     }
 }

@@ -20,7 +20,9 @@ internal sealed class PaperCancellation(Run run) : RunPart(run)
     internal Decision CancelPaper(CancelPaper cancel)
     {
         RequireReason(cancel.Reason);
-        var paper = State.Papers.LastOrDefault(one => one.Code == cancel.Code && one.Number == cancel.Number);
+        var paper = State.Papers.LastOrDefault(otherPaper =>
+            otherPaper.Code == cancel.Code && otherPaper.Number == cancel.Number
+        );
         RefuseUnless(paper is { Lapsed: false }, Refusal.AlreadyDone);
         RefuseUnless(
             !State.IsClosed
@@ -32,7 +34,8 @@ internal sealed class PaperCancellation(Run run) : RunPart(run)
         );
         var step = Definition.Step(paper!.Step);
         RefuseUnless(
-            step.Issues is { List: false } && State.Papers.Count(one => one.Code == paper.Code && !one.Lapsed) == 1,
+            step.Issues is { List: false }
+                && State.Papers.Count(otherPaper => otherPaper.Code == paper.Code && !otherPaper.Lapsed) == 1,
             PaperOfMany
         );
         RefuseUnless(
@@ -42,7 +45,7 @@ internal sealed class PaperCancellation(Run run) : RunPart(run)
         var here = State.Tokens.Values.Single(token => token.From == step.Id && token.Host is null);
         foreach (var item in State.WorkItems.Values.Where(item => item.Token == here.Id))
             Run.WorkItems.Close(item, cancel.Reason);
-        foreach (var deadline in State.Deadlines.Values.Where(one => one.Token == here.Id))
+        foreach (var deadline in State.Deadlines.Values.Where(deadline => deadline.Token == here.Id))
             Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
         var from = State.Visits[step.Id].From;
         Run.Lapse([paper.Code], [step.Id], $"Hủy số {paper.Number}: {cancel.Reason.Trim()}");

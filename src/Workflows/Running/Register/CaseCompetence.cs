@@ -72,12 +72,12 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
     /// <summary>The last ballot that still counts, or the organisation that has taken the case itself since; null: nobody has voted.</summary>
     internal LastBallot? LastVoted =>
         State
-            .Visits.Where(one => !one.Value.Lapsed || MeetsAgain(one.Key, one.Value))
-            .OrderByDescending(one => one.Value.Number)
-            .Select(one =>
-                Definition.Nodes.GetValueOrDefault(one.Key) is HumanStep step ? step.Voted(one.Value)
-                : Definition.Interrupts.Any(interrupt => interrupt.Id == one.Key && interrupt.TakesOver)
-                    ? new LastBallot(null, one.Value.Handler ?? State.Organisation, null, IsDecided: false)
+            .Visits.Where(pair => !pair.Value.Lapsed || MeetsAgain(pair.Key, pair.Value))
+            .OrderByDescending(pair => pair.Value.Number)
+            .Select(pair =>
+                Definition.Nodes.GetValueOrDefault(pair.Key) is HumanStep step ? step.Voted(pair.Value)
+                : Definition.Interrupts.Any(interrupt => interrupt.Id == pair.Key && interrupt.TakesOver)
+                    ? new LastBallot(null, pair.Value.Handler ?? State.Organisation, null, IsDecided: false)
                 : null
             )
             .FirstOrDefault(ballot => ballot is not null);

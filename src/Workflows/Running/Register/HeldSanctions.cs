@@ -19,8 +19,8 @@ internal sealed class HeldSanctions(Run run) : RunPart(run)
             return;
         foreach (
             var last in SanctionsOfSubject
-                .Where(one => one.State is null && Sanctions.IsInForce(one, Today))
-                .Select(one => one.To)
+                .Where(record => record.State is null && Sanctions.IsInForce(record, Today))
+                .Select(record => record.To)
                 .OfType<DateOnly>()
                 .Distinct()
                 .Order()
@@ -30,17 +30,17 @@ internal sealed class HeldSanctions(Run run) : RunPart(run)
 
     internal void HoldSanctions(DateOnly last)
     {
-        RegisterRecord[] ending = [.. SanctionsOfSubject.Where(one => one.State is null && one.To == last)];
+        RegisterRecord[] ending = [.. SanctionsOfSubject.Where(record => record.State is null && record.To == last)];
         if (ending.Length == 0)
             return;
         Renote(ending, RegisterRecord.UnderReview);
         var names = string.Join(
             ", ",
-            ending.Select(one => Sanctions.NameOf(Sanctions.GradeOf(one)).Vi.ToLowerInvariant())
+            ending.Select(record => Sanctions.NameOf(Sanctions.GradeOf(record)).Vi.ToLowerInvariant())
         );
         var english = string.Join(
             ", ",
-            ending.Select(one => Sanctions.NameOf(Sanctions.GradeOf(one)).En.ToLowerInvariant())
+            ending.Select(record => Sanctions.NameOf(Sanctions.GradeOf(record)).En.ToLowerInvariant())
         );
         ImmutableArray<Assignee> handlers = [.. State.WorkItems.Values.SelectMany(item => item.Assignees)];
         if (handlers.IsEmpty)
@@ -50,8 +50,8 @@ internal sealed class HeldSanctions(Run run) : RunPart(run)
                 Deadline.Lapse,
                 [
                     .. handlers
-                        .DistinctBy(one => one.Person)
-                        .Select(one => new Recipient(one.Person, one.Name, "handler")),
+                        .DistinctBy(assignee => assignee.Person)
+                        .Select(assignee => new Recipient(assignee.Person, assignee.Name, "handler")),
                 ],
                 new(
                     $"Kỷ luật trước của {State.Subject.Name} hết thời hạn",
@@ -72,7 +72,7 @@ internal sealed class HeldSanctions(Run run) : RunPart(run)
             return;
         RegisterRecord[] held =
         [
-            .. SanctionsOfSubject.Where(one => one.State == RegisterRecord.UnderReview && one.To < Today),
+            .. SanctionsOfSubject.Where(record => record.State == RegisterRecord.UnderReview && record.To < Today),
         ];
         if (held.Length > 0 && !Facts.IsUnderReview(new(person, State.Id)))
             Renote(held, null);

@@ -110,8 +110,8 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
             (organisation, on) =>
                 Facts
                     .Roll(organisation, on)
-                    .Count(one =>
-                        changed.GetValueOrDefault(one.Person) is not { } moved
+                    .Count(member =>
+                        changed.GetValueOrDefault(member.Person) is not { } moved
                         || moved.IsMember && moved.Cell == organisation
                     )
         );
@@ -144,7 +144,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         if (
             effect.Replaced is { } replaced
             && Facts.Rules.OfficeKind(row.Kind, Today) is null
-            && Records(row.Kind, person, organisation).FirstOrDefault(one => one.Id == replaced)
+            && Records(row.Kind, person, organisation).FirstOrDefault(record => record.Id == replaced)
                 is { To: { } ended, State: not RegisterRecord.UnderReview }
             && ended < Today
         )
@@ -165,14 +165,14 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
     /// <summary>As this very step leaves them.</summary>
     internal ImmutableArray<RegisterRecord> Records(string kind, PersonId? person, OrganisationId? organisation) =>
         [
-            .. Facts.Records(kind, person, organisation).Where(row => noted.All(one => one.Replaced != row.Id)),
+            .. Facts.Records(kind, person, organisation).Where(row => noted.All(noted => noted.Replaced != row.Id)),
             .. noted
-                .Where(one =>
-                    one.Person == person
-                    && one.Organisation == organisation
-                    && one.Record.Kind == kind
-                    && one.Record.Counts
+                .Where(noted =>
+                    noted.Person == person
+                    && noted.Organisation == organisation
+                    && noted.Record.Kind == kind
+                    && noted.Record.Counts
                 )
-                .Select(one => one.Record),
+                .Select(noted => noted.Record),
         ];
 }

@@ -24,9 +24,9 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
                 named,
             SeatsSet { Rows.IsDefault: false } seats => seats
                 .Rows.Select(row => row.Member)
-                .Where(one => !HasSeat(one, seats))
+                .Where(otherPerson => !HasSeat(otherPerson, seats))
                 .Cast<PersonId?>()
-                .FirstOrDefault(one => MayHoldNoPost(one!.Value, seats.From)),
+                .FirstOrDefault(otherPerson => MayHoldNoPost(otherPerson!.Value, seats.From)),
             Recorded { Record: RecordKinds.Award or RecordKinds.Badge } honour
                 when person is { } honoured
                     && (
@@ -63,14 +63,16 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
     /// <summary>Somebody outside wanted to do what the case bars: who handles it is told, once a day however often it is tried.</summary>
     internal Decision HearOfAttempt()
     {
-        if (State.IsClosed || State.Deadlines.Values.Any(one => one.Reminder == AttemptBarred.Name))
+        if (State.IsClosed || State.Deadlines.Values.Any(deadline => deadline.Reminder == AttemptBarred.Name))
             return Accept(Nothing);
         Run.Reminders.Remember(Today.AddDays(1), AttemptBarred.Name, null);
-        var handlers = State.WorkItems.Values.SelectMany(item => item.Assignees).DistinctBy(one => one.Person);
+        var handlers = State
+            .WorkItems.Values.SelectMany(item => item.Assignees)
+            .DistinctBy(assignee => assignee.Person);
         Emit(
             new NoticeSent(
                 AttemptBarred.Name,
-                [.. handlers.Select(one => new Recipient(one.Person, one.Name, "handler"))],
+                [.. handlers.Select(assignee => new Recipient(assignee.Person, assignee.Name, "handler"))],
                 new(
                     $"Có thủ tục khác về {State.Subject.Name}",
                     $"Something else is under way about {State.Subject.Name}"

@@ -53,7 +53,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         foreach (
             var (effect, row, at) in drawn
                 .SelectMany(effect => Rows(effect, values, step))
-                .Where(one => one.Effect.When?.Holds(one.Values) != false)
+                .Where(entry => entry.Effect.When?.Holds(entry.Values) != false)
         )
         {
             if (Read(effect, row) is not { } read)

@@ -90,7 +90,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
             "flags" => Value.Of([.. organisation.MarksAt(on).Select(mark => Value.Of(mark))]),
             "founded" => Value.Of(organisation.Founded),
             "members" => Value.Of(MembersOf(id, on).Length),
-            "officials" => Value.Of(MembersOf(id, on).Count(one => one.State == MemberStates.Official)),
+            "officials" => Value.Of(MembersOf(id, on).Count(member => member.State == MemberStates.Official)),
             "hasCommittee" => Value.Of(!Committee(id, on).IsEmpty),
             "committee" => Value.From(
                 JsonSerializer.SerializeToElement(Committee(id, on).Select(seat => new { member = seat.Person.Value }))
@@ -179,10 +179,10 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         ImmutableArray<OrganisationId> cells =
         [
             .. organisations
-                .Where(one => directory.Find(one) is not null)
-                .SelectMany(one => directory.WithinAt(one, on))
+                .Where(organisation => directory.Find(organisation) is not null)
+                .SelectMany(organisation => directory.WithinAt(organisation, on))
                 .Distinct()
-                .Where(one => OrganisationTypes.IsCell(directory.TypeAt(one, on))),
+                .Where(organisation => OrganisationTypes.IsCell(directory.TypeAt(organisation, on))),
         ];
         return Facts
             .In(cells, on)
@@ -197,7 +197,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         [
             .. Facts
                 .Organisations.WithinAt(organisation, on)
-                .Where(one => OrganisationTypes.IsCell(Facts.Organisations.TypeAt(one, on)))
+                .Where(otherOrganisation => OrganisationTypes.IsCell(Facts.Organisations.TypeAt(otherOrganisation, on)))
                 .SelectMany(cell => Facts.Roll(cell, on)),
         ];
 
@@ -221,9 +221,9 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
                             left.Add(column is null ? row : Value.At(row.Json, column));
                     }
                     // all of them are asked about at once
-                    catch (FactMissing one)
+                    catch (FactMissing otherMissing)
                     {
-                        missing.AddRange(one.Keys);
+                        missing.AddRange(otherMissing.Keys);
                     }
         return missing.Count == 0 ? Value.Of(left.ToImmutable()) : throw new FactMissing([.. missing]);
     }
@@ -234,7 +234,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         if (
             rest.Split('.', 2) is not [var step, var field]
             || Definition.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } own } && own.IsNeedToKnow()
-            || Run.Periods.Earlier().Select(one => Facts.OtherCase(one.Id)).FirstOrDefault(HasReachedStep)
+            || Run.Periods.Earlier().Select(earlier => Facts.OtherCase(earlier.Id)).FirstOrDefault(HasReachedStep)
                 is not { } before
         )
             return Value.Empty;
@@ -253,11 +253,11 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         };
 
         // one that has not come to the step yet says nothing of it
-        bool HasReachedStep(CaseState one) =>
-            one.IsClosed
-            || one.Visits.ContainsKey(step)
+        bool HasReachedStep(CaseState @case) =>
+            @case.IsClosed
+            || @case.Visits.ContainsKey(step)
             || Definition.Nodes.GetValueOrDefault(step) is SubCases
-                && one.WorkItems.Values.Any(item => item.Step == step);
+                && @case.WorkItems.Values.Any(item => item.Step == step);
     }
 
     internal RecordKind? KindOfRecord(string kind) => Facts.Rules.AnyKind(kind, Today);

@@ -28,9 +28,10 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     private ImmutableArray<FieldOption> List(string optionsFrom) =>
         optionsFrom switch
         {
-            "cell-officials" => Members(Roll().Where(one => one.State == MemberStates.Official)),
+            "cell-officials" => Members(Roll().Where(member => member.State == MemberStates.Official)),
             "cell-candidates" => Members(
-                Roll().Where(one => one is { State: MemberStates.Official, VotingFrom: not null, Suspended: false })
+                Roll()
+                    .Where(member => member is { State: MemberStates.Official, VotingFrom: not null, Suspended: false })
             ),
             "cell-members" => Members(Roll()),
             // a committee has no roll of its own
@@ -39,7 +40,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                 : Sitting(OnTheDay(day => run.Facts.Organisations.Committee(run.State.Organisation, day))),
             "committee-members" => CommitteeMembers(),
             "assigned-members" => AssignedMembers(),
-            "meeting-officials" => WhoMeets(one => one.State == MemberStates.Official),
+            "meeting-officials" => WhoMeets(member => member.State == MemberStates.Official),
             "meeting-members" => WhoMeets(_ => true),
             "dossier-codes" =>
             [
@@ -112,8 +113,8 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     private ImmutableArray<FieldOption> Members(IEnumerable<RollMember> members) =>
         [
             .. members
-                .Where(one => one.Person != run.Concerned)
-                .Select(one => new FieldOption(one.Person.ToString(), new Text(one.Name))),
+                .Where(member => member.Person != run.Concerned)
+                .Select(member => new FieldOption(member.Person.ToString(), new Text(member.Name))),
         ];
 
     /// <summary>Whoever belongs to the bodies that act now, the person concerned too: of a list he stands on he sees to the other rows.</summary>
@@ -125,11 +126,11 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                 .Distinct()
                 .SelectMany(seat =>
                     seat.Body == Bodies.CellMeeting
-                        ? RollOf(seat.Organisation).Where(may).Select(one => (one.Person, one.Name))
-                        : MembersOf(seat).Select(one => (one.Person, one.Name))
+                        ? RollOf(seat.Organisation).Where(may).Select(member => (member.Person, member.Name))
+                        : MembersOf(seat).Select(otherSeat => (otherSeat.Person, otherSeat.Name))
                 )
-                .DistinctBy(one => one.Person)
-                .Select(one => new FieldOption(one.Person.ToString(), new Text(one.Name))),
+                .DistinctBy(entry => entry.Person)
+                .Select(entry => new FieldOption(entry.Person.ToString(), new Text(entry.Name))),
         ];
 
     /// <summary>Who is assigned to follow the cell on the day. A member of the cell is no guest there.</summary>
@@ -176,8 +177,8 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     private ImmutableArray<FieldOption> Sitting(IEnumerable<BodyMember> members) =>
         [
             .. members
-                .DistinctBy(one => one.Person)
-                .Where(one => one.Person != run.Concerned)
-                .Select(one => new FieldOption(one.Person.ToString(), new Text(one.Name))),
+                .DistinctBy(seat => seat.Person)
+                .Where(seat => seat.Person != run.Concerned)
+                .Select(seat => new FieldOption(seat.Person.ToString(), new Text(seat.Name))),
         ];
 }

@@ -42,10 +42,11 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
         return VoteBase.OfCommittee(
             who,
             who.WithoutSuspended
-                ? members.Select(one =>
-                    one with
+                ? members.Select(member =>
+                    member with
                     {
-                        Suspended = Facts.Member(one.Person, on) is { Suspended: true } or { CommitteeSuspended: true },
+                        Suspended =
+                            Facts.Member(member.Person, on) is { Suspended: true } or { CommitteeSuspended: true },
                     }
                 )
                 : members,
@@ -63,9 +64,9 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
             [
                 .. Facts
                     .Organisations.Body(organisation, kind, on)
-                    .Select(one => new RollMember(
-                        one.Person,
-                        one.Name,
+                    .Select(seat => new RollMember(
+                        seat.Person,
+                        seat.Name,
                         MemberStates.Official,
                         null,
                         false,

@@ -25,7 +25,10 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
             .. rows.Where(row => !then.Contains(row))
                 .Select(row => row.Id == 0 ? row with { Id = Run.NextId(), By = By.Name } : row),
         ];
-        ImmutableArray<int> gone = [.. then.Where(row => rows.All(one => one.Id != row.Id)).Select(row => row.Id)];
+        ImmutableArray<int> gone =
+        [
+            .. then.Where(row => rows.All(knower => knower.Id != row.Id)).Select(row => row.Id),
+        ];
         if (!changed.IsEmpty || !gone.IsEmpty)
             Emit(new CircleChanged(changed, gone));
     }
@@ -45,7 +48,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
                 row is { Until: not null, Person: { } person }
                 && row.KnowsAt(Now)
                 && !never.Contains(person)
-                && rows.All(one => one.Id != row.Id)
+                && rows.All(knower => knower.Id != row.Id)
             )
         );
         if (By.Person is { } actor && !never.Contains(actor) && rows.All(row => row.Person != actor))
@@ -139,12 +142,12 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
         var commission = IsPersonnel ? Boards().First() : CommissionOf(State.Organisation);
         foreach (var item in State.WorkItems.Values)
         {
-            foreach (var one in item.Assignees)
+            foreach (var assignee in item.Assignees)
                 yield return KnowerOf(
-                    one.Person,
-                    one.Name,
-                    one.Role,
-                    one.How == Routing.AsPerson ? commission : one.Organisation,
+                    assignee.Person,
+                    assignee.Name,
+                    assignee.Role,
+                    assignee.How == Routing.AsPerson ? commission : assignee.Organisation,
                     Knower.Handles,
                     item.Step
                 );
@@ -160,8 +163,15 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
                 );
             if (item.Pending is { } sheet)
             {
-                foreach (var one in sheet.First.Where(one => one.Person == sheet.EnteredBy))
-                    yield return KnowerOf(one.Person, one.Name, one.Role, one.Organisation, Knower.Handles, item.Step);
+                foreach (var assignee in sheet.First.Where(otherAssignee => otherAssignee.Person == sheet.EnteredBy))
+                    yield return KnowerOf(
+                        assignee.Person,
+                        assignee.Name,
+                        assignee.Role,
+                        assignee.Organisation,
+                        Knower.Handles,
+                        item.Step
+                    );
                 foreach (var part in IsPersonnel ? [] : OfMeeting)
                     if (Value.At(JsonElement.Parse(sheet.Data), part).Whole is { } leads)
                         yield return KnowerOf(
@@ -209,12 +219,13 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
     /// <summary>Whether somebody may know of the case at all; anybody of a case that has no circle.</summary>
     internal bool Knows(PersonId? person) =>
         State.Circle is not { } circle
-        || person is not { } one
-        || !Run.Involvement.Excluded.Contains(one)
+        || person is not { } otherPerson
+        || !Run.Involvement.Excluded.Contains(otherPerson)
             && (
-                State.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == one))
+                State.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == otherPerson))
                 || circle.Values.Any(row =>
-                    row.KnowsAt(Now) && (row.Person == one || row.Person is null && HoldsPostOf(one, row))
+                    row.KnowsAt(Now)
+                    && (row.Person == otherPerson || row.Person is null && HoldsPostOf(otherPerson, row))
                 )
             );
 
@@ -252,12 +263,13 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
             _ => @event,
         };
 
-    private ImmutableArray<Recipient> Inside(ImmutableArray<Recipient> to) => [.. to.Where(one => Knows(one.Person))];
+    private ImmutableArray<Recipient> Inside(ImmutableArray<Recipient> to) =>
+        [.. to.Where(recipient => Knows(recipient.Person))];
 
     private ImmutableArray<Recipient> HandlersOf(int deadline) =>
         State.Deadlines.GetValueOrDefault(deadline)?.WorkItem is { } item
         && State.WorkItems.TryGetValue(item, out var open)
-            ? [.. open.Assignees.Select(one => new Recipient(one.Person, one.Name, "handler"))]
+            ? [.. open.Assignees.Select(assignee => new Recipient(assignee.Person, assignee.Name, "handler"))]
             : [];
 
     internal bool IsPersonnel => Definition.Circle is { IsPersonnel: true };
@@ -283,12 +295,12 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
         [
             .. Definition
                 .Nodes.Values.OfType<HumanStep>()
-                .Where(one =>
-                    one.SecretUntil is { } until
+                .Where(node =>
+                    node.SecretUntil is { } until
                     && (until == step || until == $"{step}.{outcome}")
-                    && State.Disclosed?.Contains(one.Id) != true
+                    && State.Disclosed?.Contains(node.Id) != true
                 )
-                .Select(one => one.Id),
+                .Select(node => node.Id),
         ];
         if (!open.IsEmpty)
             Emit(new Disclosed(open));

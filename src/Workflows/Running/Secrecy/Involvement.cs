@@ -62,7 +62,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
 
     /// <summary>The inspection post of a body above that may take the case over, as the drawing says.</summary>
     private Position? PostAbove(PersonId person) =>
-        NamedBy(Definition.Interrupts.Where(one => one.TakesOver), person) is { } may
+        NamedBy(Definition.Interrupts.Where(interrupt => interrupt.TakesOver), person) is { } may
             ? Facts
                 .Organisations.PostsOf(person, Today)
                 .FirstOrDefault(post =>
@@ -74,9 +74,9 @@ internal sealed class Involvement(Run run) : RunPart(run)
 
     private Assignee? NamedBy(IEnumerable<Interrupt> interrupts, PersonId person) =>
         interrupts
-            .SelectMany(one => one.Who)
+            .SelectMany(interrupt => interrupt.Who)
             .SelectMany(who => Run.Routing.Assignees(who, null))
-            .FirstOrDefault(one => one.Person == person);
+            .FirstOrDefault(assignee => assignee.Person == person);
 
     /// <summary>Whether who gives a command may know of the case at all. What comes in between may come from outside, by a post that the drawing names.</summary>
     internal bool Admits(Command command) =>
@@ -91,7 +91,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
         var never = Excluded;
         foreach (var item in State.WorkItems.Values)
         {
-            if (item.Assignees.FirstOrDefault(one => never.Contains(one.Person)) is not { } involved)
+            if (item.Assignees.FirstOrDefault(assignee => never.Contains(assignee.Person)) is not { } involved)
                 continue;
             var reason = Refusal.Involved(involved.Name).Sentence.Vi;
             var others = Run.Routing.Assignees(Definition.Step(item.Step), State.Tokens[item.Token]);
@@ -102,9 +102,9 @@ internal sealed class Involvement(Run run) : RunPart(run)
                         item.Id,
                         By.Person ?? default,
                         reason,
-                        sheet.First.All(one => never.Contains(one.Person))
+                        sheet.First.All(assignee => never.Contains(assignee.Person))
                             ? others
-                            : [.. sheet.First.Where(one => !never.Contains(one.Person))],
+                            : [.. sheet.First.Where(assignee => !never.Contains(assignee.Person))],
                         new Returned(item.Step, By.Name, reason, Now)
                     )
                 );
@@ -115,7 +115,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
                     item.Id,
                     "rerouted",
                     others,
-                    others.Any(one => one.Person == item.ClaimedBy) ? item.ClaimedBy : null,
+                    others.Any(assignee => assignee.Person == item.ClaimedBy) ? item.ClaimedBy : null,
                     null,
                     reason
                 )
@@ -132,7 +132,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
         var never = Excluded;
         var named = Definition
             .Nodes.Values.OfType<HumanStep>()
-            .SelectMany(one => one.Who)
+            .SelectMany(node => node.Who)
             .Select(who => who.Person)
             .OfType<string>()
             .Concat(Definition.Circle?.Knows.Values.SelectMany(paths => paths) ?? [])

@@ -13,8 +13,8 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
     internal IEnumerable<CaseState> OpenAboutSameSubject() =>
         Run
             .Periods.Others(null)
-            .Where(one => one.Outcome is null)
-            .Select(one => Facts.OtherCase(one.Id))
+            .Where(earlier => earlier.Outcome is null)
+            .Select(earlier => Facts.OtherCase(earlier.Id))
             .Where(other => !other.IsClosed && new Run(other, Definition, Facts, By, Now).Circle.Knows(By.Person));
 
     /// <summary>Other cases of this procedure that wait at a step with whoever asks.</summary>

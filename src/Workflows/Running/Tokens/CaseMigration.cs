@@ -53,7 +53,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         );
         foreach (var token in State.Tokens.Values)
             CarryOver(token, places[token.Node], !redrawn.Contains(token.Node), migrate.Reason);
-        foreach (var asked in State.Deadlines.Values.Where(one => one.AwaitsSupplement))
+        foreach (var asked in State.Deadlines.Values.Where(deadline => deadline.AwaitsSupplement))
         {
             if (
                 Definition.Nodes.GetValueOrDefault(migrate.Mapping.GetValueOrDefault(asked.Of, asked.Of))
@@ -66,14 +66,16 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         Run.DeadlineMigration.CarrySpansOver(migrate.Reason);
         if (State.Suspension is { } halt)
             foreach (
-                var begun in State.Deadlines.Values.Where(one =>
-                    one is { IsWait: false, RestingWith: null, Reminder: null }
+                var begun in State.Deadlines.Values.Where(deadline =>
+                    deadline is { IsWait: false, RestingWith: null, Reminder: null }
                 )
             )
                 Emit(new DeadlineChanged(Run.Counting.Rested(begun, halt.At.Day), "rested", migrate.Reason));
         foreach (
-            var late in State.Deadlines.Values.Where(one =>
-                DeadlineMigration.IsRunning(one) && due.TryGetValue(one.Id, out var was) && was != one.Due
+            var late in State.Deadlines.Values.Where(deadline =>
+                DeadlineMigration.IsRunning(deadline)
+                && due.TryGetValue(deadline.Id, out var was)
+                && was != deadline.Due
             )
         )
             Run.DeadlineMigration.NotifyHandlers(late, due[late.Id]);
@@ -117,8 +119,10 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         );
         // what still waits for the morning goes to nobody; who has read of another day is told that the old one holds
         foreach (
-            var back in State.Deadlines.Values.Where(one =>
-                DeadlineMigration.IsRunning(one) && withdrawn.TryGetValue(one.Id, out var was) && was != one.Due
+            var back in State.Deadlines.Values.Where(deadline =>
+                DeadlineMigration.IsRunning(deadline)
+                && withdrawn.TryGetValue(deadline.Id, out var was)
+                && was != deadline.Due
             )
         )
             Run.DeadlineMigration.NotifyHandlers(back, withdrawn[back.Id], Facts.NoticeReaders(entry));
@@ -173,7 +177,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
     {
         if (!State.Tokens.ContainsKey(token.Id))
             return;
-        var item = State.WorkItems.Values.FirstOrDefault(one => one.Token == token.Id);
+        var item = State.WorkItems.Values.FirstOrDefault(workItem => workItem.Token == token.Id);
         if (token.Fault is not null)
         {
             if (place != token.Node)
@@ -194,13 +198,14 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         {
             if (item is not null)
                 Run.WorkItems.Close(item, reason);
-            foreach (var deadline in State.Deadlines.Values.Where(one => one.Token == token.Id))
+            foreach (var deadline in State.Deadlines.Values.Where(deadline => deadline.Token == token.Id))
                 Run.Deadlines.End(deadline, null, null);
             Run.Move(token, place, token.From);
         }
         else if (
             Definition[place] is WaitStep wait
-            && State.Deadlines.Values.FirstOrDefault(one => one.IsWait && one.Token == token.Id) is { } waiting
+            && State.Deadlines.Values.FirstOrDefault(deadline => deadline.IsWait && deadline.Token == token.Id)
+                is { } waiting
             && wait.Until.Of(Values()).Day is { } day
             && day != waiting.Due
         )

@@ -25,7 +25,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
         MovesTo = cell;
         var move = new MoveCase(cell, reason, Today) { By = By };
         var interrupt = Run.Interrupts.Fitting(move);
-        if (interrupt is null && Definition.Interrupts.Any(one => one.Command == "move"))
+        if (interrupt is null && Definition.Interrupts.Any(otherInterrupt => otherInterrupt.Command == "move"))
         {
             MovesTo = null;
             Run.Names.LookUpSubject();
@@ -75,7 +75,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
         Facts
             .Organisations.AncestorsAt(organisation, Today)
             .Prepend(organisation)
-            .LastOrDefault(one => one != Facts.Organisations.Root, organisation);
+            .LastOrDefault(otherOrganisation => otherOrganisation != Facts.Organisations.Root, organisation);
 
     internal Decision MoveCase(MoveCase move)
     {

@@ -100,7 +100,9 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
     private bool MayStart() =>
         By.Person is not { } person
         || Definition.Start.Who.IsEmpty
-        || Definition.Start.Who.SelectMany(who => Run.Routing.Assignees(who, null)).Any(one => one.Person == person);
+        || Definition
+            .Start.Who.SelectMany(who => Run.Routing.Assignees(who, null))
+            .Any(assignee => assignee.Person == person);
 
     private Occasion? OccasionOf(OpenCase open, Subject subject)
     {

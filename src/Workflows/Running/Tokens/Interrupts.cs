@@ -61,14 +61,14 @@ internal sealed class Interrupts(Run run) : RunPart(run)
 
     /// <summary>The first drawn interrupt of the command that fits; of events the named one.</summary>
     internal Interrupt? Fitting(InterruptCommand command) =>
-        Definition.Interrupts.FirstOrDefault(one =>
+        Definition.Interrupts.FirstOrDefault(interrupt =>
             command switch
             {
-                Procedures.Running.Withdraw => one.Command == "withdraw",
-                Procedures.Running.MoveCase => one.Command == "move",
-                RaiseInterrupt raise => one.Command == "event" && one.Id == raise.Interrupt,
+                Procedures.Running.Withdraw => interrupt.Command == "withdraw",
+                Procedures.Running.MoveCase => interrupt.Command == "move",
+                RaiseInterrupt raise => interrupt.Command == "event" && interrupt.Id == raise.Interrupt,
                 _ => false,
-            } && Fits(one, command)
+            } && Fits(interrupt, command)
         );
 
     // What is filled in belongs to the interrupt once it is raised; whether it fits is a question about the case, the day and where a move goes.
@@ -115,7 +115,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
             Run.Rights.IsHandler()
                 || interrupt
                     .Who.SelectMany(who => Run.Routing.Assignees(who, null))
-                    .Any(one => one.Person == By.Person),
+                    .Any(assignee => assignee.Person == By.Person),
             Refusal.NotAllowed
         );
         var form = new TaskStep(interrupt.Id, interrupt.Name) { Fields = interrupt.Fields };

@@ -16,7 +16,7 @@ internal sealed class Notices(Run run) : RunPart(run)
                 ? []
                 : OrganisationsOf(who)
                     .SelectMany(place => Run.Routing.Holders(role, place))
-                    .Select(one => new Recipient(one.Person, one.Name, one.Role));
+                    .Select(assignee => new Recipient(assignee.Person, assignee.Name, assignee.Role));
         // everybody whom rows of the case name, and not the first of them
         if (
             (who.Person ?? (who.Of is { } where && Places.IsPath(where) ? where : null)) is { } path
@@ -26,7 +26,7 @@ internal sealed class Notices(Run run) : RunPart(run)
             return who.When?.Holds(row ?? Values()) == false
                 ? []
                 : named
-                    .Select(one => one.Whole)
+                    .Select(value => value.Whole)
                     .OfType<int>()
                     .Distinct()
                     .SelectMany(one =>
@@ -48,13 +48,15 @@ internal sealed class Notices(Run run) : RunPart(run)
                                 : []
                     );
         if (who.Members is not { } of)
-            return Run.Routing.Assignees(who, acting).Select(one => new Recipient(one.Person, one.Name, one.Role));
+            return Run
+                .Routing.Assignees(who, acting)
+                .Select(assignee => new Recipient(assignee.Person, assignee.Name, assignee.Role));
         return who.When?.Holds(Values()) == false || Run.Routing.PlaceOf(of, acting) is not { } place
             ? []
             : Run
                 .RegisterValues.MembersOf(place, Today)
-                .Where(one => one.Person != Concerned)
-                .Select(one => new Recipient(one.Person, one.Name, "member"));
+                .Where(member => member.Person != Concerned)
+                .Select(member => new Recipient(member.Person, member.Name, "member"));
     }
 
     /// <summary>All cells, or all grassroots organisations, of the province or of a place in it.</summary>
@@ -64,8 +66,8 @@ internal sealed class Notices(Run run) : RunPart(run)
                 (who.Under is { } place ? Run.Routing.PlaceOf(place) : null) ?? Facts.Organisations.Root,
                 Today
             )
-            .Where(one =>
-                Facts.Organisations.TypeAt(one, Today) is var type
+            .Where(organisation =>
+                Facts.Organisations.TypeAt(organisation, Today) is var type
                 && (who.Of == Places.Grassroots ? OrganisationTypes.IsGrassroots(type) : OrganisationTypes.IsCell(type))
             );
 
@@ -77,7 +79,7 @@ internal sealed class Notices(Run run) : RunPart(run)
                 if (
                     notice
                         .To.SelectMany(who => RecipientsOf(who, Run.Routing.ActingBody(token), row))
-                        .DistinctBy(one => one.Person)
+                        .DistinctBy(recipient => recipient.Person)
                         .ToImmutableArray() is
                     { IsEmpty: false } asked
                 )
@@ -96,7 +98,7 @@ internal sealed class Notices(Run run) : RunPart(run)
         [
             .. notice
                 .To.SelectMany(who => RecipientsOf(who, Run.Routing.ActingBody(token)))
-                .DistinctBy(one => one.Person),
+                .DistinctBy(recipient => recipient.Person),
         ];
         Emit(
             new NoticeSent(

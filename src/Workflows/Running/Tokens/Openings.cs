@@ -189,10 +189,10 @@ internal sealed class OpeningCheck(
             ' ',
             suggested
                 .Index()
-                .SelectMany(one =>
-                    Near(one.Item.Every)
-                        .Where(period => IsOpen(one.Item, Of(one.Item, period)))
-                        .Select(period => $"{one.Index}/{period?.Id}")
+                .SelectMany(indexed =>
+                    Near(indexed.Item.Every)
+                        .Where(period => IsOpen(indexed.Item, Of(indexed.Item, period)))
+                        .Select(period => $"{indexed.Index}/{period?.Id}")
                 )
         );
         var looksAtToday = suggested
@@ -221,13 +221,13 @@ internal sealed class OpeningCheck(
             facts.Calendars.Edits.Any(edit => edit.Organisation is not null)
             || openings.Any(opening => opening.Every is null || !opening.Once.IsEmpty || DependsOnWhom(opening));
         return (
-            [.. near.Select(one => one.Period.Id).Distinct()],
+            [.. near.Select(opening => opening.Period.Id).Distinct()],
             depends
                 ? null
                 :
                 [
-                    .. near.Where(one => IsOpen(one.Opening, Of(one.Opening, one.Period)))
-                        .Select(one => one.Period.Id)
+                    .. near.Where(opening => IsOpen(opening.Opening, Of(opening.Opening, opening.Period)))
+                        .Select(opening => opening.Period.Id)
                         .Distinct(),
                 ]
         );
@@ -330,8 +330,8 @@ internal sealed class OpeningCheck(
     {
         var occasion = period is null ? null : new Occasion(period);
         if (opening.OfOrganisations)
-            return facts.Organisations.Find(Place) is { } one
-                && one.Exists(day)
+            return facts.Organisations.Find(Place) is { } otherOrganisation
+                && otherOrganisation.Exists(day)
                 && opening.Scope.Holds(Values(day, occasion));
         var then =
             day == Today ? subject

@@ -38,7 +38,7 @@ internal sealed class Repairs(Run run) : RunPart(run)
         );
         foreach (var item in State.WorkItems.Values.Where(item => item.Token == token!.Id))
             Run.WorkItems.Close(item, repair.Reason);
-        foreach (var deadline in State.Deadlines.Values.Where(one => one.Token == token!.Id))
+        foreach (var deadline in State.Deadlines.Values.Where(deadline => deadline.Token == token!.Id))
             Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
         Emit(new TokenRepaired(token!.Id, repair.Act, port ?? repair.To, repair.Reason));
         var repaired = State.Tokens[token.Id];

@@ -59,7 +59,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
             Assigned(
                 item.Id,
                 "delegated",
-                [.. item.Assignees.Where(one => one.Person != lend.To), Colleague(item, lend.To)],
+                [.. item.Assignees.Where(assignee => assignee.Person != lend.To), Colleague(item, lend.To)],
                 lend.To,
                 By.Person,
                 lend.Reason
@@ -73,7 +73,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
         var item = Run.WorkItems.Require(reassign.WorkItem);
         if (Run.Disturbances.RefusalToHandOver(item) is { } refusal)
             throw new RefusedException(refusal);
-        var hasWork = item.Assignees.Any(one => one.Person == By.Person);
+        var hasWork = item.Assignees.Any(assignee => assignee.Person == By.Person);
         var leads = reassign.AsLeader && LeadsHandOver(item, reassign.To);
         RefuseUnless(By.Administrator || hasWork || leads, Refusal.NotAllowed);
         RefuseUnless(

@@ -11,7 +11,9 @@ internal sealed class AutomaticCompletion(Run run) : RunPart(run)
     {
         var step = Definition.Step(item.Step);
         var untouched = HumanStep.Untouched(new StepContext(Run, step, item));
-        var outcome = step.Outcomes.FirstOrDefault(one => one.ByItself?.Of(untouched).Day <= Today)?.Id;
+        var outcome = step
+            .Outcomes.FirstOrDefault(otherOutcome => otherOutcome.ByItself?.Of(untouched).Day <= Today)
+            ?.Id;
         // what somebody has begun to write, where it may go out; else what the form starts with
         foreach (var form in new[] { Facts.Draft(item.Id), Run.Offers.Offer(item, null).Prefill })
             if (form is { } data && MayStand(item, step, outcome, data))

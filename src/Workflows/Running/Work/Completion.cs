@@ -262,7 +262,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         Run.Deadlines.EndFor(item, null, null);
         Emit(new WorkItemClosed(item.Id, item.Step, outcome.Label.Vi));
         Emit(new TokenConsumed(token.Id));
-        foreach (var side in State.Tokens.Values.Where(one => one.Host == host))
+        foreach (var side in State.Tokens.Values.Where(otherToken => otherToken.Host == host))
             Emit(new TokenPlaced(side with { Host = null }));
     }
 

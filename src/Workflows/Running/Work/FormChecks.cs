@@ -21,11 +21,15 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             .Spans.Where(span =>
                 (span.Until.Contains(step.Id) || span.Until.Contains($"{step.Id}.{done.Outcome}")) && !span.Watch
             )
-            .Select(span => State.Deadlines.Values.FirstOrDefault(one => one.IsSpan && one.Of == span.Id));
+            .Select(span =>
+                State.Deadlines.Values.FirstOrDefault(deadline => deadline.IsSpan && deadline.Of == span.Id)
+            );
         if (
             own.Concat(spans)
                 .OfType<Deadline>()
-                .FirstOrDefault(one => one.Statutory && one.RestingWith is null && StepDeadlines.IsLate(one, on))
+                .FirstOrDefault(deadline =>
+                    deadline.Statutory && deadline.RestingWith is null && StepDeadlines.IsLate(deadline, on)
+                )
                 is not { } late
             || BreachReason(data, done) is not null
         )

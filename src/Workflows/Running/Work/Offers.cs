@@ -205,10 +205,10 @@ internal sealed class Offers(Run run) : RunPart(run)
         };
 
         static bool IsPerson(JsonProperty field, PersonId? person) =>
-            person is { } one
+            person is { } otherPerson
             && field.Name is (VoteSheetFields.Chair or VoteSheetFields.MinutesTaker or VoteSheetFields.SecondPerson)
             && Value.From(field.Value).Number is { } id
-            && id == one.Value;
+            && id == otherPerson.Value;
     }
 
     /// <param name="except">The event date of an earlier visit: a new visit has its own.</param>
@@ -242,7 +242,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         {
             var found = FormReader.Options(field, values, directory);
             return field.Type == FieldType.Member
-                ? [.. found.OrderBy(one => NameOrder.Of(one.Label.Vi), StringComparer.Ordinal)]
+                ? [.. found.OrderBy(option => NameOrder.Of(option.Label.Vi), StringComparer.Ordinal)]
                 : found;
         }
     }

@@ -20,7 +20,7 @@ internal sealed class Routing(Run run) : RunPart(run)
             .. step
                 .Who.Where(who => who.Part is null || who.Part == PartDueAt(step, token))
                 .SelectMany(who => Assignees(who, acting, before, restricted))
-                .DistinctBy(one => one.Person),
+                .DistinctBy(assignee => assignee.Person),
         ];
         return found.IsEmpty ? LastResort(step) : found;
     }
@@ -237,7 +237,8 @@ internal sealed class Routing(Run run) : RunPart(run)
     {
         var place = seat?.Organisation
             ?? (
-                item.Assignees.FirstOrDefault(one => one.Person == By.Person) is { How: not Holder.OnBehalf } own
+                item.Assignees.FirstOrDefault(assignee => assignee.Person == By.Person)
+                    is { How: not Holder.OnBehalf } own
                     ? own.Organisation
                     : HandledAt(step.Who, State.Tokens[item.Token])
             );
@@ -248,9 +249,9 @@ internal sealed class Routing(Run run) : RunPart(run)
     internal OrganisationId? HandledAt(IEnumerable<Who> who, Token? token)
     {
         var (acting, before) = token is null ? (null, null) : (ActingBody(token), HandlerBefore(token));
-        Who[] posts = [.. who.Where(one => one.Role is not null && one.When?.Holds(Values()) != false)];
-        var post = posts.FirstOrDefault(one =>
-            Assignees(one, acting, before).Any(assignee => assignee.Person == By.Person)
+        Who[] posts = [.. who.Where(otherWho => otherWho.Role is not null && otherWho.When?.Holds(Values()) != false)];
+        var post = posts.FirstOrDefault(otherWho =>
+            Assignees(otherWho, acting, before).Any(assignee => assignee.Person == By.Person)
         ) ?? posts.FirstOrDefault();
         return
             post is not null
@@ -274,7 +275,8 @@ internal sealed class Routing(Run run) : RunPart(run)
         var isTheirsAlone = !colleagues.IsEmpty && named.Length == item.Assignees.Length;
         if (isTheirsAlone)
             return colleagues;
-        var holders = HoldersToday(item).ExceptBy(colleagues.Select(one => one.Person), holder => holder.Person);
+        var holders = HoldersToday(item)
+            .ExceptBy(colleagues.Select(assignee => assignee.Person), holder => holder.Person);
         return [.. holders, .. colleagues];
     }
 

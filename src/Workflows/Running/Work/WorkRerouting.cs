@@ -56,11 +56,11 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
     /// <summary>Whether who has taken a work item still holds the right by which he took it. A substitute's ends with the absence.</summary>
     private bool StillMay(PersonId taker, WorkItem item, ImmutableArray<Assignee> assignees)
     {
-        if (assignees.Any(one => one.Person == taker))
+        if (assignees.Any(assignee => assignee.Person == taker))
             return true;
         if (item.DelegatedBy is { } lender)
             return Facts.HasAccount(taker) && StillMay(lender, item with { DelegatedBy = null }, assignees);
-        return item.Assignees.FirstOrDefault(one => one.Person == taker) switch
+        return item.Assignees.FirstOrDefault(assignee => assignee.Person == taker) switch
         {
             { How: Holder.Colleague } => Facts.HasAccount(taker),
             { How: Holder.AsSubstitute } => false,

@@ -11,10 +11,12 @@ internal sealed class WorkRights(Run run) : RunPart(run)
     /// <summary>Somebody who has a part in the case: an administrator, who may start it, or who has work in it now.</summary>
     internal bool IsHandler() =>
         By.Administrator
-        || State.WorkItems.Values.Any(item => item.Assignees.Any(one => one.Person == By.Person))
+        || State.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == By.Person))
         || (
             By.Person is { } person
-            && Definition.Start.Who.SelectMany(who => Run.Routing.Assignees(who, null)).Any(one => one.Person == person)
+            && Definition
+                .Start.Who.SelectMany(who => Run.Routing.Assignees(who, null))
+                .Any(assignee => assignee.Person == person)
         );
 
     /// <summary>Whether a command is about a step that the person concerned may handle in his own case.</summary>
@@ -26,7 +28,7 @@ internal sealed class WorkRights(Run run) : RunPart(run)
             TakeBack _ => State.Last is { } last
                 && Definition.Nodes.GetValueOrDefault(last.Step) is HumanStep { IsForConcerned: true },
             RaiseInterrupt raise => Definition
-                .Interrupts.FirstOrDefault(one => one.Id == raise.Interrupt)
+                .Interrupts.FirstOrDefault(interrupt => interrupt.Id == raise.Interrupt)
                 ?.Who.Any(who => who.Own) == true,
             _ => false,
         };
@@ -36,7 +38,7 @@ internal sealed class WorkRights(Run run) : RunPart(run)
     {
         RefuseUnless(item.InWriting is null, WrittenRounds.BeingAsked);
         RefuseUnless(By.Person is null || By.Person != Concerned || step.IsForConcerned, Refusal.PersonConcerned);
-        if (item.Assignees.FirstOrDefault(one => one.Person == By.Person) is { } assignee)
+        if (item.Assignees.FirstOrDefault(otherAssignee => otherAssignee.Person == By.Person) is { } assignee)
         {
             RefuseUnless(item.ClaimedBy is null || item.ClaimedBy == By.Person, Refusal.ClaimedByAnother(item));
             return assignee.How;

@@ -144,8 +144,8 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
             .Select(answer => (answer.Label, Of: $"{counts.Count[answer.Id]}/{counts.Scope}"))
             .ToArray();
         return new(
-            $"Trả lời {counts.Done}/{counts.Scope}, đạt {counts.Share}{string.Concat(said.Select(one => $"; {one.Label.Vi.ToLowerInvariant()} {one.Of}"))}; im lặng {silent}/{counts.Scope}",
-            $"{counts.Done} of {counts.Scope} answered, {counts.Share}{string.Concat(said.Select(one => $"; {one.Label.En.ToLowerInvariant()} {one.Of}"))}; silent {silent}/{counts.Scope}"
+            $"Trả lời {counts.Done}/{counts.Scope}, đạt {counts.Share}{string.Concat(said.Select(entry => $"; {entry.Label.Vi.ToLowerInvariant()} {entry.Of}"))}; im lặng {silent}/{counts.Scope}",
+            $"{counts.Done} of {counts.Scope} answered, {counts.Share}{string.Concat(said.Select(entry => $"; {entry.Label.En.ToLowerInvariant()} {entry.Of}"))}; silent {silent}/{counts.Scope}"
         );
     }
 

@@ -38,7 +38,10 @@ public sealed record FlowSwitch(string Id, Text Label, ImmutableArray<SwitchCase
     internal override void Arrive(Run run, Token token, Returned? returned)
     {
         var values = run.Values();
-        ImmutableArray<string> hits = [.. Cases.Where(one => one.Condition.Holds(values)).Select(one => one.Port)];
+        ImmutableArray<string> hits =
+        [
+            .. Cases.Where(branch => branch.Condition.Holds(values)).Select(branch => branch.Port),
+        ];
         run.Take(
             token,
             hits.IsEmpty ? [Default]

@@ -186,7 +186,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                 continue;
             }
             var person = isPerson ? new PersonId((int)number) : (PersonId?)null;
-            var record = person is { } one ? context.Facts.Member(one, context.Today) : null;
+            var record = person is { } otherPerson ? context.Facts.Member(otherPerson, context.Today) : null;
             var organisation = record?.Cell ?? new OrganisationId((int)number);
             var name = record?.Name ?? context.Facts.Organisations.NameOf(organisation);
             var key = new ScopeKey(

@@ -100,7 +100,10 @@ internal sealed class ElectionBallotWork : IElectionWork
         data[ElectionFields.Counts] = new JsonArray([
             .. Ahead.Names.Select(name => new JsonObject { ["member"] = name.Member.Value }),
         ]);
-        if (Board.Where(one => one != look.By.Person).Select(one => (PersonId?)one).FirstOrDefault() is { } second)
+        if (
+            Board.Where(person => person != look.By.Person).Select(person => (PersonId?)person).FirstOrDefault() is
+            { } second
+        )
             data[ElectionFields.SecondPerson] = second.Value;
         return data;
     }
@@ -156,10 +159,10 @@ internal sealed class ElectionBallotWork : IElectionWork
                     "notCounted",
                     new("Không được tính", "Not counted"),
                     [
-                        .. @base.Excluded.Select(one => new OfferedRow(
-                            one.Name,
-                            new(ExclusionReasons.Vi(one.Reason), ExclusionReasons.En(one.Reason)),
-                            one.Member
+                        .. @base.Excluded.Select(excluded => new OfferedRow(
+                            excluded.Name,
+                            new(ExclusionReasons.Vi(excluded.Reason), ExclusionReasons.En(excluded.Reason)),
+                            excluded.Member
                         )),
                     ]
                 ),
@@ -171,14 +174,14 @@ internal sealed class ElectionBallotWork : IElectionWork
 
     private Text? Note(PersonId member, ElectionCourse? after, int needed)
     {
-        if (Counts(look.Typed)?.FirstOrDefault(one => one.Member == member) is not { } count)
+        if (Counts(look.Typed)?.FirstOrDefault(otherCount => otherCount.Member == member) is not { } count)
             return null;
         if (after is null)
             return count.For < needed && !IsTie
                 ? new($"thiếu {needed - count.For} phiếu", $"{needed - count.For} short")
                 : null;
         var result = after.Rounds[^1].Result!;
-        if (result.Elected.Any(one => one.Member == member))
+        if (result.Elected.Any(otherCount => otherCount.Member == member))
             return new("Trúng cử", "Elected");
         if (result.Tied.Contains(member))
             return after.Stage == ElectionStage.Ballot
@@ -373,7 +376,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                                 new CountedRow(
                                     i + 1,
                                     name.Member,
-                                    held.Round.Names.First(one => one.Member == name.Member).Name,
+                                    held.Round.Names.First(candidate => candidate.Member == name.Member).Name,
                                     name.For,
                                     name.Against,
                                     Share(name.For),
@@ -386,15 +389,15 @@ internal sealed class ElectionBallotWork : IElectionWork
     }
 
     /// <summary>Who was elected with what the level above asks of him.</summary>
-    private ElectedRow ElectedRow(ElectedMember one)
+    private ElectedRow ElectedRow(ElectedMember member)
     {
-        var record = look.Facts.Member(one.Member, day.On);
+        var record = look.Facts.Member(member.Member, day.On);
         return new(
-            one.Member,
-            one.Name,
-            one.Votes,
-            one.Round,
-            one.Rank,
+            member.Member,
+            member.Name,
+            member.Votes,
+            member.Round,
+            member.Rank,
             record?.BirthDate?.Year.ToString(CultureInfo.InvariantCulture),
             record?.Sex switch
             {
@@ -404,7 +407,7 @@ internal sealed class ElectionBallotWork : IElectionWork
             },
             record is null ? null : Ethnicities.NameOf(record.Ethnicity),
             record?.Joined?.ToString(),
-            day.Sat(step, one.Member) ? "tái cử" : null
+            day.Sat(step, member.Member) ? "tái cử" : null
         );
     }
 

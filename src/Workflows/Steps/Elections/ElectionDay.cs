@@ -213,7 +213,7 @@ internal sealed class ElectionDay
         [
             .. look
                 .Facts.Organisations.Body(Organisation, step.Body ?? Bodies.CellCommittee, On.AddDays(-1))
-                .Select(one => one.Person),
+                .Select(seat => seat.Person),
         ];
 
     public string OrganisationName => look.Facts.Organisations.NameOf(Organisation);

@@ -40,7 +40,7 @@ internal sealed class ElectionListWork : IElectionWork
             Posts = day
                 .Before.Where(other => step.Role is null ? other.Step.Body == step.Body : other.Step.Role is not null)
                 .SelectMany(other => other.Record.Elected)
-                .Select(one => one.Member)
+                .Select(row => row.Member)
                 .ToImmutableHashSet(),
             NameElsewhere = day.NameOf,
             Barred = Proposed
@@ -318,10 +318,10 @@ internal sealed class ElectionListWork : IElectionWork
         var (vi, en) = list.SurplusMost is { } most
             ? ($", số dư {list.Surplus}/{most}", $", surplus {list.Surplus} of {most}")
             : ("", "");
-        var away = string.Concat(list.Away.Select(one => " " + one.Vi));
+        var away = string.Concat(list.Away.Select(refused => " " + refused.Vi));
         return new(
             $"Danh sách {list.Names.Length} người, cần bầu {list.Seats}{vi}.{away}",
-            $"{list.Names.Length} names for {list.Seats} seats{en}.{string.Concat(list.Away.Select(one => " " + one.En))}"
+            $"{list.Names.Length} names for {list.Seats} seats{en}.{string.Concat(list.Away.Select(refused => " " + refused.En))}"
         );
     }
 
@@ -342,8 +342,8 @@ internal sealed class ElectionListWork : IElectionWork
                     .. ElectionForm
                         .Rows(data, ElectionFields.Withdrawn)
                         .Select(row => (Who: ElectionForm.Person(row, "member"), Row: row))
-                        .Where(one => one.Who is not null)
-                        .Select(one => new Withdrawal(one.Who!.Value, ElectionForm.Yes(one.Row, "allowed"))),
+                        .Where(entry => entry.Who is not null)
+                        .Select(entry => new Withdrawal(entry.Who!.Value, ElectionForm.Yes(entry.Row, "allowed"))),
                 ],
                 Keep = ElectionForm.People(Value.At(data, ElectionFields.Keep)),
                 For = ElectionForm.Count(data, ElectionFields.ListFor) ?? 0,
@@ -353,8 +353,8 @@ internal sealed class ElectionListWork : IElectionWork
                     .. ElectionForm
                         .Rows(data, ElectionFields.Board)
                         .Select(row => (Who: ElectionForm.Person(row, "member"), Row: row))
-                        .Where(one => one.Who is not null)
-                        .Select(one => new Teller(one.Who!.Value, ElectionForm.Yes(one.Row, "head"))),
+                        .Where(entry => entry.Who is not null)
+                        .Select(entry => new Teller(entry.Who!.Value, ElectionForm.Yes(entry.Row, "head"))),
                 ],
             },
             rules,
@@ -385,7 +385,7 @@ internal sealed class ElectionListWork : IElectionWork
             return new("chưa trúng cử ở lần bầu trước", "not elected in the round before");
         if (Proposed.Contains(person))
             return new("cấp ủy giới thiệu", "put forward by the committee");
-        var name = Floor(look.Typed).FirstOrDefault(one => one.Member == person);
+        var name = Floor(look.Typed).FirstOrDefault(otherName => otherName.Member == person);
         var support =
             name?.Supporters is { } supporters && rules.Support is not null
                 ? (

@@ -204,9 +204,9 @@ internal sealed class FieldChecks(
     private void Choice(Field field, ImmutableArray<string> chosen, IValues values, string path)
     {
         var options = FormReader.Options(field, values, directory);
-        foreach (var one in chosen)
-            if (options.All(option => option.Id != one))
-                Refuse(path, field, $"không có lựa chọn “{one}”.", $"there is no option “{one}”.");
+        foreach (var id in chosen)
+            if (options.All(option => option.Id != id))
+                Refuse(path, field, $"không có lựa chọn “{id}”.", $"there is no option “{id}”.");
     }
 
     private void Register(Field field, JsonNode value, IValues values, string path, string vi, string en)

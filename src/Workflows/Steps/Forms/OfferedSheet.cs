@@ -76,16 +76,16 @@ public sealed record OfferedRows(string Id, Text Label, ImmutableArray<OfferedRo
             new(
                 "counted",
                 new("Được tính", "Counted"),
-                [.. @base.Counted.Select(one => new OfferedRow(one.Name, null, one.Member))]
+                [.. @base.Counted.Select(member => new OfferedRow(member.Name, null, member.Member))]
             ),
             new(
                 "excluded",
                 new("Không tính", "Not counted"),
                 [
-                    .. @base.Excluded.Select(one => new OfferedRow(
-                        one.Name,
-                        new(ExclusionReasons.Vi(one.Reason), ExclusionReasons.En(one.Reason)),
-                        one.Member
+                    .. @base.Excluded.Select(excluded => new OfferedRow(
+                        excluded.Name,
+                        new(ExclusionReasons.Vi(excluded.Reason), ExclusionReasons.En(excluded.Reason)),
+                        excluded.Member
                     )),
                 ]
             ),

@@ -47,8 +47,8 @@ public sealed record SharedSheet(string Sheet)
                 Order = source["order"].Term,
                 List = source["list"].Flag,
                 Name = source["name"].Words(),
-                Same = [.. source["same"].Items.Where(one => one.IsObject).Select(SameForAll.Read)],
-                Marks = [.. source["marks"].Items.Where(one => one.IsObject).Select(RowMark.Read).OfType<RowMark>()],
+                Same = [.. source["same"].Items.Where(item => item.IsObject).Select(SameForAll.Read)],
+                Marks = [.. source["marks"].Items.Where(item => item.IsObject).Select(RowMark.Read).OfType<RowMark>()],
             };
 }
 
@@ -78,16 +78,16 @@ public sealed record SameForAll(Text Label, ImmutableSortedDictionary<string, Te
             source.Label("…"),
             fields
                 .Select(field => (field, set[field].Term))
-                .Where(one => one.Term is not null)
-                .ToImmutableSortedDictionary(one => one.field, one => one.Term!, StringComparer.Ordinal)
+                .Where(entry => entry.Term is not null)
+                .ToImmutableSortedDictionary(entry => entry.field, entry => entry.Term!, StringComparer.Ordinal)
         );
     }
 
     /// <summary>What this row is answered with; what has no value is left out.</summary>
     internal JsonElement Of(IValues values) =>
         JsonSerializer.SerializeToElement(
-            Set.Select(one => (one.Key, Value: one.Value.Of(values)))
-                .Where(one => !one.Value.IsEmpty)
-                .ToDictionary(one => one.Key, one => one.Value.ToJson())
+            Set.Select(pair => (pair.Key, Value: pair.Value.Of(values)))
+                .Where(entry => !entry.Value.IsEmpty)
+                .ToDictionary(entry => entry.Key, entry => entry.Value.ToJson())
         );
 }

@@ -124,7 +124,10 @@ internal sealed class GradedBallot
     public JsonObject Example()
     {
         var came = Present >= Math.Max(Needed, PresentNeeded) && Present <= @base.Size ? Present : @base.Size;
-        PersonId[] others = [.. @base.Counted.Select(one => one.Member).Where(one => one != look.Concerned)];
+        PersonId[] others =
+        [
+            .. @base.Counted.Select(member => member.Member).Where(person => person != look.Concerned),
+        ];
         var sheet = new JsonObject { [VoteSheetFields.For] = step.Asked is null ? null : came };
         foreach (
             var empty in (string[])
@@ -148,7 +151,7 @@ internal sealed class GradedBallot
             sheet[count] = came;
         foreach (var (part, member) in ((string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker]).Zip(others))
             sheet[part] = member.Value;
-        foreach (var second in others.Skip(2).Concat(others).Where(one => one != look.By.Person).Take(1))
+        foreach (var second in others.Skip(2).Concat(others).Where(person => person != look.By.Person).Take(1))
             sheet[VoteSheetFields.SecondPerson] = second.Value;
         sheet[GradedFields.Votes] = GradedFields.Rows(
             Open.Select((on, at) => KeyValuePair.Create(on.Grade.Id, at == 0 ? came : 0))
@@ -246,7 +249,7 @@ internal sealed class GradedBallot
         var (votes, against, on) = (
             Typed(GradedFields.ListFor),
             Typed(GradedFields.ListAgainst),
-            Open.First(one => one.Grade.Id == listed)
+            Open.First(grade => grade.Grade.Id == listed)
         );
         if ((long)votes + against > Present)
             return Refuse(
@@ -408,11 +411,14 @@ internal sealed class GradedBallot
             ["invalid"] = Math.Max(0, Typed(VoteSheetFields.Collected) - Typed(VoteSheetFields.Valid)),
             ["presentNeeded"] = PresentNeeded,
             ["votes"] = new JsonObject(
-                grades.Grades.Select(one =>
+                grades.Grades.Select(otherGrade =>
                     KeyValuePair.Create(
-                        one.Id,
+                        otherGrade.Id,
                         (JsonNode?)
-                            GradedFields.VotesIn(look.Typed).Where(vote => vote.Grade == one.Id).Sum(vote => vote.Count)
+                            GradedFields
+                                .VotesIn(look.Typed)
+                                .Where(vote => vote.Grade == otherGrade.Id)
+                                .Sum(vote => vote.Count)
                     )
                 )
             ),
@@ -421,7 +427,7 @@ internal sealed class GradedBallot
         };
         if (Value.At(look.Typed, GradedFields.Listed).IsEmpty && Count() is { Running: { IsEmpty: false } sums })
             record["added"] = new JsonArray([
-                .. sums.Select(one => new JsonObject { ["name"] = one.Grade.Vi, ["sum"] = one.Sum }),
+                .. sums.Select(otherSum => new JsonObject { ["name"] = otherSum.Grade.Vi, ["sum"] = otherSum.Sum }),
             ]);
         if (before is not null)
             record[Before] = System.Text.Json.JsonSerializer.SerializeToNode(before, CaseJson.Options);
@@ -430,8 +436,8 @@ internal sealed class GradedBallot
         if (!@base.Excluded.IsEmpty)
             record["notCounted"] = new JsonArray([
                 .. ExclusionReasons
-                    .OnMinutes([.. @base.Excluded.Select(one => (one.Name, one.Reason))])
-                    .Select(one => new JsonObject { ["name"] = one.Name, ["reason"] = one.Reason }),
+                    .OnMinutes([.. @base.Excluded.Select(excluded => (excluded.Name, excluded.Reason))])
+                    .Select(entry => new JsonObject { ["name"] = entry.Name, ["reason"] = entry.Reason }),
             ]);
         return Settled.Recorded(record);
     }

@@ -243,7 +243,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
                 .Select(row => GradedFields.PersonIn(row, GradedFields.Member))
                 .ToArray()
                 is var counting
-            && counting.Any(one => one is not null && one != concerned)
+            && counting.Any(person => person is not null && person != concerned)
         )
             for (var at = counting.Length - 1; at >= 0; at--)
                 if (counting[at] == concerned)
@@ -284,8 +284,8 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary><c>"grades": {"excellent": 12, "good": 4, "of": 17, "invalid": 1}</c>; what is a field of the sheet may stand beside them.</summary>
     internal override void Lay(JsonObject example, JsonObject told)
     {
-        var votes = told.Where(one => Field(one.Key) is null && one.Key is not ("of" or "invalid"))
-            .Select(one => KeyValuePair.Create(one.Key, Whole(one.Value)))
+        var votes = told.Where(pair => Field(pair.Key) is null && pair.Key is not ("of" or "invalid"))
+            .Select(pair => KeyValuePair.Create(pair.Key, Whole(pair.Value)))
             .ToArray();
         if (votes.Length > 0)
         {
@@ -297,7 +297,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             )
                 example[count] = told["of"] is { } of ? Whole(of) : valid + Whole(told["invalid"]);
         }
-        foreach (var (name, value) in told.Where(one => Field(one.Key) is not null))
+        foreach (var (name, value) in told.Where(pair => Field(pair.Key) is not null))
             example[name] = value?.DeepClone();
 
         static int Whole(JsonNode? number) =>

@@ -56,8 +56,8 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
                     .InOrder.Select(group =>
                         (group, of: asked.Where(criterion => criterion.Group == group.Id).ToArray())
                     )
-                    .Where(one => one.of.Length > 0)
-                    .Select(one => Whole(one.group.Id, one.group.Name, one.of)),
+                    .Where(entry => entry.of.Length > 0)
+                    .Select(entry => Whole(entry.group.Id, entry.group.Name, entry.of)),
             ],
             _ => [Whole(Scores.Total, new("Tổng điểm", "Total"), criteria.Criteria)],
         };
@@ -82,7 +82,7 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
     public decimal? SumOf(JsonElement given)
     {
         var points = Lines.Select(line => PointsOf(line, given)).ToArray();
-        if (points.Any(one => one is null))
+        if (points.Any(point => point is null))
             return null;
         return drawn.By == Scores.ByTotal
             ? points[0]
@@ -122,7 +122,7 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
         rule
             .Gates.Where(gate => !gate.Unless.Holds(values))
             .SelectMany(gate => gate.Blocks.Select(grade => (Grade: grade, Words: Merge.Fill(reasonOf(gate), values))))
-            .GroupBy(one => one.Grade, one => one.Words)
+            .GroupBy(entry => entry.Grade, entry => entry.Words)
             .ToImmutableSortedDictionary(
                 grade => grade.Key,
                 grade => grade.Distinct().Aggregate(Both),
@@ -141,31 +141,31 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
         // what is not asked for any more is left out
         var lines = Lines
             .Select(line => (Line: line, Points: PointsOf(line, given)))
-            .Where(one => one.Points is not null)
+            .Where(entry => entry.Points is not null)
             .ToArray();
         var found = new JsonObject
         {
             [Scores.Given] = new JsonObject(
-                lines.Select(one =>
+                lines.Select(line =>
                     KeyValuePair.Create(
-                        one.Line.Id,
-                        one.Line.Kind == "met"
-                            ? JsonValue.Create(one.Points > 0)
-                            : (JsonNode?)JsonValue.Create(one.Points!.Value)
+                        line.Line.Id,
+                        line.Line.Kind == "met"
+                            ? JsonValue.Create(line.Points > 0)
+                            : (JsonNode?)JsonValue.Create(line.Points!.Value)
                     )
                 )
             ),
         };
         var groups =
             drawn.By == Scores.ByGroups
-                ? lines.Select(one => (one.Line.Id, one.Points))
+                ? lines.Select(line => (line.Line.Id, line.Points))
                 : lines
-                    .Where(one => one.Line.Group is not null)
-                    .GroupBy(one => one.Line.Group!)
-                    .Select(group => (Id: group.Key, Points: group.Sum(one => one.Points)));
+                    .Where(line => line.Line.Group is not null)
+                    .GroupBy(line => line.Line.Group!)
+                    .Select(group => (Id: group.Key, Points: group.Sum(entry => entry.Points)));
         if (groups.ToArray() is { Length: > 0 } sums)
             found[Scores.Group] = new JsonObject(
-                sums.Select(one => KeyValuePair.Create(one.Id, (JsonNode?)JsonValue.Create(one.Points!.Value)))
+                sums.Select(entry => KeyValuePair.Create(entry.Id, (JsonNode?)JsonValue.Create(entry.Points!.Value)))
             );
         if (SumOf(given) is not { } sum)
             return found;
@@ -176,11 +176,11 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
         if (Ceiling(barred) is { } best)
             found[Scores.Ceiling] = best.Id;
         found[Scores.Blocked] = new JsonArray([
-            .. barred.Select(one => new JsonObject
+            .. barred.Select(pair => new JsonObject
             {
-                [Scores.Grade] = one.Key,
-                ["vi"] = one.Value.Vi,
-                ["en"] = one.Value.En,
+                [Scores.Grade] = pair.Key,
+                ["vi"] = pair.Value.Vi,
+                ["en"] = pair.Value.En,
             }),
         ]);
         return found;

@@ -71,7 +71,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                     field.Id == HearingFields.HeardBy && !hearers.IsEmpty
                         ? field with
                         {
-                            Options = [.. hearers.Select(one => new FieldOption($"{one.Person}", new Text(one.Name)))],
+                            Options = [.. hearers.Select(row => new FieldOption($"{row.Person}", new Text(row.Name)))],
                         }
                         : field
                 ) with
@@ -101,7 +101,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             start[HearingFields.Invitations] = invited.ToJson();
         if (
             context.By.Person is { } person
-            && StepContext.Try(() => BodyOf(context), out _)?.Members.Any(one => one.Person == person) == true
+            && StepContext.Try(() => BodyOf(context), out _)?.Members.Any(row => row.Person == person) == true
         )
             start[HearingFields.HeardBy] = person.Value;
         return start;
@@ -188,18 +188,18 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                     HearingFields.All[0].Label,
                     [
                         .. Invited(context, context.Typed)
-                            .Select(one => new OfferedRow($"{one.For:dd/MM/yyyy}", NoteOf(one))),
+                            .Select(invitation => new OfferedRow($"{invitation.For:dd/MM/yyyy}", NoteOf(invitation))),
                     ]
                 ),
             ],
         };
     }
 
-    private static Text NoteOf(Invitation one) =>
-        one.IsExcused
+    private static Text NoteOf(Invitation invitation) =>
+        invitation.IsExcused
             ? new("xin hoãn có lý do, không tính là vắng mặt", "asked for another day with a reason: not missed")
-        : one.HoldsFrom is not { } first ? new("chưa có ngày đến tay", "not known to have arrived")
-        : one.Holds(one.For) ? new("đến tay đúng hạn", "arrived in time")
+        : invitation.HoldsFrom is not { } first ? new("chưa có ngày đến tay", "not known to have arrived")
+        : invitation.Holds(invitation.For) ? new("đến tay đúng hạn", "arrived in time")
         : new(
             $"đến tay muộn, nghe sớm nhất ngày {first:dd/MM/yyyy}",
             $"arrived late: {first:dd/MM/yyyy} is the earliest day"
@@ -223,7 +223,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         if (
             Value.At(data, HearingFields.HeardBy).Whole is { } hearer
             && !body.Members.IsEmpty
-            && body.Members.All(one => one.Person?.Value != hearer)
+            && body.Members.All(row => row.Person?.Value != hearer)
         )
             errors.Add(
                 HearingFields.HeardBy,
@@ -247,13 +247,18 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 )
             );
         var late =
-            isTooFew ? invited.Where(one => one.For <= context.On && one.HoldsFrom is not null && !one.Holds(one.For))
-            : outcome == Heard && !invited.Any(one => one.Holds(context.On)) ? invited.TakeLast(1)
+            isTooFew
+                ? invited.Where(invitation =>
+                    invitation.For <= context.On
+                    && invitation.HoldsFrom is not null
+                    && !invitation.Holds(invitation.For)
+                )
+            : outcome == Heard && !invited.Any(invitation => invitation.Holds(context.On)) ? invited.TakeLast(1)
             : [];
         var notice = context.Rule(Notice).Short!;
-        foreach (var one in late)
+        foreach (var invitation in late)
             errors.Add(
-                $"{HearingFields.Invitations}[{one.Row}].{HearingFields.ReceivedOn}",
+                $"{HearingFields.Invitations}[{invitation.Row}].{HearingFields.ReceivedOn}",
                 new(
                     $"Giấy mời phải đến tay trước ngày nghe ít nhất {notice.Vi}.",
                     $"The invitation must arrive at least {notice.En} before the hearing."
@@ -308,8 +313,10 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>For how many days up to this one he was invited in time and with proof, and has asked for no other with a reason. Two letters for one day are one invitation.</summary>
     private int MissedOf(StepContext context, JsonElement data) =>
         Invited(context, data)
-            .Where(one => one.For <= context.On && one.Holds(one.For) && !one.IsExcused)
-            .DistinctBy(one => one.For)
+            .Where(invitation =>
+                invitation.For <= context.On && invitation.Holds(invitation.For) && !invitation.IsExcused
+            )
+            .DistinctBy(invitation => invitation.For)
             .Count();
 
     private sealed record Body(Text Name, ImmutableArray<OfferedRow> Members);
@@ -329,14 +336,14 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 [
                     .. context
                         .Facts.Roll(at, context.On)
-                        .Where(one => !heard.Contains(one.Person))
-                        .Select(one => new OfferedRow(one.Name, null, one.Person)),
+                        .Where(member => !heard.Contains(member.Person))
+                        .Select(member => new OfferedRow(member.Name, null, member.Person)),
                 ]
             );
         var members = (body.Length == 0 ? directory.Bodies.All : [body])
             .SelectMany(one => directory.Body(at, one, context.On))
-            .DistinctBy(one => one.Person)
-            .Where(one => !heard.Contains(one.Person));
+            .DistinctBy(seat => seat.Person)
+            .Where(seat => !heard.Contains(seat.Person));
         return new(
             body.Length == 0
                 ? name
@@ -344,7 +351,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                     $"{directory.Bodies.NameOf(body).ToLowerInvariant()} {name.Vi}",
                     $"the {directory.Bodies.NameOf(body, true).ToLowerInvariant()} of {name.En}"
                 ),
-            [.. members.Select(one => new OfferedRow(one.Name, null, one.Person))]
+            [.. members.Select(seat => new OfferedRow(seat.Name, null, seat.Person))]
         );
     }
 

@@ -335,9 +335,9 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             count = SittingForm.Counted(count, context);
         var motions = Motions
             .Select(motion => (Motion: motion, Count: MeetingForm.Counted(this, context, motion, data, roll, summoned)))
-            .Where(one => one.Count is not null)
+            .Where(entry => entry.Count is not null)
             .ToArray();
-        foreach (var (motion, counted) in motions.Where(one => count.IsValid && !one.Count!.AddsUp))
+        foreach (var (motion, counted) in motions.Where(motion => count.IsValid && !motion.Count!.AddsUp))
             errors.Add(MeetingForm.PathOf(data, motion), counted!.Refusal(motion.Label));
         if (!errors.IsEmpty)
             return null;
@@ -350,7 +350,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             Record = MeetingRecord.Of(
                 roll,
                 count,
-                motions.Select(one => (one.Motion.Id, one.Count!)),
+                motions.Select(motion => (motion.Motion.Id, motion.Count!)),
                 Rows is null ? null : MeetingRecord.SessionsOf(roll, context.Visit(Id)?.Record)
             ),
         };

@@ -331,7 +331,7 @@ internal static class MeetingForm
             .ToArray();
         return MeetingCounting.Represented(
             count,
-            below.Count(one => cells.Any(cell => tree.IsWithin(cell, one, context.On))),
+            below.Count(organisation => cells.Any(cell => tree.IsWithin(cell, organisation, context.On))),
             below.Length,
             context.Rule(share).Threshold.Threshold
         );
@@ -415,8 +415,8 @@ internal static class MeetingForm
             ? missed
                 .Json.EnumerateObject()
                 .ToDictionary(
-                    one => new PersonId(int.Parse(one.Name, CultureInfo.InvariantCulture)),
-                    one => one.Value.GetInt32()
+                    property => new PersonId(int.Parse(property.Name, CultureInfo.InvariantCulture)),
+                    property => property.Value.GetInt32()
                 )
             : [];
     }

@@ -126,10 +126,10 @@ internal static class MeetingInvitation
                     Roles.AssignedMember,
                     context.Today
                 )
-                .Where(one => !one.OnPaper)
-                .Select(one => new Recipient(one.Person, one.Name, one.Role))
+                .Where(post => !post.OnPaper)
+                .Select(post => new Recipient(post.Person, post.Name, post.Role))
             : [];
-        return [.. invited.Concat(follows).DistinctBy(one => one.Person)];
+        return [.. invited.Concat(follows).DistinctBy(recipient => recipient.Person)];
     }
 
     private static Text? Changes(JsonElement before, JsonElement now)
@@ -146,7 +146,10 @@ internal static class MeetingInvitation
             .ToArray();
         return changed.Length == 0
             ? null
-            : new(string.Join("; ", changed.Select(one => one.Vi)), string.Join("; ", changed.Select(one => one.En)));
+            : new(
+                string.Join("; ", changed.Select(text => text.Vi)),
+                string.Join("; ", changed.Select(text => text.En))
+            );
     }
 
     private static Text Day(DateOnly before, DateOnly now) =>

@@ -27,7 +27,7 @@ internal static class MeetingOffer
             roll,
             quorum?.Threshold
         );
-        var always = absent.Counted.Select(one => one.Member).ToHashSet();
+        var always = absent.Counted.Select(member => member.Member).ToHashSet();
         return new OfferedSheet
         {
             Numbers =
@@ -77,15 +77,15 @@ internal static class MeetingOffer
                 new(
                     "counted",
                     new("Được tính để họp", "Counted for the quorum"),
-                    [.. absent.Counted.Select(one => new OfferedRow(one.Name, null, one.Member))]
+                    [.. absent.Counted.Select(member => new OfferedRow(member.Name, null, member.Member))]
                 ),
                 new(
                     "countedWhenPresent",
                     new("Chỉ tính khi có mặt", "Counted only when present"),
                     [
                         .. present
-                            .Counted.Where(one => !always.Contains(one.Member))
-                            .Select(one => new OfferedRow(one.Name, null, one.Member)),
+                            .Counted.Where(member => !always.Contains(member.Member))
+                            .Select(member => new OfferedRow(member.Name, null, member.Member)),
                     ]
                 ),
             ],

@@ -85,18 +85,18 @@ internal static class MeetingRecord
                     row.Member is { State: MemberStates.Probationary, TemporaryHere: false }
                 ),
                 ["motions"] = new JsonObject(
-                    motions.Select(one =>
+                    motions.Select(motion =>
                         KeyValuePair.Create(
-                            one.Motion,
+                            motion.Motion,
                             (JsonNode?)
                                 new JsonObject
                                 {
                                     // after a meeting for which too few came no motion holds
-                                    ["adopted"] = count.IsValid && one.Count.IsAdopted,
-                                    ["for"] = one.Count.For,
-                                    ["against"] = one.Count.Against,
-                                    ["noOpinion"] = one.Count.NoOpinion,
-                                    ["needed"] = one.Count.Needed,
+                                    ["adopted"] = count.IsValid && motion.Count.IsAdopted,
+                                    ["for"] = motion.Count.For,
+                                    ["against"] = motion.Count.Against,
+                                    ["noOpinion"] = motion.Count.NoOpinion,
+                                    ["needed"] = motion.Count.Needed,
                                 }
                         )
                     )

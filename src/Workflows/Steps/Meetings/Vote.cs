@@ -125,7 +125,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
         if (
             context
                 .Members(Body)
-                .FirstOrDefault(one => one.Person != context.By.Person && one.Person != context.Concerned) is
+                .FirstOrDefault(member => member.Person != context.By.Person && member.Person != context.Concerned) is
             { } second
         )
             sheet[VoteSheetFields.SecondPerson] = second.Person.Value;
@@ -221,8 +221,8 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
             result.For,
             threshold.Recorded,
             quorum.Recorded,
-            [.. @base.Counted.Select(one => one.Member)],
-            [.. @base.Excluded.Select(one => new ExcludedVoter(one.Member, one.Reason))],
+            [.. @base.Counted.Select(member => member.Member)],
+            [.. @base.Excluded.Select(excluded => new ExcludedVoter(excluded.Member, excluded.Reason))],
             words.Vi,
             words.En
         )

@@ -57,8 +57,8 @@ public static partial class VoteSheetFields
                     : Value.Empty
                 )
             )
-            .Where(one => !one.Value.IsEmpty)
-            .ToDictionary(one => one.Field, one => one.Value.ToJson());
+            .Where(entry => !entry.Value.IsEmpty)
+            .ToDictionary(entry => entry.Field, entry => entry.Value.ToJson());
         if (Value.At(sheet, $"{Score}.sum") is { IsEmpty: false } points)
             meeting[Score] = points.ToJson();
         if (Value.At(sheet, MeetingFields.Roll) is { IsEmpty: false } roll)

@@ -46,10 +46,10 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
             ? PollFields.All
             :
             [
-                .. PollFields.All.Select(one =>
-                    one with
+                .. PollFields.All.Select(drawn =>
+                    drawn with
                     {
-                        Fields = one.Fields.RemoveAll(column => column.Id == ContenderList.GroupName),
+                        Fields = drawn.Fields.RemoveAll(column => column.Id == ContenderList.GroupName),
                     }
                 ),
             ];
@@ -83,16 +83,20 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     internal override JsonObject Example(StepContext context)
     {
         const int Ballots = 9;
-        var first = Candidates.In(context).DistinctBy(one => one.Group.Id).Select(one => one.Row).ToHashSet();
+        var first = Candidates
+            .In(context)
+            .DistinctBy(contender => contender.Group.Id)
+            .Select(contender => contender.Row)
+            .ToHashSet();
         var example = new JsonObject
         {
-            [PollFields.Counts] = RowsOf(context, one => first.Contains(one.Row) ? Ballots : 0),
+            [PollFields.Counts] = RowsOf(context, contender => first.Contains(contender.Row) ? Ballots : 0),
         };
         foreach (var total in PollFields.Totals)
             example[total] = Ballots;
         var members = context
             .OptionsOf(Field(VoteSheetFields.SecondPerson)! with { OptionsFrom = "members" })
-            .Select(one => Value.Of(one.Id).Whole);
+            .Select(option => Value.Of(option.Id).Whole);
         example[VoteSheetFields.SecondPerson] = members
             .Except([.. MembersIn(context), context.By.Person?.Value, context.Concerned?.Value])
             .FirstOrDefault();
@@ -148,13 +152,13 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
         if (!errors.IsEmpty)
             return null;
         var members = MembersIn(context);
-        var passed = winners.Select(one => new
+        var passed = winners.Select(contender => new
         {
-            member = members[one.Row],
-            name = one.Name,
-            group = one.Group.Id,
-            groupName = one.Group.Label.Vi,
-            votes = one.Merit.First,
+            member = members[contender.Row],
+            name = contender.Name,
+            group = contender.Group.Id,
+            groupName = contender.Group.Label.Vi,
+            votes = contender.Merit.First,
         });
         return new(winners.Count > 0 ? Passed : Nobody, WordsOf(context, data, winners))
         {
@@ -190,7 +194,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
                 new("Người có tên trên phiếu không xác nhận số phiếu.", "A candidate does not confirm the count.")
             );
         var valid = Value.At(data, VoteSheetFields.Valid).Whole;
-        var sums = Counted(context, data).Select(group => group.Sum(one => one.Merit.First));
+        var sums = Counted(context, data).Select(group => group.Sum(contender => contender.Merit.First));
         foreach (var sum in sums.Where(sum => NamesOne && sum > valid))
             errors.Add(
                 PollFields.Counts,
@@ -216,12 +220,13 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
             return new([.. group], [], 0);
         var places = Candidates.PlacesOf(context, group.Key);
         var reached = Reaching(Threshold);
-        var halves = group.Where(one => one.Merit.First * 2 == BaseOf(context, data, Threshold)).ToArray();
+        var halves = group.Where(contender => contender.Merit.First * 2 == BaseOf(context, data, Threshold)).ToArray();
         if (reached.Length == 0 && SettlesHalves && halves.Length == 2)
             return Shortlist.Of(halves, Math.Min(1, places));
         return Shortlist.Of(reached.Length == 0 && Fallback is not null ? Reaching(Fallback) : reached, places);
 
-        Contender[] Reaching(string rule) => [.. group.Where(one => one.Merit.First >= Needed(context, data, rule))];
+        Contender[] Reaching(string rule) =>
+            [.. group.Where(contender => contender.Merit.First >= Needed(context, data, rule))];
     }
 
     private IEnumerable<IGrouping<string, Contender>> Counted(StepContext context, JsonElement data)
@@ -232,8 +237,8 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
             .Select(row => Value.At(row.Json, PollFields.Votes).Whole ?? 0);
         return Candidates
             .In(context)
-            .Zip(votes, (one, count) => one with { Merit = (count, 0, 0) })
-            .GroupBy(one => one.Group.Id);
+            .Zip(votes, (contender, count) => contender with { Merit = (count, 0, 0) })
+            .GroupBy(contender => contender.Group.Id);
     }
 
     private static int BaseOf(StepContext context, JsonElement data, string rule) =>
@@ -261,7 +266,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
                 $" (không ai đạt thì cần {Needed(context, data, Fallback)})",
                 $" ({Needed(context, data, Fallback)} if nobody has them)"
             );
-        var names = string.Join(", ", winners.Select(one => $"{one.Name} ({one.Merit.First})"));
+        var names = string.Join(", ", winners.Select(contender => $"{contender.Name} ({contender.Merit.First})"));
         var result =
             winners.Count == 0
                 ? new Text("không ai đạt", "nobody passed")
@@ -279,11 +284,11 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
         [
             .. Candidates
                 .In(context)
-                .Select(one => new JsonObject
+                .Select(contender => new JsonObject
                 {
-                    [PollFields.Member] = members[one.Row],
-                    [ContenderList.GroupName] = one.Group.Label.Vi,
-                    [PollFields.Votes] = votes(one),
+                    [PollFields.Member] = members[contender.Row],
+                    [ContenderList.GroupName] = contender.Group.Label.Vi,
+                    [PollFields.Votes] = votes(contender),
                 }),
         ];
     }

@@ -32,7 +32,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
     public override Text? Act => new("Xác nhận bảng xếp hạng", "Confirm the ranking");
     public override ImmutableArray<RecordPath> Paths => RankingKind.Found;
     internal override ImmutableArray<Field> OwnFields =>
-        [.. TieChoice.Fields.Select(one => one with { Private = true })];
+        [.. TieChoice.Fields.Select(drawn => drawn with { Private = true })];
 
     public override IEnumerable<Use> Uses =>
         [
@@ -74,21 +74,21 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
                     new("Không đủ điểm, vắng hoặc đã thôi", "Below the minimum, absent or dropped out"),
                     [
                         .. Contenders(context)
-                            .ExceptBy(qualified.Select(one => one.Row), one => one.Row)
-                            .Select(one => new OfferedRow(one.Label)),
+                            .ExceptBy(qualified.Select(contender => contender.Row), contender => contender.Row)
+                            .Select(contender => new OfferedRow(contender.Label)),
                     ]
                 ),
             ],
         };
 
         static ImmutableArray<OfferedRow> Shown(IEnumerable<Contender> ranked) =>
-            [.. ranked.Select(one => new OfferedRow(one.Label, new(SumOf(one))))];
+            [.. ranked.Select(contender => new OfferedRow(contender.Label, new(SumOf(contender))))];
     }
 
     /// <summary>"72,5 + 5 = 77,5"</summary>
-    private static string SumOf(Contender one)
+    private static string SumOf(Contender contender)
     {
-        var (total, points, _) = one.Merit;
+        var (total, points, _) = contender.Merit;
         return total == points ? Print(total) : $"{Print(points)} + {Print(total - points)} = {Print(total)}";
 
         static string Print(decimal number) => Value.Of(number).Print();
@@ -119,15 +119,15 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
             ),
         };
 
-        static object Recorded(Contender one) =>
+        static object Recorded(Contender contender) =>
             new
             {
-                number = one.Row + 1,
-                code = one.Code,
-                name = one.Name,
-                groupName = one.Group.Label.Vi,
-                points = one.Merit.Second,
-                total = one.Merit.First,
+                number = contender.Row + 1,
+                code = contender.Code,
+                name = contender.Name,
+                groupName = contender.Group.Label.Vi,
+                points = contender.Merit.Second,
+                total = contender.Merit.First,
             };
     }
 
@@ -149,7 +149,12 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
             {
                 Merit = (total, own.Value, tieBreak.ElementAtOrDefault(one.Row) ?? 0),
             };
-        return [.. scored.GroupBy(one => one.Group.Id).SelectMany(group => group.OrderByDescending(one => one.Merit))];
+        return
+        [
+            .. scored
+                .GroupBy(contender => contender.Group.Id)
+                .SelectMany(group => group.OrderByDescending(contender => contender.Merit)),
+        ];
 
         decimal?[] Numbers(string? column) =>
             column is null
@@ -171,8 +176,13 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
         var codes = Codes is null ? [] : ContenderList.Cells(context, Codes);
         return Candidates
             .In(context)
-            .Select(one =>
-                codes.ElementAtOrDefault(one.Row) is { IsEmpty: false } code ? one with { Code = code.Print() } : one
+            .Select(contender =>
+                codes.ElementAtOrDefault(contender.Row) is { IsEmpty: false } code
+                    ? contender with
+                    {
+                        Code = code.Print(),
+                    }
+                    : contender
             );
     }
 
@@ -194,12 +204,12 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
     private Shortlist[] Shortlists(StepContext context, Contender[] qualified)
     {
         var placed = DroppedOut(context).Length > 0 ? LastTime(context, "passed.code").ToHashSet() : [];
-        return [.. qualified.GroupBy(one => one.Group.Id).Select(OfGroup)];
+        return [.. qualified.GroupBy(contender => contender.Group.Id).Select(OfGroup)];
 
         Shortlist OfGroup(IGrouping<string, Contender> group)
         {
             var places = Candidates.PlacesOf(context, group.Key);
-            var keeping = group.Where(one => placed.Contains(one.Code)).Take(places).ToArray();
+            var keeping = group.Where(contender => placed.Contains(contender.Code)).Take(places).ToArray();
             var others = Shortlist.Of(group.Except(keeping), places - keeping.Length);
             return others with { Certain = [.. keeping, .. others.Certain] };
         }

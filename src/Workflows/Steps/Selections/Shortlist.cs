@@ -22,12 +22,12 @@ internal sealed record Shortlist(ImmutableArray<Contender> Certain, ImmutableArr
 {
     public static Shortlist Of(IEnumerable<Contender> qualified, int places)
     {
-        ImmutableArray<Contender> best = [.. qualified.OrderByDescending(one => one.Merit)];
+        ImmutableArray<Contender> best = [.. qualified.OrderByDescending(contender => contender.Merit)];
         if (best.Length <= places)
             return new(best, [], 0);
         var firstWithout = best[places].Merit;
-        ImmutableArray<Contender> certain = [.. best.TakeWhile(one => one.Merit != firstWithout)];
+        ImmutableArray<Contender> certain = [.. best.TakeWhile(contender => contender.Merit != firstWithout)];
         var left = places - certain.Length;
-        return new(certain, left == 0 ? [] : [.. best.Where(one => one.Merit == firstWithout)], left);
+        return new(certain, left == 0 ? [] : [.. best.Where(contender => contender.Merit == firstWithout)], left);
     }
 }

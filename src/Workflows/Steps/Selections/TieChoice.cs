@@ -25,7 +25,9 @@ internal static class TieChoice
     {
         ImmutableArray<FieldOption> tied =
         [
-            .. lists.SelectMany(list => list.Tied).Select(one => new FieldOption(one.Label, new(one.Label))),
+            .. lists
+                .SelectMany(list => list.Tied)
+                .Select(contender => new FieldOption(contender.Label, new(contender.Label))),
         ];
         if (tied.IsEmpty)
             return form.RemoveAll(field => field.Id is Chosen or Reason);
@@ -47,7 +49,9 @@ internal static class TieChoice
     {
         JsonNode[] first =
         [
-            .. lists.SelectMany(list => list.Tied.Take(list.PlacesLeft)).Select(one => JsonValue.Create(one.Label)),
+            .. lists
+                .SelectMany(list => list.Tied.Take(list.PlacesLeft))
+                .Select(contender => JsonValue.Create(contender.Label)),
         ];
         return first.Length == 0 ? [] : new() { [Chosen] = new JsonArray(first), [Reason] = "Mẫu" };
     }
@@ -59,10 +63,10 @@ internal static class TieChoice
         var winners = new List<Contender>();
         foreach (var list in lists)
         {
-            var chosen = list.Tied.Where(one => ticked.Contains(one.Label)).ToArray();
+            var chosen = list.Tied.Where(contender => ticked.Contains(contender.Label)).ToArray();
             if (chosen.Length != list.PlacesLeft)
             {
-                var names = string.Join("; ", list.Tied.Select(one => one.Label));
+                var names = string.Join("; ", list.Tied.Select(contender => contender.Label));
                 errors.Add(
                     Chosen,
                     new(

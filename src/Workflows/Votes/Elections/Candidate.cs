@@ -84,6 +84,9 @@ public static class Standing
         );
 
         string Joined(IEnumerable<string> words) =>
-            string.Join("; ", words.Select(one => string.Format(CultureInfo.InvariantCulture, one, on, organisation)));
+            string.Join(
+                "; ",
+                words.Select(word => string.Format(CultureInfo.InvariantCulture, word, on, organisation))
+            );
     }
 }

@@ -39,8 +39,8 @@ public sealed record CandidateList(
                 away.Add(refused);
             else if (MayStand(name.Member, electorate, away))
                 standing.Add((electorate.Named(name.Member), name.Supporters ?? 0));
-        foreach (var gone in sheet.Withdrawn.Where(one => one.Allowed))
-            if (standing.RemoveAll(one => one.Who.Member == gone.Member) > 0)
+        foreach (var gone in sheet.Withdrawn.Where(withdrawal => withdrawal.Allowed))
+            if (standing.RemoveAll(contender => contender.Who.Member == gone.Member) > 0)
                 away.Add(
                     Says(
                         electorate.Named(gone.Member),
@@ -51,7 +51,7 @@ public sealed record CandidateList(
 
         int? most = rules.SurplusMax is { } cap ? sheet.Seats + cap.Allowed(sheet.Seats) : null;
         var names = Kept(standing, sheet.Keep, most);
-        foreach (var (who, _) in standing.Where(one => names?.Contains(one.Who) == false))
+        foreach (var (who, _) in standing.Where(contender => names?.Contains(contender.Who) == false))
             away.Add(
                 Says(
                     who,
@@ -59,7 +59,7 @@ public sealed record CandidateList(
                     name => $"{name}: the list was too long, the meeting did not keep the name."
                 )
             );
-        var all = InOrder(standing.Select(one => one.Who));
+        var all = InOrder(standing.Select(contender => contender.Who));
         var list = new CandidateList(
             sheet.Seats,
             names is { } kept ? InOrder(kept) : all,
@@ -109,7 +109,7 @@ public sealed record CandidateList(
                 $"{bound.Name} sits on the convening committee: may neither nominate outside its list nor stand without being on it."
             );
         if (!name.Agreed)
-            return Says(who, one => $"{one} không nhận đề cử.", one => $"{one} does not accept the nomination.");
+            return Says(who, word => $"{word} không nhận đề cử.", word => $"{word} does not accept the nomination.");
         if (rules.Support is not { } support || electorate.Present == 0)
             return null;
         var (supporters, needed) = (name.Supporters ?? 0, support.VotesNeeded(electorate.Present));
@@ -117,9 +117,9 @@ public sealed record CandidateList(
             ? null
             : Says(
                 who,
-                one =>
-                    $"{one} được {supporters}/{electorate.Present} người đồng ý giới thiệu, cần {needed}: chưa được vào danh sách.",
-                one => $"{supporters} of {electorate.Present} support {one}, {needed} are needed."
+                word =>
+                    $"{word} được {supporters}/{electorate.Present} người đồng ý giới thiệu, cần {needed}: chưa được vào danh sách.",
+                word => $"{supporters} of {electorate.Present} support {word}, {needed} are needed."
             );
     }
 
@@ -131,16 +131,19 @@ public sealed record CandidateList(
     )
     {
         if (most is not { } length || standing.Count <= length)
-            return [.. standing.Select(one => one.Who)];
+            return [.. standing.Select(contender => contender.Who)];
         if (
-            standing.Where(one => keep.Contains(one.Who.Member)).Select(one => one.Who).ToImmutableArray() is
+            standing
+                .Where(contender => keep.Contains(contender.Who.Member))
+                .Select(contender => contender.Who)
+                .ToImmutableArray() is
             { IsEmpty: false } chosen
         )
             return chosen.Length <= length ? chosen : null;
-        var ranked = standing.OrderByDescending(one => one.Supporters).ToArray();
+        var ranked = standing.OrderByDescending(contender => contender.Supporters).ToArray();
         return ranked[length - 1].Supporters == ranked[length].Supporters
             ? null
-            : [.. ranked.Take(length).Select(one => one.Who)];
+            : [.. ranked.Take(length).Select(contender => contender.Who)];
     }
 
     private IEnumerable<VoteProblem> WrongLength(ListRules rules)
@@ -210,7 +213,7 @@ public sealed record CandidateList(
                     $"{who.Name} is no official member of {electorate.Organisation} that day and cannot count votes."
                 );
         }
-        if (board.Count(one => one.Head) != 1)
+        if (board.Count(teller => teller.Head) != 1)
             yield return new(
                 "board",
                 "Ban kiểm phiếu có một trưởng ban; đồng chí chọn một người.",

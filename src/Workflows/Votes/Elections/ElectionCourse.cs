@@ -53,17 +53,19 @@ public sealed record ElectionCourse
         {
             var found = ImmutableArray.CreateBuilder<ElectedMember>();
             foreach (var held in Rounds)
-            foreach (var one in held.Result?.Elected ?? [])
+            foreach (var count in held.Result?.Elected ?? [])
             {
                 var equal =
-                    found.LastOrDefault() is { } before && before.Round == held.Round.Number && before.Votes == one.For
+                    found.LastOrDefault() is { } before
+                    && before.Round == held.Round.Number
+                    && before.Votes == count.For
                         ? before.Rank
                         : found.Count + 1;
                 found.Add(
                     new(
-                        one.Member,
-                        held.Round.Names.First(name => name.Member == one.Member).Name,
-                        one.For,
+                        count.Member,
+                        held.Round.Names.First(name => name.Member == count.Member).Name,
+                        count.For,
                         held.Round.Number,
                         equal
                     )
@@ -165,5 +167,5 @@ public sealed record ElectionCourse
     public ElectionCourse Stopped() => this with { Next = null, Stage = ElectionStage.Incomplete };
 
     private static ImmutableArray<Candidate> Left(HeldRound held) =>
-        [.. held.Round.Names.Where(name => held.Result?.Elected.Any(one => one.Member == name.Member) != true)];
+        [.. held.Round.Names.Where(name => held.Result?.Elected.Any(count => count.Member == name.Member) != true)];
 }

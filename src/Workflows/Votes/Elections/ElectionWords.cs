@@ -13,7 +13,7 @@ public static class ElectionWords
         var head = $"{elected.Length}/{election.Seats}";
         var names = string.Join(
             ", ",
-            elected.Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.Name} {one.Votes}"))
+            elected.Select(member => string.Create(CultureInfo.InvariantCulture, $"{member.Name} {member.Votes}"))
         );
         var (needed, next) = (Needed(election, threshold), Ahead(election));
         return new(

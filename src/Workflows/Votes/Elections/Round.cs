@@ -86,7 +86,7 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
 
     private VoteProblem? Wrong(NameCount name, int valid, string path)
     {
-        var who = Names.FirstOrDefault(one => one.Member == name.Member)?.Name ?? $"({name.Member})";
+        var who = Names.FirstOrDefault(candidate => candidate.Member == name.Member)?.Name ?? $"({name.Member})";
         if (name.For < 0 || name.Against < 0)
             return new(
                 path + ".for",

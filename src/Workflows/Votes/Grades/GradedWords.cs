@@ -48,7 +48,7 @@ public static class GradedWords
 
     private static Text Sums(GradedResult result) =>
         new(
-            string.Join(", ", result.Running.Select(one => $"{one.Grade.Short.Vi} {one.Sum}")),
-            string.Join(", ", result.Running.Select(one => $"{one.Grade.Short.En} {one.Sum}"))
+            string.Join(", ", result.Running.Select(sum => $"{sum.Grade.Short.Vi} {sum.Sum}")),
+            string.Join(", ", result.Running.Select(sum => $"{sum.Grade.Short.En} {sum.Sum}"))
         );
 }

@@ -14,8 +14,10 @@ public static class Scoring
         if (criterion.Worth.IsEmpty)
             return of.Number is { } share ? Cut(criterion.Max * Math.Clamp(share, 0, 1), criterion.Step) : null;
         var worth = of.Number is { } number
-            ? criterion.Worth.Where(one => one.Of.Number <= number).MaxBy(one => one.Of.Number)
-            : criterion.Worth.FirstOrDefault(one => one.Of.Print() == of.Print());
+            ? criterion
+                .Worth.Where(otherWorth => otherWorth.Of.Number <= number)
+                .MaxBy(otherWorth => otherWorth.Of.Number)
+            : criterion.Worth.FirstOrDefault(otherWorth => otherWorth.Of.Print() == of.Print());
         return criterion.Max * (worth?.PerCent ?? 0) / 100;
     }
 

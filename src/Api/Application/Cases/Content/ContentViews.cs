@@ -252,10 +252,10 @@ internal sealed class ContentViews(
         foreach (var (row, index) in RowsAt(repeat, last).Select((row, index) => (row, index)))
         {
             var cells = repeat.Fields.Select(column => words.Of(column, row, last)).ToArray();
-            var was = old.Select(one =>
+            var was = old.Select(entry =>
                     (
-                        One: one,
-                        Same: one.Cells.Zip(cells).Count(pair => pair.First.Length > 0 && pair.First == pair.Second)
+                        One: entry,
+                        Same: entry.Cells.Zip(cells).Count(pair => pair.First.Length > 0 && pair.First == pair.Second)
                     )
                 )
                 .Where(pair => pair.Same > 0)
@@ -277,8 +277,8 @@ internal sealed class ContentViews(
             );
         }
         told.AddRange(
-            old.Select(one => new ContentRowView(
-                [.. repeat.Fields.Select(column => Describe(column, one.Row, earlier!, []))],
+            old.Select(entry => new ContentRowView(
+                [.. repeat.Fields.Select(column => Describe(column, entry.Row, earlier!, []))],
                 true
             ))
         );

@@ -93,9 +93,9 @@ internal sealed class FieldWords(
         if (step == "from")
             step = round.From ?? "";
         var source = recorded
-            .Steps.SelectMany(one => one.Rounds)
-            .Where(one => one.Step == step && one.Entry.Number < round.Entry.Number)
-            .MaxBy(one => one.Entry.Number);
+            .Steps.SelectMany(otherStep => otherStep.Rounds)
+            .Where(otherRound => otherRound.Step == step && otherRound.Entry.Number < round.Entry.Number)
+            .MaxBy(otherRound => otherRound.Entry.Number);
         if (
             source?.At(repeat) is not { ValueKind: JsonValueKind.Array } rows
             || number < 1

@@ -46,7 +46,7 @@ internal static class KeyFacts
     {
         if (round.Node is { Key: true } && Result(round, context) is { } result)
             yield return result;
-        foreach (var asked in round.Fields.Where(one => one is { Key: true, Private: false, Identity: false }))
+        foreach (var asked in round.Fields.Where(field => field is { Key: true, Private: false, Identity: false }))
             if (
                 (asked.Type == FieldType.Repeat ? Counted(asked, round, words) : words.Of(asked, round.Data, round)) is
                 { Length: > 0 } said

@@ -128,7 +128,10 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
         (node as HumanStep)?.Deadline switch
         {
             null => "",
-            { Lasts.IsEmpty: false } own => string.Join(" hoặc ", own.Lasts.Select(one => one.Length.Vi).Distinct()),
+            { Lasts.IsEmpty: false } own => string.Join(
+                " hoặc ",
+                own.Lasts.Select(length => length.Length.Vi).Distinct()
+            ),
             { Rule: null, Due: { } due } when LengthsIn(due) is { Length: > 0 } lengths => string.Join("; ", lengths),
             var deadline => LengthOf(deadline.Rule),
         };
@@ -137,7 +140,7 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
     private string[] LengthsIn(Term due) =>
         [
             .. due
-                .References.Where(one => one.IsRule && ValueOf(one.Name)?.Content is DurationRule)
+                .References.Where(reference => reference.IsRule && ValueOf(reference.Name)?.Content is DurationRule)
                 .Select(rule => LengthOf(rule.Name, inFull: true))
                 .Distinct(),
         ];
@@ -162,8 +165,9 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
     private string Who(ImmutableArray<Who> who)
     {
         var byPlace = who.GroupBy(
-            one => one.Role is null ? null : Places.All.FirstOrDefault(place => place.Id == one.Of).Name?.Vi,
-            one => one.Role is { } role ? context.Role(role) : "Người được nêu trong hồ sơ"
+            otherWho =>
+                otherWho.Role is null ? null : Places.All.FirstOrDefault(place => place.Id == otherWho.Of).Name?.Vi,
+            otherWho => otherWho.Role is { } role ? context.Role(role) : "Người được nêu trong hồ sơ"
         );
         return string.Join(
             "; ",

@@ -27,7 +27,8 @@ public sealed class ProcedureDescriptions(
         var all = await versions.OfAsync(procedure, cancel);
         var inForce = definitions.Latest(procedure)?.VersionId;
         if (
-            all.FirstOrDefault(one => draft ? one.IsLatest : one.Id == inForce) is not { } version
+            all.FirstOrDefault(otherVersion => draft ? otherVersion.IsLatest : otherVersion.Id == inForce)
+                is not { } version
             || await ReadAsync(version, cancel) is not { } file
         )
             return null;
@@ -36,8 +37,10 @@ public sealed class ProcedureDescriptions(
         var whole = file.ToDefinition();
         var describer = new ProcedureDescriber(draft ? whole : whole.ForOutsiders(), context);
         var lists = describer.Lists().ToList();
-        var previous = all.Where(one => one is { IsDraft: false, Undone: false } && one.Version < version.Version)
-            .MaxBy(one => one.Version);
+        var previous = all.Where(otherVersion =>
+                otherVersion is { IsDraft: false, Undone: false } && otherVersion.Version < version.Version
+            )
+            .MaxBy(otherVersion => otherVersion.Version);
         // a sentence about a change may name a restricted step or paper
         if (
             previous is not null
@@ -69,7 +72,7 @@ public sealed class ProcedureDescriptions(
     }
 
     /// <summary>False of a procedure that is retired, or that a step of another one has drawn for itself.</summary>
-    public bool IsInForce(string procedure) => definitions.Published.Any(one => one.Id == procedure);
+    public bool IsInForce(string procedure) => definitions.Published.Any(definition => definition.Id == procedure);
 
     private static bool HidesNothing(Definition definition) => ReferenceEquals(definition.ForOutsiders(), definition);
 

@@ -44,9 +44,9 @@ internal static class StepWords
     public static string Who(ImmutableArray<Who> who, ViewContext context) =>
         string.Join(
             context.Say(" hoặc ", " or "),
-            who.Select(one =>
-                one.Role is not { } role ? context.Say("người được nêu trong hồ sơ", "a person named in the case")
-                : Places.All.FirstOrDefault(place => place.Id == one.Of).Name is { } at
+            who.Select(otherWho =>
+                otherWho.Role is not { } role ? context.Say("người được nêu trong hồ sơ", "a person named in the case")
+                : Places.All.FirstOrDefault(place => place.Id == otherWho.Of).Name is { } at
                     ? $"{context.Role(role)} · {context.Say(at)}"
                 : context.Role(role)
             )
@@ -57,7 +57,7 @@ internal static class StepWords
             ? context.Rules.TryAt(rule, context.Today, out var value)
                 ? context.Say(value.Short ?? new Text(""))
                 : ""
-            : step.Deadline?.Lasts.FirstOrDefault(one => one.When is null) is { } own
+            : step.Deadline?.Lasts.FirstOrDefault(length => length.When is null) is { } own
                 ? context.Say(own.Length.Vi, own.Length.En)
                 : "";
 }

@@ -87,12 +87,12 @@ public sealed class SimulationViews(
                 [
                     .. Simulated
                         .Interrupts(@case)
-                        .Select(one => new SimulatedInterruptView(
-                            one.Id,
-                            one.Command,
-                            context.Say(one.Name),
-                            one.Consequence is { } words ? context.Say(words) : null,
-                            FieldViews.Of(one.Fields, FormSources.None, context)
+                        .Select(interrupt => new SimulatedInterruptView(
+                            interrupt.Id,
+                            interrupt.Command,
+                            context.Say(interrupt.Name),
+                            interrupt.Consequence is { } words ? context.Say(words) : null,
+                            FieldViews.Of(interrupt.Fields, FormSources.None, context)
                         )),
                 ],
             Path = @case is null
@@ -109,7 +109,9 @@ public sealed class SimulationViews(
             Coverage = Cover(
                 Coverage.Of(
                     definition,
-                    Simulated.Cases.Where(one => one.Definition == definition).SelectMany(one => one.Events)
+                    Simulated
+                        .Cases.Where(otherCase => otherCase.Definition == definition)
+                        .SelectMany(otherCase => otherCase.Events)
                 )
             ),
             Refused = Refusal(context),
@@ -135,12 +137,12 @@ public sealed class SimulationViews(
             Members = memberNames,
         };
 
-    private Viewer Of(Assignee one) =>
+    private Viewer Of(Assignee assignee) =>
         Viewer.Of(
             "",
-            one.Person,
-            userNames.GetValueOrDefault(one.Person, ""),
-            one.Name,
+            assignee.Person,
+            userNames.GetValueOrDefault(assignee.Person, ""),
+            assignee.Name,
             Simulated.Organisations,
             Simulated.Today
         );
@@ -176,7 +178,7 @@ public sealed class SimulationViews(
 
     private SimulatedWorkItemView WorkItem(SimulatedCase @case, WorkItem item)
     {
-        var by = item.Assignees.FirstOrDefault(one => item.ClaimedBy is null || one.Person == item.ClaimedBy);
+        var by = item.Assignees.FirstOrDefault(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy);
         var viewer = by is null ? administrator : Of(by);
         var offer = Simulated.Look(@case, item.Id, by is null ? Actor.Clock : SimulatedProvince.ActorOf(by));
         var shown = WorkItemViews.Of(
@@ -296,16 +298,16 @@ public sealed class SimulationViews(
     {
         var printed = SimulatedPapers
             .Of(Simulated, press.Citations, @case)
-            .ToLookup(one => (one.Paper.Step, one.Paper.Number, one.Paper.Date));
+            .ToLookup(entry => (entry.Paper.Step, entry.Paper.Number, entry.Paper.Date));
         return [.. @case.State.Papers.Select(paper => Paper(paper, HtmlOf(paper), @case.Definition, context))];
 
         string? HtmlOf(IssuedPaper issued) =>
             printed[(issued.Step, issued.Number, issued.Date)]
-                .Select(one =>
+                .Select(paper =>
                     press
                         .On(current.Own, issued.Date)
-                        .For(one.Paper.Drawn, @case.Definition)
-                        .Print(one.Paper.Drawn.Template, one.Writer.Write())
+                        .For(paper.Paper.Drawn, @case.Definition)
+                        .Print(paper.Paper.Drawn.Template, paper.Writer.Write())
                 )
                 .LastOrDefault();
     }

@@ -163,7 +163,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
             {
                 Known = new KnownPeople([.. cells], [.. persons]),
                 Province = current.Province,
-                Daily = subject is { } one ? [one] : [],
+                Daily = subject is { } otherPerson ? [otherPerson] : [],
             };
             var records = rows.Select(row => row.Person)
                 .Distinct()

@@ -68,12 +68,12 @@ public sealed class FormQueries(
             locked is null ? null : context.NameOf(locked.By),
             [
                 .. now.Below(unit)
-                    .Select(one => new ReportingUnitView(
-                        context.Organisation(one),
-                        now.IsLocked(one),
-                        below.GetValueOrDefault(one)?.At.InVietnam
+                    .Select(organisation => new ReportingUnitView(
+                        context.Organisation(organisation),
+                        now.IsLocked(organisation),
+                        below.GetValueOrDefault(organisation)?.At.InVietnam
                     ))
-                    .OrderBy(one => one.IsLocked),
+                    .OrderBy(otherUnit => otherUnit.IsLocked),
             ],
             context.Say(balance.Words),
             balance.Off == 0,
@@ -95,7 +95,7 @@ public sealed class FormQueries(
         var look = new FormLook(
             FormBands.On(context.Rules, period.Last, referenceData.Current.Province),
             FormReports.Grades(referenceData.Current, period),
-            figures.Concat(then).Where(one => one.Value.N is not (null or 0)).Select(one => one.Key).ToHashSet()
+            figures.Concat(then).Where(pair => pair.Value.N is not (null or 0)).Select(pair => pair.Key).ToHashSet()
         );
         var least = context.Rules.At(SmallGroup, context.Today, referenceData.Current.Province).Count;
         var told =
@@ -113,10 +113,10 @@ public sealed class FormQueries(
 
         FormLineView Line(FormRow row)
         {
-            var (one, other) = (row.In(figures), row.In(then));
+            var (number, other) = (row.In(figures), row.In(then));
             // whoever may not know of an expulsion reads what the list of members tells him, too
             var name =
-                row.Figure == MovementForm.Expelled && !told && (one.N ?? 0) < least && (other.N ?? 0) < least
+                row.Figure == MovementForm.Expelled && !told && (number.N ?? 0) < least && (other.N ?? 0) < least
                     ? new(MemberStates.NameOf(MemberStates.Out), MemberStates.NameOf(MemberStates.Out, true))
                     : row.Name;
             return new(
@@ -124,9 +124,9 @@ public sealed class FormQueries(
                 row.Mark,
                 context.Say(name),
                 row.Level,
-                Shown(row, one),
+                Shown(row, number),
                 Shown(row, other),
-                row.IsMean || row.Figure is null ? null : Share(one, other),
+                row.IsMean || row.Figure is null ? null : Share(number, other),
                 row is { Figure: { } figure, IsMean: false, Sum.IsEmpty: true } ? now.Later(unit, figure) : null,
                 row.Figure is { } typed ? now.Typed(unit, typed)?.Source : null
             )

@@ -58,10 +58,10 @@ public sealed class FormReports(
         return new(
             counted,
             new(
-                locked.ToDictionary(one => one.Key, one => one.Value.Figures),
+                locked.ToDictionary(pair => pair.Key, pair => pair.Value.Figures),
                 typed
-                    .Where(one => one.Value.Number is not null)
-                    .ToLookup(one => one.Key.Organisation, one => one.Value),
+                    .Where(pair => pair.Value.Number is not null)
+                    .ToLookup(pair => pair.Key.Organisation, pair => pair.Value),
                 await locks.ClosedBeforeAsync(period.First, cancel)
             )
         );

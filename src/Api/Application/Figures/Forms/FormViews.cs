@@ -59,5 +59,5 @@ public sealed record FormsView(
 )
 {
     public bool IsOver => DateOnly.FromDateTime(At.DateTime) > Last;
-    public int LockedBelow => Below.Count(one => one.IsLocked);
+    public int LockedBelow => Below.Count(unit => unit.IsLocked);
 }

@@ -80,7 +80,7 @@ public sealed class HalfYearPapers(
             OrganisationTypes.IsCell(tree.TypeAt(unit, now.Day))
         );
         var signs = tree.Holders(cell ? Roles.CellSecretary : Roles.CommitteeSecretary, unit, now.Day)
-            .FirstOrDefault(one => one.How != Holder.OnBehalf && one.Organisation == unit);
+            .FirstOrDefault(holder => holder.How != Holder.OnBehalf && holder.Organisation == unit);
         var words = new Dictionary<string, object?>
         {
             ["issuer"] = heading.Issuer.ToUpperInvariant(),

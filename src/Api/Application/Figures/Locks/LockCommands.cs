@@ -129,17 +129,17 @@ public sealed class LockCommands(
                 if (!(await FigureLockStore.WhoAsync(period, session.ReadAsync)).SetEquals(book.Locked))
                     return null;
                 var (tree, others) = (book.Register.Tree, decision.Units.Length - 1);
-                var named = decision.Units.Take(others).Take(10).Select(one => tree.NameOf(one.Unit)).ToArray();
+                var named = decision.Units.Take(others).Take(10).Select(entry => tree.NameOf(entry.Unit)).ToArray();
                 var detail =
                     others == 0
                         ? null
                         : $"chốt thay {Written.Number(others)} đơn vị: {string.Join(", ", named)}{(others > named.Length ? "…" : "")}";
                 await session.CommitAsync([
                     .. decision
-                        .Units.SelectMany(one => book.MergedInto(one.Unit))
+                        .Units.SelectMany(entry => book.MergedInto(entry.Unit))
                         .Select(merged => FigureLockStore.Undoing(merged, period, now, by.Person)),
-                    .. decision.Units.Select(one =>
-                        FigureLockStore.Locking(one.Unit, period, now, by.Person, one.Figures)
+                    .. decision.Units.Select(entry =>
+                        FigureLockStore.Locking(entry.Unit, period, now, by.Person, entry.Figures)
                     ),
                     Entry(number, now, by, Locked, unit, period, detail, null, idempotency),
                 ]);

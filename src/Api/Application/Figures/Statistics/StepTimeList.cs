@@ -23,7 +23,10 @@ internal sealed class StepTimeList(StepStatistics statistics, ProcedureQueries p
         var version = filter["version"] ?? StatisticsQuery.AllVersions;
         // without one: the first, as on the page
         if (
-            (filter["procedure"] ?? procedures.List(viewer, language).Select(one => one.Id).FirstOrDefault())
+            (
+                filter["procedure"]
+                ?? procedures.List(viewer, language).Select(otherProcedure => otherProcedure.Id).FirstOrDefault()
+            )
                 is not { } procedure
             || await statistics.OfAsync(
                 viewer,

@@ -91,7 +91,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     public async Task<ImmutableArray<RecipientResult>> SendAsync(MailMessage mail, CancellationToken cancellation)
     {
         if (
-            (mail.From.NeedsSmtpUtf8 || mail.To.Any(one => one.NeedsSmtpUtf8))
+            (mail.From.NeedsSmtpUtf8 || mail.To.Any(mailbox => mailbox.NeedsSmtpUtf8))
             && !Capabilities.HasFlag(SmtpCapabilities.UTF8)
         )
             return

@@ -53,8 +53,8 @@ public sealed partial class PaperCommands(
             return (null, Refusals.NotFound);
         // a series begins with its first paper; one that is there is not begun again in small letters
         if (
-            (await queries.SeriesAsync(place.Issuer)).FirstOrDefault(one =>
-                string.Equals(one, place.Series, StringComparison.OrdinalIgnoreCase)
+            (await queries.SeriesAsync(place.Issuer)).FirstOrDefault(known =>
+                string.Equals(known, place.Series, StringComparison.OrdinalIgnoreCase)
             ) is
             { } there
         )
@@ -266,8 +266,8 @@ public sealed partial class PaperCommands(
                 ("Nơi nhận", row.Recipients, corrected.Recipients),
                 ("Nơi lưu", row.KeptAt, corrected.KeptAt),
             }
-                .Where(one => one.Item2 != one.Item3)
-                .Select(one => $"{one.Item1}: {one.Item2 ?? "–"} → {one.Item3 ?? "–"}")
+                .Where(entry => entry.Item2 != entry.Item3)
+                .Select(entry => $"{entry.Item1}: {entry.Item2 ?? "–"} → {entry.Item3 ?? "–"}")
                 .ToArray();
             if (changes.Length == 0)
                 return (row, new Refusal("nothing-changed", "Chưa có gì thay đổi.", "Nothing was changed."));

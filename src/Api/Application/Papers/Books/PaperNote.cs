@@ -80,7 +80,7 @@ internal static class PaperWriting
     private const int LongestText = 500;
 
     public static Refusal? TooLong(params (string Path, string? Text)[] typed) =>
-        typed.FirstOrDefault(one => one.Text?.Length > LongestText) is { Path: { } path }
+        typed.FirstOrDefault(entry => entry.Text?.Length > LongestText) is { Path: { } path }
             ? Refusal.At(
                 path,
                 "invalid",

@@ -83,11 +83,11 @@ public sealed class PaperRegisterQueries(
         return
         [
             .. names
-                .OrderByDescending(one => one.Name.IsOpen)
-                .ThenByDescending(one => one.Numbers)
-                .ThenBy(one => one.Name.Series, StringComparer.Ordinal)
-                .ThenByDescending(one => one.Name.Begins)
-                .Select(one => one.Name),
+                .OrderByDescending(name => name.Name.IsOpen)
+                .ThenByDescending(name => name.Numbers)
+                .ThenBy(name => name.Name.Series, StringComparer.Ordinal)
+                .ThenByDescending(name => name.Name.Begins)
+                .Select(name => name.Name),
         ];
     }
 

@@ -52,33 +52,38 @@ public sealed class PaperSummaries(
     {
         var anybody = views.ProvinceReader();
         var calls = new List<Call>();
-        foreach (var one in untold)
-            if (await ReadAsync(anybody, one, cancel) is { } row)
+        foreach (var paper in untold)
+            if (await ReadAsync(anybody, paper, cancel) is { } row)
                 calls.Add(PaperLedgerStore.Describing(row));
         if (calls.Count > 0)
             await database.WriteAsync(calls, cancel);
     }
 
-    private async Task<PaperRow?> ReadAsync(Viewer anybody, UnsummarisedPaper one, CancellationToken cancel)
+    private async Task<PaperRow?> ReadAsync(Viewer anybody, UnsummarisedPaper otherPaper, CancellationToken cancel)
     {
-        if (await cases.FindAsync(anybody.ForReads(), one.Case, cancel) is not { } found)
+        if (await cases.FindAsync(anybody.ForReads(), otherPaper.Case, cancel) is not { } found)
             return null;
         var drawn = CasePapers
             .Of(found.Entries, found.Drawing, views.Context(anybody, Language.Vietnamese))
             .LastOrDefault(paper =>
-                paper.Number == one.Number && paper.Drawn.Code == one.Code && paper.Step == one.Step
+                paper.Number == otherPaper.Number
+                && paper.Drawn.Code == otherPaper.Code
+                && paper.Step == otherPaper.Step
             );
-        if (drawn is null || await papers.OneAsync(anybody, one.Case, drawn.Id, Language.Vietnamese) is not { } printed)
+        if (
+            drawn is null
+            || await papers.OneAsync(anybody, otherPaper.Case, drawn.Id, Language.Vietnamese) is not { } printed
+        )
             return null;
         var says = PaperSummary.Of(printed.Html);
         return new PaperRow
         {
-            Issuer = one.Book.Issuer,
-            Series = one.Book.Series,
-            Book = one.Book.Begins,
-            Number = one.Number,
-            Code = one.Code,
-            Step = one.Step,
+            Issuer = otherPaper.Book.Issuer,
+            Series = otherPaper.Book.Series,
+            Book = otherPaper.Book.Begins,
+            Number = otherPaper.Number,
+            Code = otherPaper.Code,
+            Step = otherPaper.Step,
             Paper = drawn.Id,
             Kind = says.Kind ?? drawn.Drawn.Name.Vi,
             About = AboutOf(says.About ?? drawn.Drawn.Name.Vi, drawn, found.State),

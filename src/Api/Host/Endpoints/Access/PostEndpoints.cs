@@ -84,14 +84,14 @@ internal static class PostEndpoints
         return TypedResults.Ok(
             new HandOutAnswer(
                 [
-                    .. result.People.Select(one => new HandedOutView(
-                        one.Person.Value,
-                        one.Name,
-                        one.UserName,
-                        one.Password,
-                        one.Role,
-                        context.Organisation(one.Organisation),
-                        one.Fault
+                    .. result.People.Select(handedOut => new HandedOutView(
+                        handedOut.Person.Value,
+                        handedOut.Name,
+                        handedOut.UserName,
+                        handedOut.Password,
+                        handedOut.Role,
+                        context.Organisation(handedOut.Organisation),
+                        handedOut.Fault
                     )),
                 ],
                 result.LastDay,

@@ -225,7 +225,7 @@ internal static class CampaignEndpoints
             BoardList.Campaign,
             new([
                 KeyValuePair.Create(BoardList.Campaign, (string?)id),
-                .. http.Request.Query.Select(one => KeyValuePair.Create(one.Key, (string?)one.Value.ToString())),
+                .. http.Request.Query.Select(pair => KeyValuePair.Create(pair.Key, (string?)pair.Value.ToString())),
             ]),
             purpose,
             asking,

@@ -162,7 +162,7 @@ internal static class EditingEndpoints
         ];
         if (cells.Length == 0 || (unit is { } asked && directory.Find(new OrganisationId(asked)) is null))
             return Problems.Of(Refusals.NotFound, http);
-        var shown = unit is { } one ? new OrganisationId(one) : cells[0];
+        var shown = unit is { } given ? new OrganisationId(given) : cells[0];
         var held = new Dictionary<OrganisationId, bool>();
         var place = PlaceAt(of ?? Places.Cell, shown);
         // a person of the case is nobody's post: the case names him

@@ -165,10 +165,10 @@ internal static class SimulatorEndpoints
         IReadOnlyList<string> before = [];
         for (var step = 0; step < Math.Max(left.Count, right.Count); step++)
         {
-            var (one, other) = (left.ElementAtOrDefault(step), right.ElementAtOrDefault(step));
-            IReadOnlyList<string> what = one is null || other is null ? ["stopped"] : one.DiffersFrom(other);
+            var (moment, other) = (left.ElementAtOrDefault(step), right.ElementAtOrDefault(step));
+            IReadOnlyList<string> what = moment is null || other is null ? ["stopped"] : moment.DiffersFrom(other);
             if (what.Count > 0 && !what.SequenceEqual(before))
-                yield return new PartingView(step, what, View(one), View(other));
+                yield return new PartingView(step, what, View(moment), View(other));
             before = what;
         }
     }
@@ -192,13 +192,13 @@ internal static class SimulatorEndpoints
         var all = await scenarios.OfAsync(id, http.RequestAborted);
         return TypedResults.Ok(
             new ScenariosAnswer([
-                .. all.Select(one => new ScenarioView(
-                    one.Name,
-                    Title(one.Json) ?? one.Name,
-                    one.IsShipped,
-                    one.Author,
-                    one.At?.InVietnam,
-                    JsonElement.Parse(one.Json)
+                .. all.Select(scenario => new ScenarioView(
+                    scenario.Name,
+                    Title(scenario.Json) ?? scenario.Name,
+                    scenario.IsShipped,
+                    scenario.Author,
+                    scenario.At?.InVietnam,
+                    JsonElement.Parse(scenario.Json)
                 )),
             ])
         );
@@ -245,8 +245,8 @@ internal static class SimulatorEndpoints
                 );
                 if (simulation is not null)
                     coverage = simulation
-                        .Run.Province.Cases.Where(one => one.Definition == tried!.Definition)
-                        .Aggregate(coverage, (sum, one) => sum.With(Coverage.Of(tried!.Definition, one.Events)));
+                        .Run.Province.Cases.Where(@case => @case.Definition == tried!.Definition)
+                        .Aggregate(coverage, (sum, @case) => sum.With(Coverage.Of(tried!.Definition, @case.Events)));
             }
         }
         return TypedResults.Ok(new RunAnswer(items, SimulationViews.Cover(coverage)));

@@ -42,10 +42,10 @@ internal static class ListEndpoints
         AnswerAsync(
             list,
             new(
-                request.Filter?.Select(one =>
+                request.Filter?.Select(pair =>
                     KeyValuePair.Create(
-                        one.Key,
-                        one.Value.ValueKind == JsonValueKind.Null ? null : (string?)one.Value.ToString()
+                        pair.Key,
+                        pair.Value.ValueKind == JsonValueKind.Null ? null : (string?)pair.Value.ToString()
                     )
                 )
                     ?? []
@@ -91,8 +91,8 @@ internal static class ListEndpoints
                 $"/lists/{Uri.EscapeDataString(list)}/excel",
                 [
                     .. http
-                        .Request.Query.Where(one => one.Key != ListAddresses.Wrong)
-                        .Select(one => (one.Key, (string?)one.Value.ToString())),
+                        .Request.Query.Where(pair => pair.Key != ListAddresses.Wrong)
+                        .Select(pair => (pair.Key, (string?)pair.Value.ToString())),
                     (ListAddresses.Wrong, wrong),
                 ]
             )

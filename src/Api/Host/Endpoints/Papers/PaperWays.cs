@@ -34,7 +34,7 @@ internal static class PaperWays
             return TypedResults.NotFound();
         if (await status.IsUnderSigningAsync(asking.Viewer, @case, paper))
             return TypedResults.LocalRedirect($"/cases/{view.Id}/papers/{paper}/status");
-        var made = content.Steps.FirstOrDefault(step => step.Papers.Any(one => one.Id == paper));
+        var made = content.Steps.FirstOrDefault(step => step.Papers.Any(otherPaper => otherPaper.Id == paper));
         var step = made?.Step.Id ?? paper[..Math.Max(paper.LastIndexOf('-'), 0)];
         return TypedResults.LocalRedirect(
             view.OpenWorkItems.FirstOrDefault(item => item.Mine && item.Step.Id == step) is { } waiting

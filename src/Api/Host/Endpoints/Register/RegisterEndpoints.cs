@@ -144,7 +144,7 @@ internal static class RegisterEndpoints
                     Known(result.Person?.Value),
                     Known(result.Organisation?.Value),
                     result.Detail.In(asking.Language),
-                    [.. result.Touches.Select(one => one.In(asking.Language))],
+                    [.. result.Touches.Select(text => text.In(asking.Language))],
                     result.Repeated
                 )
             );
@@ -160,7 +160,10 @@ internal static class RegisterEndpoints
                 {
                     JsonValueKind.Null => "",
                     JsonValueKind.String => value.GetString(),
-                    JsonValueKind.Array => string.Join(',', value.EnumerateArray().Select(one => one.ToString())),
+                    JsonValueKind.Array => string.Join(
+                        ',',
+                        value.EnumerateArray().Select(element => element.ToString())
+                    ),
                     JsonValueKind.True => "true",
                     JsonValueKind.False => "false",
                     _ => value.GetRawText(),

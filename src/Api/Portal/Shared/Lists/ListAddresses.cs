@@ -16,8 +16,8 @@ public static class ListAddresses
     public static ListFilter FilterOf(this IQueryCollection query, SealedWords words) =>
         new(
             query
-                .Where(one => one.Key is not (From or Wrong or Seal or Cursor))
-                .Select(one => KeyValuePair.Create(one.Key, (string?)one.Value.ToString()))
+                .Where(pair => pair.Key is not (From or Wrong or Seal or Cursor))
+                .Select(pair => KeyValuePair.Create(pair.Key, (string?)pair.Value.ToString()))
                 .Concat(
                     words.Open(query[Seal]) is { } searched
                         ? [KeyValuePair.Create(ListFilter.Words, (string?)searched)]
@@ -33,10 +33,10 @@ public static class ListAddresses
             [
                 .. beside,
                 .. http
-                    .Request.Query.Where(one =>
-                        one.Key is not (From or Wrong or Cursor) && beside.All(other => other.Name != one.Key)
+                    .Request.Query.Where(pair =>
+                        pair.Key is not (From or Wrong or Cursor) && beside.All(other => other.Name != pair.Key)
                     )
-                    .Select(one => (one.Key, (string?)one.Value.ToString())),
+                    .Select(pair => (pair.Key, (string?)pair.Value.ToString())),
                 (From, http.WithQuery(Cursor, null)),
             ]
         );

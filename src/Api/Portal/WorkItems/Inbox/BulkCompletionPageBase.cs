@@ -193,16 +193,16 @@ public abstract class BulkCompletionPageBase : PortalPage
             .Select(line => (line.Key, Row: line.Rows.First(row => row.IsOpen), Line: line))
             .ToArray();
         var said = typed is null
-            ? lines.ToDictionary(one => one.Row.Key, one => one.Row.Item!.Warnings)
+            ? lines.ToDictionary(line => line.Row.Key, line => line.Row.Item!.Warnings)
             : await Work.WarningsAsync(
                 Viewer,
                 sheet,
-                lines.ToDictionary(one => one.Row.Key, one => typed.Completion(one.Line, one.Row).Data),
+                lines.ToDictionary(line => line.Row.Key, line => typed.Completion(line.Line, line.Row).Data),
                 Language
             );
         return lines
-            .Where(one => said.GetValueOrDefault(one.Row.Key) is { Count: > 0 })
-            .ToDictionary(one => one.Key, one => said[one.Row.Key]);
+            .Where(line => said.GetValueOrDefault(line.Row.Key) is { Count: > 0 })
+            .ToDictionary(line => line.Key, line => said[line.Row.Key]);
     }
 
     private Task<SheetQuota?> CountAsync(BulkCompletionView filled) =>
@@ -236,15 +236,15 @@ public abstract class BulkCompletionPageBase : PortalPage
             var asked = rows.Select(at =>
                     (At: at, Request: typed.Request(Sheet.LineOf(Sheet.Rows[at]), Sheet.Rows[at]))
                 )
-                .Where(one => one.Request.PutOff is not null || !Sheet.LineOf(Sheet.Rows[one.At]).IsAlone)
+                .Where(pair => pair.Request.PutOff is not null || !Sheet.LineOf(Sheet.Rows[pair.At]).IsAlone)
                 .ToArray();
             foreach (
-                var (one, refusal) in asked.Zip(
-                    await SheetActs.CheckAsync(Viewer, sheet, [.. asked.Select(one => one.Request)])
+                var (entry, refusal) in asked.Zip(
+                    await SheetActs.CheckAsync(Viewer, sheet, [.. asked.Select(request => request.Request)])
                 )
             )
                 if (refusal is not null)
-                    Wrong[one.At] = refusal;
+                    Wrong[entry.At] = refusal;
             return;
         }
         foreach (var at in rows)
@@ -380,7 +380,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         var places = Sheet!
             .Lines.SelectMany(line => line.Rows)
             .Select((row, at) => (row.Key, at))
-            .ToDictionary(one => one.Key, one => one.at);
+            .ToDictionary(entry => entry.Key, entry => entry.at);
         rows = [.. rows.OrderBy(row => places[row.Item.Key])];
         SheetRowRequest[] requests = [.. rows.Select(row => typed.Request(Sheet.LineOf(row.Item), row.Item))];
         var left = new List<int>();

@@ -25,9 +25,12 @@ internal static class SheetErrors
                 var words = sentences.Select(sentence => sentence.In(language)).ToArray();
                 // "tellers[0].member" belongs to the field "tellers"
                 var field = path.Split('.', '[')[0];
-                if (sheet.Shared.Any(one => one.Id == field) || path is "comment" or "outcome" && sheet.Sheet is null)
+                if (
+                    sheet.Shared.Any(otherField => otherField.Id == field)
+                    || path is "comment" or "outcome" && sheet.Sheet is null
+                )
                     AddAt(path, words);
-                else if (sheet.Own.Concat(line.More).Any(one => one.Id == field))
+                else if (sheet.Own.Concat(line.More).Any(otherField => otherField.Id == field))
                     AddAt(
                         SheetForm.Path(line, path.Contains('[', StringComparison.Ordinal) ? field : path),
                         words.Select(Named)

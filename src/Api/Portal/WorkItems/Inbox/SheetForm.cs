@@ -60,7 +60,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         // where there is nothing to choose nobody is asked
         var outcome = Of("outcome", line)
             ?? (
-                item.Outcomes.Any(one => one.Id == Outcome) ? Outcome
+                item.Outcomes.Any(otherOutcome => otherOutcome.Id == Outcome) ? Outcome
                 : item.Outcomes.Count == 1 && !item.FindsOutcome ? item.Outcomes[0].Id
                 : line.Straight?.Id
             );
@@ -115,7 +115,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         var typed = form.ToDictionary(pair => pair.Key, pair => pair.Value);
         foreach (var line in sheet.Lines.Where(line => line is { IsOpen: true, IsAlone: false }))
         {
-            if (line.Item!.Together?.Same.FirstOrDefault(one => one.Label == same) is not { } answers)
+            if (line.Item!.Together?.Same.FirstOrDefault(otherSame => otherSame.Label == same) is not { } answers)
                 continue;
             foreach (var answer in answers.Set.EnumerateObject())
                 if (sheet.HasPlace(line, answer.Name) && line.Field(answer.Name) is { } field)

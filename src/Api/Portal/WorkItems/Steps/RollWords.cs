@@ -63,6 +63,9 @@ internal static class RollWords
         JsonWords.Property(row, column) is { } value ? JsonWords.Plain(value) : "";
 
     private static string Label(FieldView field, string column, string id) =>
-        field.Fields?.FirstOrDefault(one => one.Id == column)?.Options?.FirstOrDefault(option => option.Id == id)?.Label
+        field
+            .Fields?.FirstOrDefault(otherField => otherField.Id == column)
+            ?.Options?.FirstOrDefault(option => option.Id == id)
+            ?.Label
         ?? "";
 }

@@ -130,7 +130,7 @@ internal sealed record StepContext
         IsInTable
             ? Place(Places.Decider)
             : Step.Seat(this)?.Organisation
-                ?? Item?.Assignees.Select(one => (OrganisationId?)one.Organisation).FirstOrDefault()
+                ?? Item?.Assignees.Select(assignee => (OrganisationId?)assignee.Organisation).FirstOrDefault()
                 ?? Case.Organisation;
 
     /// <summary>Whether the competence table knows the matter, on whatever day.</summary>
