@@ -1,11 +1,12 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
@@ -22,7 +23,7 @@ internal sealed class Preparation(IServiceProvider services)
     private DateOnly Today => Get<CaseClock>().Today;
 
     public Viewer Viewer(PersonId person) =>
-        Api.Application.Access.Viewer.Of("", person, "", Tree.NameOf(person) ?? "", Tree, Today);
+        Api.Application.Viewing.Viewer.Of("", person, "", Tree.NameOf(person) ?? "", Tree, Today);
 
     public PersonId Holder(string role, OrganisationId at) => Tree.Holders(role, at, Today)[0].Person;
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Application.Timers;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Rules;
 

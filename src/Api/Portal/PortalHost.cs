@@ -2,7 +2,6 @@ using System.Text.Encodings.Web;
 using System.Text.Unicode;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Mvc;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Search;
 using Procedures.Api.Application.Shared;

@@ -10,6 +10,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Mail;
@@ -26,6 +27,7 @@ using Procedures.Api.Storage.Signing;
 using Procedures.Api.Storage.Sittings;
 using Procedures.Api.Storage.Systems;
 using Procedures.Api.Storage.Timers;
+using Procedures.Api.Storage.Users;
 using Procedures.Api.Storage.WorkItems;
 
 namespace Procedures.Api.Storage;

@@ -5,6 +5,7 @@ using Procedures.Api.Host.Operation;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Users;
 using Procedures.Organisations;
 using Procedures.Tests;
 

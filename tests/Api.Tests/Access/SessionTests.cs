@@ -3,6 +3,7 @@ using Procedures.Api.Application.Access;
 using Procedures.Api.Host.Access;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Users;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 

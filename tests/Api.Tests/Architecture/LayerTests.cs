@@ -3,7 +3,7 @@ using NetArchTest.Rules;
 using Procedures.Api.Application;
 using Procedures.Api.Portal;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Schema;
 using Quartz;
 

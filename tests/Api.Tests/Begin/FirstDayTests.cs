@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Setup;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;

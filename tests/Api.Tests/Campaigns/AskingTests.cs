@@ -3,6 +3,7 @@ using System.Text.Json;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;

@@ -1,10 +1,10 @@
 using System.Globalization;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
@@ -773,7 +773,7 @@ public abstract class CampaignTests
                     Column.Int,
                     Column.Int
                 ).With(cell, to),
-                DefinitionStore.MoveVersion.With(),
+                ReferenceDataCache.MoveVersion.With(),
             ]);
         await host.Get<UnitPathStore>().RewriteAsync(host.Clock.Today);
     }

@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Procedures.Api.Application.Designing;
-using Procedures.Api.Application.Designing.Flowcharts;
+using Procedures.Api.Application.Flowcharts;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Definitions;
 using Procedures.Tests;

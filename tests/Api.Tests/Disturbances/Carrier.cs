@@ -2,7 +2,7 @@ using System.Net;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Tests.Storms;
 using Procedures.Running;
 using Procedures.Steps;

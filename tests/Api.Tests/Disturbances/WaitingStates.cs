@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Storms;

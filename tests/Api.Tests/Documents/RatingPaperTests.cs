@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Papers;
 
 namespace Procedures.Api.Tests.Documents;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Ways;

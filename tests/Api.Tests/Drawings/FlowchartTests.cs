@@ -1,7 +1,7 @@
 using System.Globalization;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Designing.Flowcharts;
+using Procedures.Api.Application.Flowcharts;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Portal.Shared.Icons;
 using Procedures.Api.Tests.Endpoints;

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Designer;
 
 namespace Procedures.Api.Tests.Endpoints;
@@ -27,7 +27,7 @@ public sealed class PagingTests(AHost host) : IClassFixture<AHost>
             .Factory.Services.GetRequiredService<IStore>()
             .WriteAsync([
                 new Statement(change, Column.Int).With(last.GetProperty(key).GetInt32()),
-                DefinitionStore.MoveVersion.With(),
+                ReferenceDataCache.MoveVersion.With(),
             ]);
 
         var seen = first.Concat(await RestAsync(next.ShouldNotBeNull("there is a second page"))).Select(Name).ToArray();

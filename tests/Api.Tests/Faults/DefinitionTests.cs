@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Storage;
@@ -83,7 +84,7 @@ public sealed class DefinitionTests(AHost host) : IClassFixture<AHost>
         var publish = new Statement(
             "update definitions set published = true, published_at = created_at where procedure = 'cycle'"
         );
-        await services.GetRequiredService<IStore>().WriteAsync([publish.With(), DefinitionStore.MoveVersion.With()]);
+        await services.GetRequiredService<IStore>().WriteAsync([publish.With(), ReferenceDataCache.MoveVersion.With()]);
 
         var secretary = await host.AsAsync(host.Secretary);
         var subject = new

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Microsoft.AspNetCore.WebUtilities;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Figures;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Tests.Imports;

@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Tests.Imports;
 using Procedures.Figures;
 using Procedures.Organisations;

@@ -1,7 +1,8 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.Meetings;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Meetings;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;

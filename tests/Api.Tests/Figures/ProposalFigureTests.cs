@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Figures;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Tests.Imports;
 using Procedures.Figures;
 using Procedures.Running;

@@ -2,7 +2,7 @@ using System.Net;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Setup;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;

@@ -1,11 +1,11 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Imports;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;
-using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Users;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 using Procedures.Tests;

@@ -1,7 +1,9 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Imports;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Imports;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Register;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 
@@ -157,7 +159,7 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
             office.Get<CaseClock>().Now,
             "act 99"
         );
-        await office.Store.WriteAsync([StepRows.MemberCall(other)]);
+        await office.Store.WriteAsync([RegisterRows.MemberCall(other)]);
         var done = await office.ConfirmAsync(import);
         (done.Outcome!.Written, done.Outcome.Late, done.Counts.Conflict).ShouldBe((4, 1, 3));
         (await office.MembersAsync())["Đặng Thị Mẫu 0012"].Ethnicity.ShouldBe("kinh");

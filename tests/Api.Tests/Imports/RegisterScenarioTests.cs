@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Setup;
 using Procedures.Organisations;

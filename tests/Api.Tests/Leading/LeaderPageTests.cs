@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Own;
 using Procedures.Api.Tests.Portal;

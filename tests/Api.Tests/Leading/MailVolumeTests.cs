@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mailing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Records;

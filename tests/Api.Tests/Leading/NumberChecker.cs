@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
-using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mailing;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Portal;
 using Procedures.Api.Tests.Records;

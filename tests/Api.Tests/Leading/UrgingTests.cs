@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mailing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Portal;

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Meetings;
 using Procedures.Tests;
 

@@ -1,13 +1,12 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Register;
-using Procedures.Api.Application.Timers;
 using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Timers;
 using Procedures.Api.Storage.WorkItems;

@@ -1,5 +1,6 @@
 using AngleSharp.Html.Parser;
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mailing;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Timers;

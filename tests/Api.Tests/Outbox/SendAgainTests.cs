@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Records;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.WorkItems.Inbox;
 using Procedures.Api.Storage.WorkItems;

@@ -1,9 +1,10 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Ratings;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Ratings;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Campaigns;

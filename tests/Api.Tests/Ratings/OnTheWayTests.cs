@@ -2,6 +2,7 @@ using System.Text.Json;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Campaigns;
 using Procedures.Api.Tests.Timers;

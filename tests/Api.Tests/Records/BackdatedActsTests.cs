@@ -1,9 +1,9 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Organisations;
 using static Procedures.Api.Tests.Records.TheRecords;

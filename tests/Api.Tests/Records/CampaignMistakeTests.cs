@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Register;
 using Procedures.Api.Tests.Endpoints;
 using static Procedures.Api.Tests.Records.TheRecords;
 

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Register;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Endpoints;

@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Books;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;

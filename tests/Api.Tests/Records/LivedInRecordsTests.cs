@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Procedures.Api.Application.Papers;
-using Procedures.Api.Storage.Backup;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Seeds;

@@ -1,8 +1,9 @@
 using System.Net.Http.Json;
 using System.Text;
+using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Own;
 using Procedures.Organisations;

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Endpoints;

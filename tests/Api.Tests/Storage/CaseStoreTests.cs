@@ -6,7 +6,9 @@ using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -244,7 +246,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             StoreUnderTest.Cell
         );
         await store.Store.WriteAsync([
-            StepRows.PersonCall(known, store.Get<ReferenceDataCache>().Current.Directory, DemoProvince.Start),
+            RegisterRows.PersonCall(known, store.Get<ReferenceDataCache>().Current.Directory, DemoProvince.Start),
         ]);
         OpenCase Elsewhere() =>
             store.Opening(known.Name) with
@@ -973,7 +975,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             RecordedAt = row.RecordedAt + TimeSpan.FromDays(400),
             Cause = "correction",
         };
-        await store.Store.WriteAsync([StepRows.MemberCall(corrected)]);
+        await store.Store.WriteAsync([RegisterRows.MemberCall(corrected)]);
         (await reads.NamesAsync([row.Person], row.RecordedAt + TimeSpan.FromDays(1)))[row.Person]
             .ShouldBe(row.Record.Name);
         (await reads.NamesAsync([row.Person], corrected.RecordedAt))[row.Person].ShouldBe("Tên đã sửa");

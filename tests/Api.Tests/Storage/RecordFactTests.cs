@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.FactLoading;
 using Procedures.Organisations;
 using Procedures.Running;
 

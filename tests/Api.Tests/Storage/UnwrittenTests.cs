@@ -1,4 +1,5 @@
 using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.Running;
 using Procedures.Running;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Backup;
 using Procedures.Running;
 using Procedures.Tests;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;

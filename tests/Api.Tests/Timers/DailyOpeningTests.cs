@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.Host.Demo;
 using Procedures.Organisations;
 using Procedures.Running;

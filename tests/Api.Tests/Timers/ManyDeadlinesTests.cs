@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;

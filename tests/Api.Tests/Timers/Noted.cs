@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Timers;

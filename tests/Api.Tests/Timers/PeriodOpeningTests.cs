@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
@@ -196,7 +196,7 @@ public abstract class PeriodOpeningTests
             ));
         foreach (var block in cells.Chunk(500))
             await host.Get<IStore>()
-                .WriteAsync([.. block.SelectMany(RegisterRows.Of), DefinitionStore.MoveVersion.With()]);
+                .WriteAsync([.. block.SelectMany(RegisterRows.Of), ReferenceDataCache.MoveVersion.With()]);
     }
 
     private static async Task<int> CellsAsync(TimersHost host)

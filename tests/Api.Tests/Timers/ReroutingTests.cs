@@ -1,10 +1,11 @@
 using System.Text.Json;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Register;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
@@ -192,7 +193,7 @@ public abstract class ReroutingTests
         await host.Get<IStore>()
             .WriteAsync([
                 EndPost.With(Secretary, DemoProvince.MainCell, new DateOnly(2026, 1, 7)),
-                DefinitionStore.MoveVersion.With(),
+                ReferenceDataCache.MoveVersion.With(),
             ]);
         await host.MoveToAsync("2026-01-08T08:00");
         (await host.StateAsync(cases[0])).WorkItems.Values.Single().ClaimedBy.ShouldBeNull();
@@ -255,7 +256,7 @@ public abstract class ReroutingTests
 
     private static Task AwayAsync(TimersHost host, DateOnly from, DateOnly to, PersonId? substitute) =>
         host.Get<IStore>()
-            .WriteAsync([AddAbsence.With(Secretary, from, to, substitute), DefinitionStore.MoveVersion.With()]);
+            .WriteAsync([AddAbsence.With(Secretary, from, to, substitute), ReferenceDataCache.MoveVersion.With()]);
 
     private static async Task<string> WhoAsync(TimersHost host, CaseId id) =>
         string.Join(

@@ -1,7 +1,6 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Timers;
-using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.Occasions;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
-using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.History;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;

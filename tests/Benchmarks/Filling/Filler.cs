@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Running;
 using Procedures.Benchmarks.Approval;
 using Procedures.Running;
@@ -77,7 +79,7 @@ internal static class Filler
         last.AddSubject(
             null,
             before!,
-            StepRows.SubjectKey(open.Subject, host.Get<SettingStore>().SubjectKey),
+            SubjectKeys.Of(open.Subject, host.Get<SettingStore>().SubjectKey),
             another: false
         );
         calls.AddRange(

@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using Procedures.Api.Application.Campaigns;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Setup;
 using Procedures.Benchmarks.Running;
 

@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;

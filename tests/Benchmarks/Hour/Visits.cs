@@ -9,7 +9,7 @@ internal static partial class Visits
     {
         var form = PageForm.With("password\"", await tab.OpenAsync("sign-in", "/sign-in"));
         form["userName"] = userName;
-        form["password"] = Api.Application.Access.DemoMode.Password;
+        form["password"] = Api.Application.Shared.DemoMode.Password;
         await tab.PostAsync("sign-in", "/sign-in", form);
     }
 

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mailing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Benchmarks.Approval;

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.Storage.Setup;
 using Procedures.Benchmarks.Approval;
 

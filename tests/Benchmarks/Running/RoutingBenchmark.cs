@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Register;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
 
@@ -38,7 +38,7 @@ internal static class RoutingBenchmark
         await MeasureAsync("the province's place: every open case is looked at", () => rerouting.FollowAsync());
 
         var tomorrow = host.Clock.Today.AddDays(1);
-        await host.Get<IStore>().WriteAsync([EveryOfficerAway.With(tomorrow), DefinitionStore.MoveVersion.With()]);
+        await host.Get<IStore>().WriteAsync([EveryOfficerAway.With(tomorrow), ReferenceDataCache.MoveVersion.With()]);
         await host.Clock.MoveToAsync(Instant.StartOf(tomorrow) + TimeSpan.FromHours(5), host.Get<SettingStore>());
         await MeasureAsync("every officer away, one morning", () => rerouting.RunDueAsync(host.Clock.Now));
 

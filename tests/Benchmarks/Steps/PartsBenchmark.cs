@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Running;
 using Procedures.Benchmarks.Approval;
 using Procedures.Running;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Encryption;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema;
 using Procedures.Benchmarks.Approval;

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.Playwright;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.WorkItems.Inbox;

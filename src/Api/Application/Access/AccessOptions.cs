@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Viewing;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Access;

@@ -1,9 +1,10 @@
 using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Register;
 using Procedures.Api.Application.TwoPeople;
-using Procedures.Api.Storage.Access;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Users;
 using Procedures.Definitions;
 using Procedures.Running;
 

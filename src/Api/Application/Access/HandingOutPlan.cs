@@ -1,5 +1,6 @@
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Users;
 using Procedures.Organisations;
 using Procedures.Running;
 

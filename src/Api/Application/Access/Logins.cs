@@ -1,7 +1,8 @@
 using Microsoft.Extensions.Options;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Application.Access;
 

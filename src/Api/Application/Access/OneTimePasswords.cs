@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Rules;
 
 namespace Procedures.Api.Application.Access;

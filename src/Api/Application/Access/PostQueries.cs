@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Imports;

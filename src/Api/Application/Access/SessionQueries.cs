@@ -1,5 +1,6 @@
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Application.Access;
 

@@ -1,22 +1,16 @@
+using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Setup;
-using Procedures.Api.Application.Timers;
 using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Users;
 using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
-
-/// <summary>Who acts: an administrator, somebody for himself, or the command line of the server (null).</summary>
-public sealed record ActingUser(PersonId? Person, string Name, bool Administrator)
-{
-    internal Approval? Approval { get; init; }
-
-    public static ActingUser Of(Viewer viewer) =>
-        new(viewer.Person, viewer.Name, viewer.Administrator) { Approval = viewer.Approval };
-}
 
 /// <summary>Acts on accounts, posts and absences. The act, its entry in the protocol and the note that open work has to follow are one commit; then the work follows.</summary>
 public sealed class UserCommands(

@@ -1,5 +1,7 @@
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Users;
 using Procedures.Organisations;
 using Procedures.Running;
 

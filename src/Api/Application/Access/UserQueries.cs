@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Figures.Locks;
@@ -8,8 +7,9 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Systems;
 using Procedures.Api.Application.TwoPeople;
-using Procedures.Api.Storage.Access;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Users;
 using Procedures.Guarding;
 
 namespace Procedures.Api.Application.Access;

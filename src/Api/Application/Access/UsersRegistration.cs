@@ -1,10 +1,10 @@
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Register;
 using Procedures.Api.Application.TwoPeople;
-using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Users;
 
 namespace Procedures.Api.Application.Access;
 

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Campaigns;
 
 namespace Procedures.Api.Application.Campaigns;

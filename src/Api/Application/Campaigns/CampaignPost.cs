@@ -1,8 +1,8 @@
 using System.Globalization;
 using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Campaigns;

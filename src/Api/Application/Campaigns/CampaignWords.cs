@@ -1,5 +1,6 @@
 using System.Globalization;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema.Tables;

@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Exports;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Campaigns;
 

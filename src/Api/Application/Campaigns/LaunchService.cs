@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Application.Timers;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Application.Campaigns;
 

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Rules;
 using Procedures.Campaigns;

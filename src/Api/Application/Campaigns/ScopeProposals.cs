@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Campaigns;
 
 namespace Procedures.Api.Application.Campaigns;

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Campaigns;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;

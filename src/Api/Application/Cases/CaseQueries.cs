@@ -1,14 +1,13 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases.Correcting;
-using Procedures.Api.Application.Designing.Flowcharts;
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Flowcharts;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
 using Procedures.Organisations;

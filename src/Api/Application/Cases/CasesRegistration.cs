@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Cases.Content;
 using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.Cases;
 

@@ -1,3 +1,5 @@
+using Procedures.Api.Application.Viewing;
+
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>A deadline in the list of deadlines: whose case, what, who has it.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Cases.Correcting;
+using Procedures.Api.Application.Viewing;
 using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Organisations;

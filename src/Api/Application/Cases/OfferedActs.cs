@@ -1,4 +1,5 @@
-using Procedures.Api.Storage.Cases;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Running;
 

@@ -1,6 +1,4 @@
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Register;
-using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Running;
 using Procedures.Steps;

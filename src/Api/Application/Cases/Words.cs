@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Viewing;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Choosing;

@@ -1,9 +1,8 @@
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Application.Demo;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Checks;

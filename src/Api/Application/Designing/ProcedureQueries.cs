@@ -1,6 +1,7 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Designing.Flowcharts;
+using Procedures.Api.Application.Flowcharts;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Running;
@@ -83,10 +84,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
     /// <summary>The drawing without a case, for a page about the procedure.</summary>
     public FlowchartView? Flowchart(Viewer viewer, string id, Language language) =>
         definitions.Latest(id) is { } definition
-            ? Procedures.Api.Application.Designing.Flowcharts.Flowchart.Of(
-                definition.ForOutsiders(),
-                views.Context(viewer, language)
-            )
+            ? Flowcharts.Flowchart.Of(definition.ForOutsiders(), views.Context(viewer, language))
             : null;
 
     private async Task<IReadOnlyList<FieldView>> FormAsync(

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 
 namespace Procedures.Api.Application.Designing;

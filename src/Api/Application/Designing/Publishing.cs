@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Designing.Simulator;
 using Procedures.Api.Application.Systems;
 using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Checks;

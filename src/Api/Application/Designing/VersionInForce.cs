@@ -1,12 +1,12 @@
 using System.Security.Cryptography;
 using System.Text;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
 using Procedures.Guarding;
 using Procedures.Publishing;

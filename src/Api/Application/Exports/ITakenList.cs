@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
 
 namespace Procedures.Api.Application.Exports;

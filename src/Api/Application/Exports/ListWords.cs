@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.Exports;
 

@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Application.Exports;
 

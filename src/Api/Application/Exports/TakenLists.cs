@@ -1,10 +1,11 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Running;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Figures;
 using Procedures.Figures;

@@ -5,6 +5,7 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Figures.Forms;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Figures;
 using Procedures.Figures;
 using Procedures.Guarding;

@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Figures;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Imports;
 
 namespace Procedures.Api.Application.Imports;

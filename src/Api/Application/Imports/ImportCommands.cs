@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Register;
 using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;

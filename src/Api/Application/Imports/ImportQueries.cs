@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Imports;
 using Procedures.Organisations.Matching;

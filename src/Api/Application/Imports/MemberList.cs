@@ -1,13 +1,13 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 

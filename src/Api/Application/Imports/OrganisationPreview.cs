@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 

@@ -1,7 +1,7 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;

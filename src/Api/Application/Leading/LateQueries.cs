@@ -1,11 +1,10 @@
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Figures;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Application.Leading;
 

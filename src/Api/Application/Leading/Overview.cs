@@ -1,7 +1,7 @@
 using Procedures.Api.Application.Campaigns;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Figures;
 using Procedures.Organisations;
 

@@ -1,10 +1,10 @@
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Ratings;
 using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Ratings;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Figures;
 using Procedures.Ratings;
 

@@ -1,8 +1,7 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Campaigns;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Register;
 using Procedures.Figures;

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.Leading;
 

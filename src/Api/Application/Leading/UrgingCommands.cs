@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Options;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Mail.Gateway;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Mail;

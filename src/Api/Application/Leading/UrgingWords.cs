@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Mail;
 

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Meetings;
 using Procedures.Api.Storage.Mail;
 using Procedures.Mails;
 using Procedures.Running;

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text;
-using Procedures.Api.Application.Meetings;
 
 namespace Procedures.Api.Application.Mail;
 

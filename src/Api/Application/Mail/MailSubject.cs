@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Mails;

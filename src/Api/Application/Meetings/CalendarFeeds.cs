@@ -1,11 +1,11 @@
 using System.Security.Cryptography;
 using System.Text;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Meetings;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Meetings;

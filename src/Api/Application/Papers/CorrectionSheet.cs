@@ -1,9 +1,6 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.WorkItems;
+using Procedures.Api.Application.Viewing;
 using Procedures.Definitions;
 using Procedures.Running;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Running;

@@ -1,13 +1,13 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.OfficeFiles.Word;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
 using Procedures.Papers;

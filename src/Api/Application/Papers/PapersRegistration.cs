@@ -1,6 +1,6 @@
+using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Papers.Books;
-using Procedures.Api.Application.Setup;
 using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Papers;

@@ -1,11 +1,8 @@
 using System.Collections.Immutable;
+using Procedures.Api.Application.Viewing;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers;
-
-/// <summary>A photo or scan on the line of a paper. <c>Id</c> names the file: GET /api/files/{id}.</summary>
-/// <param name="On">null: it came with the tick of the line</param>
-public sealed record ScanView(string Id, DateOnly? On = null, string? By = null);
 
 /// <summary>What lies on the lines of a case's papers, read from its history.</summary>
 internal sealed class ScannedPapers

@@ -1,5 +1,4 @@
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Ratings;
 using Procedures.Campaigns;
 using Procedures.Organisations;

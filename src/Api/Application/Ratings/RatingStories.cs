@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Ratings;
 using Procedures.Definitions;
 using Procedures.Organisations;

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Ratings;
+using Procedures.Api.Application.Viewing;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Register;
@@ -60,22 +61,4 @@ public sealed record MemberRowView(
     string Cause,
     string StateName,
     string Cell
-);
-
-/// <summary>A case in a list.</summary>
-/// <param name="Waits">what it waits for: "Biểu quyết chi bộ"</param>
-public sealed record CaseRowView(
-    string Id,
-    string Number,
-    string Title,
-    ProcedureReference Procedure,
-    OrganisationReference Organisation,
-    SubjectView Subject,
-    string State,
-    string StateWords,
-    string? Outcome,
-    string? Waits,
-    DeadlineView? Deadline,
-    DateOnly OpenedOn,
-    int Faults
 );

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Register;

@@ -1,10 +1,9 @@
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Choosing;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Storage.Access;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Users;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Register;

@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Timers;
 using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.FactLoading;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Storage.Access;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Users;
 
 namespace Procedures.Api.Application.Register;
 

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Deadlines;
 using Procedures.Organisations;
 using Procedures.Rules;

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Checks;

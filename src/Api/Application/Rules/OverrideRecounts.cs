@@ -1,6 +1,8 @@
 using System.Globalization;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Own;

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Running;

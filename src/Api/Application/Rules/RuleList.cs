@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
 
 namespace Procedures.Api.Application.Rules;

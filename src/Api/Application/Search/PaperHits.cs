@@ -1,7 +1,6 @@
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Search;
 using Procedures.Papers;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Choosing;
+using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.Search;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.Search;
 

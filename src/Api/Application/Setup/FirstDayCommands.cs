@@ -1,10 +1,11 @@
 using System.Text.Json;
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Occasions;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Setup;

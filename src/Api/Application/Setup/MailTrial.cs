@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Running;
 

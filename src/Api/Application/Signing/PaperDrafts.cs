@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Issuing;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Signing;
 using Procedures.Definitions;

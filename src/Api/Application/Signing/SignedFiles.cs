@@ -1,9 +1,10 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Signing;
 using Procedures.Running;

@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Projecting;
 using Procedures.Definitions;
 using Procedures.Running;
 

@@ -1,6 +1,5 @@
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.Sittings;
 

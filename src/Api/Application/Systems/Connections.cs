@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Shared;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Systems;

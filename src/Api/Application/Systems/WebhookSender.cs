@@ -1,5 +1,7 @@
 using System.Text.Json;
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;

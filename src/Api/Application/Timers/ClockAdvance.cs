@@ -1,7 +1,10 @@
-using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Occasions;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Application.Timers;
 

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Occasions;
+using Procedures.Api.Application.Register;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;

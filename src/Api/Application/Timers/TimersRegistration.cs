@@ -1,8 +1,10 @@
-using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Occasions;
+using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Systems;
-using Procedures.Api.Application.WorkItems;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Application.Timers;
 

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -7,11 +8,6 @@ using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.TwoPeople;
-
-/// <summary>A second person's consent. It travels with the act that it allows.</summary>
-/// <param name="Change">what the second person has read</param>
-/// <param name="RecordAsync">closes the request in the transaction of the act</param>
-internal sealed record Approval(AccessChange Change, Func<ITransaction, Task> RecordAsync);
 
 /// <summary>The rule of two people during one act. <see cref="TwoPersonRule.GuardAsync"/> makes it.</summary>
 internal sealed class AccessGuard(ActingUser by, bool applies, ReferenceData referenceData, DateOnly today)

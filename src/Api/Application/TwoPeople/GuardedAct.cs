@@ -6,6 +6,7 @@ using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Imports;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Organisations;
 using Procedures.Own;

@@ -1,7 +1,8 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Users;
 
 namespace Procedures.Api.Application.TwoPeople;
 

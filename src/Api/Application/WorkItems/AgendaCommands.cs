@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
 using Procedures.Running;

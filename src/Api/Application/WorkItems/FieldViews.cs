@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
-using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 using Procedures.Definitions;
 using Procedures.Steps;
 

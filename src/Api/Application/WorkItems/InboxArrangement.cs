@@ -1,5 +1,6 @@
 using System.Globalization;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;

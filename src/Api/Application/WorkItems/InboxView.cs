@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.WorkItems;
 

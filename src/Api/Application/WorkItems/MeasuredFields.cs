@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Steps;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 using Procedures.Organisations;
 using Procedures.Running;
 

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Sittings;
 
 namespace Procedures.Api.Application.WorkItems;

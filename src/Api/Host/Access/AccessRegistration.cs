@@ -3,7 +3,7 @@ using System.Text;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Authorization;
-using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Endpoints.Systems;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Demo;

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Leading;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;

@@ -1,7 +1,8 @@
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Host.Demo;
 

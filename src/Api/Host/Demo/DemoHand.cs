@@ -1,8 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
@@ -28,14 +29,7 @@ internal sealed class DemoHand(
     public Viewer Viewer(PersonId person)
     {
         var directory = referenceData.Current.Directory;
-        return Procedures.Api.Application.Access.Viewer.Of(
-            "",
-            person,
-            "",
-            DemoPeople.NameOf(person.Value),
-            directory,
-            clock.Today
-        );
+        return Application.Viewing.Viewer.Of("", person, "", DemoPeople.NameOf(person.Value), directory, clock.Today);
     }
 
     /// <summary>Who holds a post at an organisation, or at the nearest one above it.</summary>

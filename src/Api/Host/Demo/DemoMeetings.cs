@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Setup;

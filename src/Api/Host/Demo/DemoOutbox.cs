@@ -1,9 +1,9 @@
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Mail.Gateway;
+using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Systems;
-using Procedures.Api.Application.Timers;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Host.Demo;
 

@@ -1,9 +1,10 @@
 using System.Globalization;
-using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Demo;
 

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Register;
 using Procedures.Organisations;
 

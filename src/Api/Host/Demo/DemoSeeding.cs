@@ -1,8 +1,8 @@
-using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Setup;
 
 namespace Procedures.Api.Host.Demo;

@@ -1,11 +1,11 @@
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Setup;
 using Procedures.Api.Application.Sittings;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;

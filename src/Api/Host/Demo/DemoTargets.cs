@@ -1,8 +1,8 @@
-using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Figures;
 using Procedures.Organisations;
 

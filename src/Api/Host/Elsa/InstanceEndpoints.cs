@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Cases;

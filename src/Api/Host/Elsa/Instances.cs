@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.History;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;

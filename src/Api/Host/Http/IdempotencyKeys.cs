@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
-using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Host.Http;
 

@@ -1,11 +1,13 @@
-using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Mail.Gateway;
+using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Systems;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Quartz;
 

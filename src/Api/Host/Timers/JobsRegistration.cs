@@ -1,6 +1,6 @@
 using Npgsql;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Timers;
 using Quartz;
 

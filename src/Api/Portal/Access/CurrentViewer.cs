@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Security.Claims;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Portal.Shared.Http;
 
 namespace Procedures.Api.Portal.Access;

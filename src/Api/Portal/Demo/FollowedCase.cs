@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Demo;
+using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Portal.Demo;
 

@@ -1,6 +1,6 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Imports;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Portal.Imports;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Access;

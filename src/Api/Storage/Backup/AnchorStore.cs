@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Secrecy;
 using static Procedures.Api.Storage.Database.Column;
 

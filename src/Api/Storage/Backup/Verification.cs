@@ -4,7 +4,9 @@ using System.Security.Cryptography;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema.Tables;
@@ -354,7 +356,7 @@ public sealed class Verification(
                     || !opening
                         .Key.AsSpan()
                         .SequenceEqual(
-                            StepRows.SubjectKey(
+                            SubjectKeys.Of(
                                 entries[0].Events.OfType<CaseOpened>().Single().Subject,
                                 occasion,
                                 settings.SubjectKey

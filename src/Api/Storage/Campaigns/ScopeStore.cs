@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 using Procedures.Campaigns;
 using Procedures.Organisations;
 using static Procedures.Api.Storage.Database.Column;

@@ -1,6 +1,6 @@
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Definitions;
 using Procedures.Organisations;

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
@@ -12,24 +13,6 @@ using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Cases;
-
-/// <summary>A case as one person may see it: secret steps outside whose circle he stands are taken out of everything.</summary>
-/// <param name="Drawings">the versions of its procedure, as far as the same person may know them</param>
-public sealed record FoundCase(
-    CaseState State,
-    ImmutableArray<CaseEntry> Entries,
-    string UnitPath,
-    SeenDrawings Drawings
-)
-{
-    /// <summary>What is said to wait where nothing else does: the neutral name of a secret step.</summary>
-    public Text? Meanwhile { get; init; }
-
-    /// <summary>The version on which it runs.</summary>
-    public Definition Drawing =>
-        Drawings.Find(State.DefinitionVersion)
-        ?? throw new KeyNotFoundException($"There is no version {State.DefinitionVersion} of {State.Procedure}.");
-}
 
 /// <param name="Whole">he belongs to the circle of the case; for all others its secret steps are drawn nowhere</param>
 /// <param name="Disclosed">steps that were secret for a time and are so no more</param>
@@ -281,18 +264,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         );
     }
 
-    private Definition[] VersionsOf(CaseState state) => VersionsOf(state, referenceData.Current.Definitions);
-
-    /// <summary>Every version on which the case has run, the one of today last.</summary>
-    internal static Definition[] VersionsOf(CaseState state, DefinitionBook book) =>
-        [
-            .. (state.RanOn ?? [])
-                .Where(version => version != state.DefinitionVersion)
-                .Append(state.DefinitionVersion)
-                .Select(book.Find)
-                .OfType<Definition>()
-                .Select(version => version.Disclosing(state.Disclosed)),
-        ];
+    private Definition[] VersionsOf(CaseState state) => Redaction.VersionsOf(state, referenceData.Current.Definitions);
 
     /// <summary>The case as somebody sees it who names something in it of which he may not know; null when he names no such thing.</summary>
     /// <param name="read">within the step that would do what he asks</param>
@@ -314,7 +286,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
                 && !command.FitsIn(part)
                 ? part
                 : null;
-        var seen = Redaction.Of(@case, VersionsOf(@case, current.Definitions), person);
+        var seen = Redaction.Of(@case, Redaction.VersionsOf(@case, current.Definitions), person);
         if (command.FitsIn(seen))
             return null;
         var scope = Scope();

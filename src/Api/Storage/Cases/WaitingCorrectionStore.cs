@@ -1,5 +1,4 @@
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
 using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;
 

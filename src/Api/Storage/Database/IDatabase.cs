@@ -1,4 +1,3 @@
-using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Database;

@@ -2,7 +2,6 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Npgsql;
 using NpgsqlTypes;
-using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema;
 

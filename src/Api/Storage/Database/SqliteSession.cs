@@ -1,6 +1,5 @@
 using System.Globalization;
 using Microsoft.Data.Sqlite;
-using Procedures.Api.Storage.Encryption;
 using SQLitePCL;
 
 namespace Procedures.Api.Storage.Database;

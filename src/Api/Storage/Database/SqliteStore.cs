@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
-using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Database;

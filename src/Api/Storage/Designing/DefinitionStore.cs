@@ -3,7 +3,6 @@ using System.Text;
 using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Setup;
 using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Papers;
@@ -38,9 +37,6 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
         Flag
     );
     private static readonly Statement ReadJson = new("select json from definitions where version_id = $1", Str);
-    internal static readonly Statement MoveVersion = new(
-        "update register_version set version = version + 1 where id = 1"
-    );
 
     /// <summary>The latest published version of each procedure that can be begun.</summary>
     public IReadOnlyList<Definition> Published => [.. referenceData.Current.Definitions.Published];
@@ -72,7 +68,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
         if (publish && DefinitionChecks.Errors(document, referenceData.CheckFacts()) is { IsEmpty: false } errors)
             throw new DefinitionRefusedException(errors);
         var touched = await database.WriteAsync(
-            [.. Adding(document.ToDefinition(), json, publish), MoveVersion.With()],
+            [.. Adding(document.ToDefinition(), json, publish), ReferenceDataCache.MoveVersion.With()],
             cancel
         );
         if (touched[0] == 0)
@@ -108,7 +104,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
                 throw new ConfigurationFaultException($"{file.Path}: {new DefinitionRefusedException(errors).Message}");
         }
         await database.WriteAsync(
-            [.. files.SelectMany(file => Adding(file.Definition, file.Json, publish: true)), MoveVersion.With()],
+            [.. files.SelectMany(file => Adding(file.Definition, file.Json, publish: true)), ReferenceDataCache.MoveVersion.With()],
             cancel
         );
         await referenceData.ReloadAsync(definitions, cancel);

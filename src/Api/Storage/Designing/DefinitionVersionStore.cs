@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Setup;
 using Procedures.Definitions;
@@ -258,7 +258,7 @@ public sealed class DefinitionVersionStore(
                 await record(session);
                 if (await session.WriteAsync([first]) is [0])
                     return false;
-                await session.CommitAsync([.. rest, DefinitionStore.MoveVersion.With()]);
+                await session.CommitAsync([.. rest, ReferenceDataCache.MoveVersion.With()]);
                 return true;
             },
             alone: true
@@ -280,7 +280,7 @@ public sealed class DefinitionVersionStore(
 
     private async Task<bool> MoveAsync(CancellationToken cancel, params Call[] calls)
     {
-        var touched = await database.WriteAsync([.. calls, DefinitionStore.MoveVersion.With()], cancel);
+        var touched = await database.WriteAsync([.. calls, ReferenceDataCache.MoveVersion.With()], cancel);
         await referenceData.RefreshAsync(cancel);
         return touched[..^1].Any(count => count > 0);
     }

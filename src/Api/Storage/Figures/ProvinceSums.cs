@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Caching.Memory;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Storage.Figures;
 

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Register;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 
@@ -49,8 +50,8 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
         {
             var rows = FollowedHistory.Follow(found.History, found.Known.Record, row.Record, import.AsOf, now, cause);
             await session.WriteAsync([
-                .. rows.Select(StepRows.MemberCall),
-                StepRows.PersonCall(Today(found.History.AddRange(rows), now), directory, now.Day),
+                .. rows.Select(RegisterRows.MemberCall),
+                RegisterRows.PersonCall(Today(found.History.AddRange(rows), now), directory, now.Day),
                 .. row.Email is { } email ? [ImportStatements.PutEmail.With(row.Person, email)] : Array.Empty<Call>(),
             ]);
             if (found.Known.Record.Cell != row.Record.Cell)
@@ -103,8 +104,8 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
             var rows = FollowedHistory.TakeBack(found.History, was, now, cause);
             var email = row.Remarks.Changes.FirstOrDefault(change => change.Field == Comparison.Email);
             await session.WriteAsync([
-                .. rows.Select(StepRows.MemberCall),
-                StepRows.PersonCall(Today(found.History.AddRange(rows), now), directory, now.Day),
+                .. rows.Select(RegisterRows.MemberCall),
+                RegisterRows.PersonCall(Today(found.History.AddRange(rows), now), directory, now.Day),
                 .. email is null ? Array.Empty<Call>() : [ImportStatements.PutEmail.With(row.Person, email.Old)],
             ]);
             back++;

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
 using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;
 

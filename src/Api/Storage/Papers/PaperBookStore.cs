@@ -1,5 +1,5 @@
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 using Procedures.Papers;
 using static Procedures.Api.Storage.Database.Column;
 

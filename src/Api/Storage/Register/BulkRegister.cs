@@ -1,9 +1,8 @@
 using System.Text.Json;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using static Procedures.Api.Storage.Database.Column;
 
@@ -286,7 +285,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
             cancel
         );
         await database.MeasureAsync(cancel);
-        await database.WriteAsync([DefinitionStore.MoveVersion.With()], cancel);
+        await database.WriteAsync([ReferenceDataCache.MoveVersion.With()], cancel);
         await referenceData.RefreshAsync(cancel);
     }
 

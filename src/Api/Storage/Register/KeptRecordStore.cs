@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Organisations;
 using Procedures.Records;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.FactLoading;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using static Procedures.Api.Storage.Database.Column;
@@ -95,7 +96,7 @@ public static class RegisterRows
             return [];
         MemberRow[] all = [.. history, .. added];
         var today = MemberHistory.AsOf(all, now.Day, now) ?? all[^1].Record;
-        List<Call> calls = [.. added.Select(StepRows.MemberCall), StepRows.PersonCall(today, directory, now.Day)];
+        List<Call> calls = [.. added.Select(MemberCall), PersonCall(today, directory, now.Day)];
         calls.AddRange(MemberConsequences.Of(MemberHistory.AsOf(history, now.Day, now), today, directory, now.Day));
         if (directory.NameOf(today.Id) is { } known && known != today.Name)
             calls.AddRange([RenameHolder.With(today.Id, today.Name), RenameSeat.With(today.Id, today.Name)]);
@@ -162,4 +163,33 @@ public static class RegisterRows
         cause.Split('/') is [var @case, _] && Guid.TryParse(@case, out var id) ? new CaseId(id) : null;
 
     private const string ActPrefix = "act ";
+
+    public static Call MemberCall(MemberRow row) =>
+        StepStatements.AddMemberRow.With(
+            row.Person,
+            row.Cell,
+            row.ValidFrom,
+            row.ValidTo,
+            row.RecordedAt,
+            row.Cause,
+            row.Record.State,
+            row.Record.VotingFrom,
+            MemberJson.Write(row.Record)
+        );
+
+    public static Call PersonCall(MemberRecord record, OrganisationDirectory directory, DateOnly today) =>
+        StepStatements.PutPerson.With(
+            record.Id,
+            record.Name,
+            Folded.Of(record.Name),
+            NameOrder.Of(record.Name),
+            record.BirthDate,
+            record.State,
+            record.Cell,
+            directory.Find(record.Cell) is null ? "/" : directory.PathAt(record.Cell, today),
+            record.JoinDate,
+            record.ProbationEnd,
+            record.BirthKnown,
+            record.JoinKnown
+        );
 }

@@ -240,7 +240,7 @@ public sealed class CalendarStore
         return database.WriteAsync(
             [
                 day,
-                DefinitionStore.MoveVersion.With(),
+                ReferenceDataCache.MoveVersion.With(),
                 AddChange.With(
                     change.Id,
                     organisation,

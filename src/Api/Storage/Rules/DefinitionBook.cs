@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Procedures.Api.Storage.Setup;
 using Procedures.Definitions;
 using Procedures.Figures;
 using Procedures.Steps;

@@ -1,7 +1,6 @@
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Designing;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 using Procedures.Checks;
 using Procedures.Papers;
 using Procedures.Steps;
@@ -117,9 +116,14 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     public void Dispose() => loading.Dispose();
 
     /// <summary>Part of every commit that changes reference data: all hosts then read it again.</summary>
-    public static Call Invalidating() => DefinitionStore.MoveVersion.With();
+    public static Call Invalidating() => MoveVersion.With();
 
     /// <summary>Reads the version that <see cref="AtAsync"/> takes.</summary>
     public static Query ReadingVersion(Action<long> found) =>
         new(StepStatements.ReadRegisterVersion.With(), row => found(row.Long(0)));
+
+    /// <summary>Makes every host load the reference data again.</summary>
+    internal static readonly Statement MoveVersion = new(
+        "update register_version set version = version + 1 where id = 1"
+    );
 }

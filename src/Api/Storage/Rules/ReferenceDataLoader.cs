@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Schema.Tables;
-using Procedures.Api.Storage.Setup;
 using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Organisations;

@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Procedures.Api.Storage.FactLoading;
 
 namespace Procedures.Api.Storage.Running;
 

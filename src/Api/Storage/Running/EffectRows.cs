@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.FactLoading;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -88,7 +90,7 @@ internal static class EffectRows
             rows.Add(Note(effect, after, entry, tree, now));
         if (tree == directory)
             return;
-        rows.Add(DefinitionStore.MoveVersion.With());
+        rows.Add(ReferenceDataCache.MoveVersion.With());
         foreach (var change in RoutingChange.Between(directory, now.Day, tree, now.Day))
             rows.Add(ReroutingStore.Adding(change));
         rows.Tree = tree;

@@ -2,6 +2,9 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.FactLoading;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -50,7 +53,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
             before,
             after,
             before?.IsClosed == true && !after.IsClosed && definition.Start.Single && after.Occasion is null
-                ? StepRows.SubjectKey(after.Subject, settings.SubjectKey)
+                ? SubjectKeys.Of(after.Subject, settings.SubjectKey)
                 : subjectKey,
             another
         );

@@ -1,4 +1,6 @@
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.FactLoading;
+using Procedures.Api.Storage.History;
 using Procedures.Organisations;
 using Procedures.Running;
 
@@ -114,7 +116,7 @@ internal sealed class OpeningBlock
     public byte[] KeyOf(OpenCase opening) =>
         keys.TryGetValue(opening.Id, out var known)
             ? known
-            : keys[opening.Id] = StepRows.SubjectKey(opening.Subject, opening.Occasion, key);
+            : keys[opening.Id] = SubjectKeys.Of(opening.Subject, opening.Occasion, key);
 
     /// <summary>Who is decided about after that one.</summary>
     public IEnumerable<Asker> AskersAfter(OpenCase opening, OrganisationDirectory directory, DateOnly today) =>

@@ -1,4 +1,6 @@
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.FactLoading;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -33,7 +35,7 @@ internal sealed class OpeningPlanner(
         long version = 0;
         CaseId? other = null;
         var subjectKey = block?.KeyOf(command)
-            ?? StepRows.SubjectKey(command.Subject, command.Occasion, settings.SubjectKey);
+            ?? SubjectKeys.Of(command.Subject, command.Occasion, settings.SubjectKey);
         if (block is not null)
             (version, other) = (block.RegisterVersion, block.OtherThan(subjectKey));
         else
@@ -118,7 +120,7 @@ internal sealed class OpeningPlanner(
             occasionKey =
                 command.Occasion?.Key == occasion.Key
                     ? given
-                    : StepRows.SubjectKey(command.Subject, occasion, settings.SubjectKey);
+                    : SubjectKeys.Of(command.Subject, occasion, settings.SubjectKey);
             // what is opened once for all time cannot be open twice
             subjectKey = null;
             // a block has looked for the occasions that it was given

@@ -1,5 +1,6 @@
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Storage.Running;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.FactLoading;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -191,7 +193,7 @@ internal sealed class StepPlanner(
     {
         if (!before.IsClosed || after.IsClosed || !definition.Start.Single || after.Occasion is not null)
             return null;
-        var key = StepRows.SubjectKey(after.Subject, settings.SubjectKey);
+        var key = SubjectKeys.Of(after.Subject, settings.SubjectKey);
         var open = new List<CaseId>();
         await read([
             new Query(StepStatements.ReadOpenSubject.With(after.Procedure, key), row => open.Add(row.Case(0))),

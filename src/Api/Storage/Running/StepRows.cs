@@ -4,16 +4,15 @@ using System.Text;
 using System.Text.Json;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Encryption;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Schema.Tables;
-using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Systems;
 using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Organisations.Matching;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -323,10 +322,10 @@ internal sealed class StepRows(DataCipher cipher)
                 Append(row);
         }
         foreach (var row in added)
-            calls.Add(MemberCall(row));
+            calls.Add(RegisterRows.MemberCall(row));
         if ((MemberHistory.AsOf(history, now.Day, now) ?? history[^1].Record) is { } today)
         {
-            calls.Add(PersonCall(today, directory, now.Day));
+            calls.Add(RegisterRows.PersonCall(today, directory, now.Day));
             calls.AddRange(MemberConsequences.Of(before, today, directory, now.Day));
         }
 
@@ -336,35 +335,6 @@ internal sealed class StepRows(DataCipher cipher)
             added.Add(row);
         }
     }
-
-    public static Call MemberCall(MemberRow row) =>
-        StepStatements.AddMemberRow.With(
-            row.Person,
-            row.Cell,
-            row.ValidFrom,
-            row.ValidTo,
-            row.RecordedAt,
-            row.Cause,
-            row.Record.State,
-            row.Record.VotingFrom,
-            MemberJson.Write(row.Record)
-        );
-
-    public static Call PersonCall(MemberRecord record, OrganisationDirectory directory, DateOnly today) =>
-        StepStatements.PutPerson.With(
-            record.Id,
-            record.Name,
-            Folded.Of(record.Name),
-            NameOrder.Of(record.Name),
-            record.BirthDate,
-            record.State,
-            record.Cell,
-            directory.Find(record.Cell) is null ? "/" : directory.PathAt(record.Cell, today),
-            record.JoinDate,
-            record.ProbationEnd,
-            record.BirthKnown,
-            record.JoinKnown
-        );
 
     public static string CauseOf(CaseId @case, int entry) => MemberRow.CauseOf(@case, entry);
 
@@ -421,27 +391,4 @@ internal sealed class StepRows(DataCipher cipher)
             else if (@event is StepCorrected corrected)
                 yield return (corrected.Step, corrected.Data);
     }
-
-    /// <summary>For what a subject has a case once: itself, with the period and the values that its opening names.</summary>
-    public static byte[] SubjectKey(Subject subject, Occasion? occasion, byte[] key) =>
-        occasion is null
-            ? SubjectKey(subject, key)
-            : Hashes.Keyed(key, SubjectKey(subject, key), Encoding.UTF8.GetBytes(occasion.Key));
-
-    /// <summary>Who may have one open case of a procedure: a member is his number, an applicant (whose number may be new) his name, with its marks, and date of birth.</summary>
-    public static byte[] SubjectKey(Subject subject, byte[] key) =>
-        Hashes.Keyed(
-            key,
-            Encoding.UTF8.GetBytes(
-                subject switch
-                {
-                    { Kind: Subject.Applicant } => string.Create(
-                        CultureInfo.InvariantCulture,
-                        $"named|{SameWords.Of(subject.Name)}|{subject.Facts.BirthDate:yyyy-MM-dd}"
-                    ),
-                    { Person: { } person } => $"person|{person}",
-                    _ => $"organisation|{subject.Organisation}",
-                }
-            )
-        );
 }

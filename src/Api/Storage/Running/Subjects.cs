@@ -1,5 +1,6 @@
 using System.Globalization;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Organisations.Matching;
 using Procedures.Running;
 

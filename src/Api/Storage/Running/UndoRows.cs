@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.Register;
 using Procedures.Organisations;
 using Procedures.Running;

@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Projecting;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Secrecy;

@@ -1,4 +1,3 @@
-using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -34,7 +33,7 @@ internal static class Circles
         if (scope.IsHost || (@case.Circle is null && whole))
             return @case;
         if (@case.Circle is null)
-            return Redaction.Of(@case, CaseStore.VersionsOf(@case, book), scope.Person);
+            return Redaction.Of(@case, Redaction.VersionsOf(@case, book), scope.Person);
         return StepsOf(@case, scope, book) switch
         {
             null => null,
@@ -58,5 +57,5 @@ internal static class Circles
 
     /// <summary>The versions on which it has run, as drawn for who needs to know these steps alone.</summary>
     public static Definition[] VersionsOf(CaseState @case, IReadOnlyCollection<string> steps, DefinitionBook book) =>
-        [.. CaseStore.VersionsOf(@case, book).Select(version => version.Showing(steps))];
+        [.. Redaction.VersionsOf(@case, book).Select(version => version.Showing(steps))];
 }

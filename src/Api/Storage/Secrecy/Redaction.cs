@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Running;
 
@@ -353,4 +355,15 @@ internal sealed class Redaction
 
         string Instead(string reason) => reason == secret.Comment || secrets.IsLabel(reason) ? words.Vi : reason;
     }
+
+    /// <summary>Every version on which the case has run, the one of today last.</summary>
+    internal static Definition[] VersionsOf(CaseState state, DefinitionBook book) =>
+        [
+            .. (state.RanOn ?? [])
+                .Where(version => version != state.DefinitionVersion)
+                .Append(state.DefinitionVersion)
+                .Select(book.Find)
+                .OfType<Definition>()
+                .Select(version => version.Disclosing(state.Disclosed)),
+        ];
 }

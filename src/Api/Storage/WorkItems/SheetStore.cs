@@ -3,8 +3,8 @@ using System.Text.Json;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -165,7 +165,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         {
             var state = StoredCases.Read(row.State);
             if (!row.Knows)
-                state = Redaction.Of(state, CaseStore.VersionsOf(state, book), scope.Person);
+                state = Redaction.Of(state, Redaction.VersionsOf(state, book), scope.Person);
             return new(state, state.WorkItems[row.Item], row.Draft);
         }
     }

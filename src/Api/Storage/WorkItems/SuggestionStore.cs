@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 using Procedures.Organisations;
 using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;
@@ -274,5 +274,5 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
 
     /// <summary>The key that the case gets when somebody opens it.</summary>
     public byte[] KeyOf(Subject subject, Occasion occasion) =>
-        StepRows.SubjectKey(subject, occasion, settings.SubjectKey);
+        SubjectKeys.Of(subject, occasion, settings.SubjectKey);
 }

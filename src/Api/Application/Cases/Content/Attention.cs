@@ -1,3 +1,5 @@
+using Procedures.Api.Application.Viewing;
+
 namespace Procedures.Api.Application.Cases.Content;
 
 /// <summary>What a reader should see before all else: remarks, returns, corrections, and who did not simply agree.</summary>

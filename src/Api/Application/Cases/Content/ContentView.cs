@@ -1,3 +1,5 @@
+using Procedures.Api.Application.Viewing;
+
 namespace Procedures.Api.Application.Cases.Content;
 
 /// <summary>Everything that was typed into a case, as far as the viewer may know it: the answer of GET /api/cases/{id}/content and a tab of the case page.</summary>

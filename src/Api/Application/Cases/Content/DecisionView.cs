@@ -1,3 +1,5 @@
+using Procedures.Api.Application.Viewing;
+
 namespace Procedures.Api.Application.Cases.Content;
 
 /// <summary>What somebody reads before he decides.</summary>

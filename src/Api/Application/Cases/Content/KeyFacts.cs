@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Procedures.Api.Application.Viewing;
 using Procedures.Running;
 using Procedures.Steps;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Procedures.Api.Application.Viewing;
 using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Running;

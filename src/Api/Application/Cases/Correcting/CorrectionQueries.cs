@@ -1,9 +1,11 @@
 using System.Text.Json;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Running;
 using Procedures.Definitions;

@@ -1,9 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
-using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
 using Procedures.Guarding;
 using Procedures.Organisations;

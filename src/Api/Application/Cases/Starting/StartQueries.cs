@@ -1,6 +1,5 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Choosing;
-using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Register;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Own;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Designing.Flowcharts;
+using Procedures.Api.Application.Flowcharts;
+using Procedures.Api.Application.Viewing;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Rules;

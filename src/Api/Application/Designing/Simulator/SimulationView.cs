@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 
 namespace Procedures.Api.Application.Designing.Simulator;

@@ -1,8 +1,9 @@
 using System.Globalization;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Figures;

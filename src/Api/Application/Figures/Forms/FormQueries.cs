@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Figures.Locks;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Rules;
 using Procedures.Figures;

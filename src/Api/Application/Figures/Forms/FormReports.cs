@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Figures;
 using Procedures.Figures.Forms;
 using Procedures.Figures.Locks;

@@ -1,8 +1,8 @@
 using System.Globalization;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Figures;
 using Procedures.Figures.Forms;
 using Procedures.Guarding;

@@ -1,6 +1,5 @@
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Figures.Forms;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Figures;
 using Procedures.Deadlines;
 using Procedures.Figures;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 
 namespace Procedures.Api.Application.Figures.Statistics;

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Designing.Flowcharts;
+using Procedures.Api.Application.Flowcharts;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;

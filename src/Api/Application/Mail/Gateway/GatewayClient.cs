@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.Options;
-using Procedures.Api.Application.Systems;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Mail;
 
 namespace Procedures.Api.Application.Mail.Gateway;

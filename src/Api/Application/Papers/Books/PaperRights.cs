@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Viewing;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Papers.Books;

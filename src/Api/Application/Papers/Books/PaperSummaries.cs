@@ -1,9 +1,8 @@
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Papers;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Organisations;
 using Procedures.Papers;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Signing;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Running;
 using Procedures.Running;
 

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Procedures.Api.OfficeFiles.Imports;
-using Procedures.Api.Storage.Running;
 using Procedures.Running;
 using Procedures.Steps;
 

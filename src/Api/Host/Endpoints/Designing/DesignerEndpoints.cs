@@ -1,14 +1,13 @@
 using Microsoft.AspNetCore.Http.HttpResults;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Designing;
-using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Systems;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;

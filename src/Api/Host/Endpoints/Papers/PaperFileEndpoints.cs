@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.WorkItems;

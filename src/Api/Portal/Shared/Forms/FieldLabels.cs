@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
 
 namespace Procedures.Api.Portal.Shared.Forms;

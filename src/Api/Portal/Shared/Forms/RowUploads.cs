@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Application.WorkItems.RowFiles;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 

@@ -1,8 +1,8 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Viewing;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Portal.Shared.Frame;

@@ -1,0 +1,23 @@
+using System.Text.Json.Serialization;
+using Procedures.Api.Application.Viewing;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Cases;
+
+/// <summary>A case in a list.</summary>
+/// <param name="Waits">what it waits for: "Biểu quyết chi bộ"</param>
+public sealed record CaseRowView(
+    string Id,
+    string Number,
+    string Title,
+    ProcedureReference Procedure,
+    OrganisationReference Organisation,
+    SubjectView Subject,
+    string State,
+    string StateWords,
+    string? Outcome,
+    string? Waits,
+    DeadlineView? Deadline,
+    DateOnly OpenedOn,
+    int Faults
+);

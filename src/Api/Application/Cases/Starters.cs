@@ -1,0 +1,168 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Cases;
+
+/// <summary>Where a viewer is among those who may start a procedure. The engine has the last word; this says what to offer him.</summary>
+internal static class Starters
+{
+    private static readonly HashSet<PersonId> Nobody = [];
+
+    private static readonly DirectoryCache<Seat, OrganisationId[]> ServedBy = new(
+        (directory, day, seat) => [.. directory.WithinAt(seat.At, day).Where(id => seat.Serves(id, directory, day))]
+    );
+
+    /// <summary>At which organisations each person gets the work of a post, as its holder or in the holder's place.</summary>
+    private static readonly DirectoryCache<RoutedPost, ILookup<PersonId, OrganisationId>> Routed = new(
+        (directory, day, post) =>
+            directory
+                .WithinAt(directory.Root, day)
+                .SelectMany(id => post.HoldersAt(id, directory, day), (id, holder) => (holder.Person, At: id))
+                .ToLookup(held => held.Person, held => held.At)
+    );
+
+    /// <summary>To learn that somebody has no place or only one, the whole tree below him is walked. So it is kept.</summary>
+    private static readonly DirectoryCache<PersonId, ConcurrentDictionary<Grounds, OrganisationId[]>> FirstPlaces = new(
+        (_, _, _) => []
+    );
+
+    /// <summary>The cells (for a case about an organisation: the organisations) at which he may open a case. They are found as far as they are asked for.</summary>
+    /// <param name="only">no other organisation is looked at</param>
+    public static IEnumerable<OrganisationId> PlacesOf(
+        Definition definition,
+        ViewContext context,
+        OrganisationId? only = null
+    )
+    {
+        var places = Find(definition, context, only);
+        if (only is not null || !context.Viewer.Sees(OrganisationDirectory.Everywhere))
+            return places;
+        var first = FirstPlaces
+            .Get(context.Organisations, context.Today, context.Viewer.Person)
+            .GetOrAdd(new(definition.VersionId, context.Competence, context.Rules), _ => [.. places.Take(2)]);
+        return first.Length < 2 ? first : first.Concat(places.Skip(2));
+    }
+
+    private static IEnumerable<OrganisationId> Find(Definition definition, ViewContext context, OrganisationId? only)
+    {
+        var directory = context.Organisations;
+        var today = context.Today;
+        var facts = new Facts(directory, context.Competence, context.Rules, context.Calendars);
+        return (
+            from who in definition.Start.Who
+            where who.Role is not null
+            let place = who.Of ?? Places.Cell
+            from seat in Routed.Get(directory, today, new RoutedPost(who.Role!, definition.HasCircle))[
+                context.Viewer.Person
+            ]
+            where context.Viewer.Sees(directory.PathAt(seat, today))
+            from id in Served(seat, place)
+            where Fits(definition, directory.TypeAt(id, today))
+            where Applies(who, id)
+            select id
+        ).Distinct();
+
+        IEnumerable<OrganisationId> Served(OrganisationId seat, string place)
+        {
+            var matter = IsByTable(place) ? definition.Matter : "";
+            var asked = new Seat(seat, place, context.Competence, matter, definition.SubjectKind == Subject.Member);
+            if (only is not { } organisation)
+                return ServedBy.Get(directory, today, asked);
+            return directory.IsWithin(organisation, seat, today) && asked.Serves(organisation, directory, today)
+                ? [organisation]
+                : [];
+        }
+
+        // a condition about a person waits until he is chosen
+        bool Applies(Who who, OrganisationId id) =>
+            who.When is null
+            || definition.SubjectKind != Subject.OrganisationKind
+            || Openings.CanHold(who.When, definition, facts, id, context.Now);
+    }
+
+    /// <summary>Whether cases of the procedure are offered at organisations of this type.</summary>
+    private static bool Fits(Definition definition, string type) =>
+        definition.SubjectKind == Subject.OrganisationKind
+            ? definition.Start.For.IsEmpty || definition.Start.For.Contains(type)
+            : OrganisationTypes.IsCell(type);
+
+    /// <summary>Whether he might have opened this very case.</summary>
+    public static bool Include(CaseState @case, Definition definition, ViewContext context) =>
+        definition.Start.Who.Any(who =>
+        {
+            var place = who.Of ?? Places.Cell;
+            var seat = IsByTable(place)
+                ? Competent(place, @case, definition, context)
+                : context.Organisations.Place(place, @case.Organisation, context.Today);
+            if (who.Role is not { } role || seat is not { } at)
+                return false;
+            var holders = new RoutedPost(role, definition.HasCircle).HoldersAt(
+                at,
+                context.Organisations,
+                context.Today
+            );
+            return context.Viewer.Holds(role, at) || holders.Any(holder => holder.Person == context.Viewer.Person);
+        });
+
+    /// <summary>Who has last handled the case as its decider or proposer; before anybody has, the one for most people.</summary>
+    private static OrganisationId? Competent(
+        string place,
+        CaseState @case,
+        Definition definition,
+        ViewContext context
+    ) =>
+        @case
+            .Visits.Where(visit => definition.IsHandledAt(visit.Key, place))
+            .Select(visit => visit.Value)
+            .MaxBy(visit => visit.Number)
+            ?.Handler
+        ?? Named(
+            context.Competence.Find(definition.Matter, @case.Organisation, context.Today, context.Organisations),
+            place
+        );
+
+    private static bool IsByTable(string place) => place is Places.Decider or Places.Proposer;
+
+    private static OrganisationId? Named(Competence? row, string place) =>
+        place == Places.Decider ? row?.Decider : row?.Proposer;
+
+    /// <summary>What the places of a person depend on, beside the tree and the day.</summary>
+    private sealed record Grounds(string Version, CompetenceTable Competence, RuleBook Rules);
+
+    /// <param name="InCircle">a restricted case is opened by the next post, not by a substitute</param>
+    private sealed record RoutedPost(string Role, bool InCircle)
+    {
+        public ImmutableArray<Holder> HoldersAt(OrganisationId id, OrganisationDirectory directory, DateOnly day) =>
+            InCircle ? directory.HoldersWithin(Role, id, day, Nobody) : directory.Holders(Role, id, day);
+    }
+
+    /// <summary>An organisation in the part that a drawing gives it, such as "grassroots" or "decider".</summary>
+    private sealed record Seat(
+        OrganisationId At,
+        string Place,
+        CompetenceTable Table,
+        string Matter,
+        bool IsAboutMember
+    )
+    {
+        /// <summary>Whether it has that part in a case at another organisation.</summary>
+        public bool Serves(OrganisationId id, OrganisationDirectory directory, DateOnly day)
+        {
+            if (!IsByTable(Place))
+                return directory.Place(Place, id, day) == At;
+            if (!IsAboutMember)
+                return Named(Table.Find(Matter, id, day, directory), Place) == At;
+            // whom the case will be about is not known yet, and for some another body is competent
+            return OrganisationTypes.IsCell(directory.TypeAt(id, day))
+                && CompetenceTargets.All.Any(target =>
+                    Named(Table.Find(Matter, id, day, directory, target.Equals), Place) == At
+                );
+        }
+    }
+}

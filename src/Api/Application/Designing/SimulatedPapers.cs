@@ -1,0 +1,163 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Designing.Simulator;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Papers;
+using Procedures.Running;
+using Procedures.Simulation;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Designing;
+
+/// <summary>The papers of cases that never were: told as stories by the examples of their drawings, in the built-in scene.</summary>
+public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache referenceData, PaperPress press)
+{
+    private const int MostKept = 60;
+
+    /// <summary>Who writes a template looks at the same paper again and again.</summary>
+    private readonly ConcurrentDictionary<
+        (string Version, string Code, DateOnly Today, long Register),
+        Dictionary<string, object?>?
+    > told = [];
+
+    /// <summary>What a paper would say of such a case; null: no story comes there by examples alone.</summary>
+    public async Task<Dictionary<string, object?>?> WordsAsync(
+        Definition definition,
+        PrintedPaper paper,
+        DateOnly today,
+        CancellationToken cancel = default
+    )
+    {
+        var key = (definition.VersionId, paper.Code, today, referenceData.Current.Version);
+        if (told.TryGetValue(key, out var known))
+            return known;
+        if (told.Count > MostKept)
+            told.Clear();
+        return told[key] = await SimulateAsync(definition, paper, today, cancel);
+    }
+
+    private async Task<Dictionary<string, object?>?> SimulateAsync(
+        Definition definition,
+        PrintedPaper paper,
+        DateOnly today,
+        CancellationToken cancel
+    )
+    {
+        foreach (var step in paper.Of.Where(definition.Nodes.ContainsKey))
+        {
+            var scenario = Story(definition, definition.Step(step), paper, today);
+            var (simulation, _) = await simulations.RunAsync(scenario, scenario.Cases[0], definition, cancel);
+            if (
+                simulation is not null
+                && Of(simulation.Run.Province, press.Citations)
+                    .Where(printed =>
+                        printed.Procedure == definition.Id
+                        && printed.Paper.Drawn.Code == paper.Code
+                        && printed.Paper.Step == step
+                    )
+                    .Select(printed => printed.Writer.Write())
+                    .LastOrDefault()
+                    is { } words
+            )
+                return words;
+        }
+        return null;
+    }
+
+    /// <summary>Every paper of every case of a story, or of one.</summary>
+    public static IEnumerable<(string Procedure, CasePaper Paper, PaperWriter Writer)> Of(
+        SimulatedProvince province,
+        Citations citations,
+        SimulatedCase? only = null
+    )
+    {
+        var viewer = new Viewer("", new PersonId(1), "", "", [], false, province.Today);
+        var context = new ViewContext(
+            viewer,
+            Language.Vietnamese,
+            province.Now,
+            province.Organisations,
+            province.Competence,
+            province.Rules,
+            Calendars.Of(province.Calendar),
+            ImmutableDictionary<PersonId, string>.Empty
+        );
+        var names = province.Register.Persons.ToDictionary(
+            person => person,
+            person => province.Register.History(person)[^1].Record.Name
+        );
+        return province
+            .Cases.Where(@case => only is null || @case == only)
+            .SelectMany(@case =>
+                CasePapers
+                    .Of(@case.Entries, @case.Definition, context)
+                    .Select(paper =>
+                    {
+                        var state = PaperPrinter.AsOf(@case.Entries, paper.Entry);
+                        PaperWriter Writer(IReadOnlyList<Dictionary<string, object?>> list) =>
+                            new(
+                                paper,
+                                state,
+                                @case.Entries.First(entry => entry.Number == paper.Entry),
+                                @case.Definition,
+                                context,
+                                names,
+                                citations
+                            )
+                            {
+                                List = list,
+                                Comments = PaperWriter.CommentsIn(@case.Entries, paper.Entry),
+                                Competence = province.CompetenceOfPaper(@case, state, paper.Date),
+                            };
+                        // a paper for many cases has a row for this one
+                        return (@case.Definition.Id, paper, Writer(paper.Drawn.List ? [Writer([]).AsRow(1)] : []));
+                    })
+            );
+    }
+
+    private static Scenario Story(Definition definition, HumanStep step, PrintedPaper paper, DateOnly today)
+    {
+        var daily = definition.Start.Daily is not null;
+        var done = new JsonObject { ["do"] = "complete", ["step"] = step.Id };
+        // what the step finds out by itself nobody can ask for
+        if (paper.Outcomes.FirstOrDefault(outcome => step.Outcome(outcome) is { Computed: false }) is { } outcome)
+            done["outcome"] = outcome;
+        var story = new JsonObject
+        {
+            ["specification"] = 0,
+            ["name"] = "paper",
+            ["procedure"] = definition.Id,
+            ["cases"] = new JsonArray(
+                new JsonObject
+                {
+                    ["name"] = "paper",
+                    ["given"] = new JsonObject
+                    {
+                        ["clock"] = Written(today),
+                        ["subject"] =
+                            daily ? new JsonObject { ["joinDate"] = Written(today.AddMonths(-11)) }
+                            : definition.SubjectKind == Subject.Member ? new JsonObject { ["official"] = 5 }
+                            : new JsonObject(),
+                    },
+                    ["steps"] = new JsonArray(
+                        daily
+                            ? new JsonObject { ["at"] = Written(today.AddMonths(1)) }
+                            : new JsonObject { ["do"] = "open" },
+                        new JsonObject { ["do"] = "go", ["to"] = step.Id },
+                        done
+                    ),
+                }
+            ),
+        };
+        return Scenario.Read(story.ToJsonString());
+    }
+
+    private static string Written(DateOnly day) =>
+        day.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
+}

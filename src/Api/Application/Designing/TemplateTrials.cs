@@ -1,0 +1,224 @@
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
+using Procedures.Own;
+using Procedures.Papers;
+
+namespace Procedures.Api.Application.Designing;
+
+/// <summary>A field that a template may merge.</summary>
+/// <param name="Mark">what is put into the text</param>
+/// <param name="Example">what it says in the case on which the template is tried; null: nothing, or it is only asked about</param>
+/// <param name="Columns">of rows: what each of them has, by the name within the rows</param>
+public sealed record TemplateFieldView(
+    string Path,
+    string Name,
+    string Group,
+    string Mark,
+    string? Example,
+    IReadOnlyDictionary<string, string>? Columns
+);
+
+/// <summary>A template as it prints a paper.</summary>
+/// <param name="Html">null while there are mistakes in it</param>
+/// <param name="On">the case whose paper it is; null: one that never was</param>
+/// <param name="Faults">each with its line and what to do</param>
+public sealed record TemplateTrialView(
+    string? Html,
+    string? On,
+    IReadOnlyList<string> Faults,
+    IReadOnlyList<TemplateFieldView> Fields
+);
+
+/// <summary>A real case on which a template may be tried.</summary>
+public sealed record TrialCaseView(string Id, string Name);
+
+/// <summary>Tries the text of a template that somebody is writing on a paper of a case that he may see, or of one that never was. Nothing is written.</summary>
+public sealed class TemplateTrials(
+    ReferenceDataCache referenceData,
+    PaperQueries papers,
+    SimulatedPapers simulated,
+    CaseStore cases,
+    PaperPress press,
+    CaseClock clock
+)
+{
+    private const int MostCases = 20,
+        MostStories = 3,
+        LongestExample = 80;
+
+    /// <param name="key">null: a template that is new</param>
+    /// <param name="text">as it is being written; null: as it stands</param>
+    /// <param name="on">a case that has a paper printed by it; null: one that never was</param>
+    public async Task<TemplateTrialView> OfAsync(
+        Viewer viewer,
+        string? key,
+        string? text,
+        CaseId? on,
+        Language language,
+        CancellationToken cancel = default
+    )
+    {
+        var (look, now) = (
+            referenceData.Current.ContextOn(clock.Today),
+            press.On(referenceData.Current.Own, clock.Today)
+        );
+        var name = key ?? "";
+        text ??= now.Texts[name] ?? "";
+        var tried = now.Texts.With(name, text);
+        var uses = TemplateKind.UsesOf(name, tried, look.Drawn).ToArray();
+        var faults = TemplateKind.Faults(name, text, TemplateEngine.Compiling(look));
+        var (paper, words, number) = await WordsAsync(viewer, uses, on, cancel);
+        var fields = PaperFields.Of(uses, look.Rules);
+        words ??= Labelled(fields);
+        // a part is seen on a paper that takes it in
+        var printed = paper?.Template ?? (uses.Length == 0 ? name : TemplateTexts.Plain);
+        var (html, unprinted) = faults.IsEmpty ? new TemplateEngine(tried).Print(printed, words) : default;
+        if (unprinted is not null)
+            faults = [unprinted];
+        return new(
+            html,
+            number,
+            [.. faults.Select(fault => fault.Sentence.In(language))],
+            [.. fields.Select(field => View(field, words, language))]
+        );
+    }
+
+    /// <summary>The latest cases in which such a paper may have come about. Those of procedures that only a circle may know are left out: a template is no reason to look at them.</summary>
+    public async Task<IReadOnlyList<TrialCaseView>> CasesAsync(
+        Viewer viewer,
+        string key,
+        CancellationToken cancel = default
+    )
+    {
+        var uses = UsesOf(key);
+        var found = new List<CaseListRow>();
+        foreach (
+            var procedure in uses.Select(use => use.Definition)
+                .DistinctBy(definition => definition.Id)
+                .Where(definition => !definition.Class.IsNeedToKnow())
+        )
+            found.AddRange(
+                (await cases.ListAsync(viewer.ForReads(), new CaseFilter(procedure.Id, Size: MostCases), cancel)).Items
+            );
+        var states = await cases.StatesAsync(viewer.ForReads(), [.. found.Select(row => row.Id)], cancel);
+        var steps = uses.SelectMany(use => use.Paper.Of).ToHashSet();
+        return
+        [
+            .. found
+                .Where(row => states.TryGetValue(row.Id, out var state) && state.Written.Keys.Any(steps.Contains))
+                .OrderByDescending(row => row.OpenedAt.Milliseconds)
+                .Take(MostCases)
+                .Select(row => new TrialCaseView(row.Id.ToString(), $"{row.Number} · {row.SubjectName}")),
+        ];
+    }
+
+    /// <summary>What several templates take in.</summary>
+    public IReadOnlyList<(string Key, string Name)> Parts(Language language) =>
+        [
+            .. Called(referenceData.Current, clock.Today)
+                .Where(call => call.Key[0] == TemplateKind.Part)
+                .Select(call => (call.Key, call.Name.In(language))),
+        ];
+
+    /// <summary>The templates by which a paper may be printed, by their names.</summary>
+    public static IEnumerable<WordView> Named(ReferenceData current, DateOnly today) =>
+        Called(current, today)
+            .Where(call => call.Key[0] != TemplateKind.Part)
+            .Select(call => new WordView(call.Key, call.Name))
+            .OrderBy(word => word.Label.Vi, StringComparer.InvariantCultureIgnoreCase);
+
+    private static IEnumerable<(string Key, Text Name)> Called(ReferenceData current, DateOnly today) =>
+        current
+            .ContextOn(today)
+            .All(Templates)
+            .Select(thing => (thing.Key, Templates.NameOf(thing.Key, thing.Shown(today).Content)));
+
+    /// <summary>What the template is called.</summary>
+    public string NameOf(string key, Language language) =>
+        Called(referenceData.Current, clock.Today)
+            .Where(call => call.Key == key)
+            .Select(call => call.Name.In(language))
+            .FirstOrDefault()
+        ?? key;
+
+    /// <summary>The text that comes with the program; null: the office made the template itself.</summary>
+    public string? Shipped(string key) => referenceData.Current.Shipped.Templates.GetValueOrDefault(key);
+
+    private static OwnKind Templates => OwnKinds.Find(TemplateKind.Kind)!;
+
+    private (Definition Definition, PrintedPaper Paper)[] UsesOf(string key) =>
+        [
+            .. TemplateKind.UsesOf(
+                key,
+                press.On(referenceData.Current.Own, clock.Today).Texts,
+                referenceData.Current.ContextOn(clock.Today).Drawn
+            ),
+        ];
+
+    private async Task<(PrintedPaper? Paper, Dictionary<string, object?>? Words, string? Number)> WordsAsync(
+        Viewer viewer,
+        (Definition Definition, PrintedPaper Paper)[] uses,
+        CaseId? on,
+        CancellationToken cancel
+    )
+    {
+        var codes = uses.Select(use => (use.Paper.Code, use.Paper.Template)).ToHashSet();
+        if (
+            on is { } id
+            && await papers.WordsAsync(viewer, id, paper => codes.Contains((paper.Code, paper.Template)))
+                is var (real, words, number)
+        )
+            return (real, words, number);
+        foreach (var (definition, paper) in uses.Take(MostStories))
+            if (await simulated.WordsAsync(definition, paper, clock.Today, cancel) is { } invented)
+                return (paper, invented, null);
+        return (uses.Select(use => use.Paper).FirstOrDefault(), null, null);
+    }
+
+    /// <summary>Where no story comes to the paper each field says its own name.</summary>
+    private static Dictionary<string, object?> Labelled(IEnumerable<PaperField> fields)
+    {
+        var words = new Dictionary<string, object?>();
+        foreach (var field in fields)
+            PaperWriter.Put(
+                words,
+                field.Path,
+                field.IsAsked ? true
+                    : field.Columns.IsEmpty ? $"[{field.Label.Vi}]"
+                    : new List<object>
+                    {
+                        field.Columns is [{ Path: "this" } only] ? $"[{only.Label.Vi}]" : Labelled(field.Columns),
+                    }
+            );
+        return words;
+    }
+
+    private static TemplateFieldView View(PaperField field, Dictionary<string, object?> words, Language language) =>
+        new(
+            field.Path,
+            field.Label.In(language),
+            field.Group.In(language),
+            field.Mark,
+            Example(field, words),
+            field.Columns.IsEmpty
+                ? null
+                : field
+                    .Columns.DistinctBy(column => column.Path)
+                    .ToDictionary(column => column.Path, column => column.Label.In(language))
+        );
+
+    private static string? Example(PaperField field, object? words)
+    {
+        foreach (var name in field.Path.Split('.'))
+            words = (words as Dictionary<string, object?>)?.GetValueOrDefault(name);
+        return words is null or bool or Dictionary<string, object?> or System.Collections.IList ? null
+            : Convert.ToString(words, System.Globalization.CultureInfo.InvariantCulture) is { } said
+                ? said.Length > LongestExample ? said[..LongestExample] + "…"
+                    : said
+            : null;
+    }
+}

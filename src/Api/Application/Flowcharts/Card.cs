@@ -1,0 +1,60 @@
+using System.Collections.Immutable;
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Flowcharts;
+
+/// <summary>
+/// The card of a node: its size, and where lines leave it. The designer draws the same (<c>canvas/card.ts</c>); both are held to <c>tests/Examples/drawings</c>.
+/// </summary>
+/// <param name="Face">The height above the ports.</param>
+/// <param name="IsPlain">One way on that needs no words.</param>
+/// <param name="Ports">The ways on under the card, the straight way first; a way that opens when the step is overdue leaves it at the side.</param>
+internal sealed record Card(double Width, double Height, double Face, ImmutableArray<string> Ports, bool IsPlain)
+{
+    public const double Usual = 260;
+    private const double PortWidth = 104;
+
+    /// <summary>A card is as high as its words need.</summary>
+    /// <param name="room">the caption gets fewer lines where the card would be higher</param>
+    public static Card Of(
+        Node node,
+        string name,
+        string caption,
+        Func<string, string> portName,
+        double room = double.MaxValue
+    )
+    {
+        ImmutableArray<string> ports = node is EndNode or FinishNode
+            ? []
+            : [.. DrawnPorts(node).Where(port => node is not HumanStep || port != HumanStep.Overdue)];
+        var plain = ports.IsEmpty || (ports.Length == 1 && node is not (HumanStep or FlowFork or FlowSwitch));
+        var width = plain ? Usual : Math.Max(Usual, ports.Length * PortWidth);
+        var portRows = plain ? 0 : ports.Max(port => CardText.Port(portName(port), width / ports.Length).Count);
+        var portsHeight = plain ? 0 : 8 + Math.Max(2, portRows) * CardText.PortLine;
+        var head = CardText.Frame + CardText.Name(name, width).Count * CardText.NameLine;
+        var fitting = Math.Max(1, Math.Floor((room - head - portsHeight) / CardText.CaptionLine));
+        var captionRows = Math.Clamp(CardText.Caption(caption, width).Count, IsControl(node) ? 0 : 1, fitting);
+        var face = head + captionRows * CardText.CaptionLine;
+        return new(width, face + portsHeight, face, ports, plain);
+    }
+
+    /// <summary>A step forgets the optional outcomes that have no line. The designer shows them, and the layout counts on their room.</summary>
+    private static IEnumerable<string> DrawnPorts(Node node) =>
+        StepWords.KindOf(node) is { } kind && kind.Outcomes.Any(outcome => outcome.Optional)
+            ? kind.Outcomes.Select(outcome => outcome.Id).Union(node.Ports)
+            : node.Ports;
+
+    /// <summary>Says where the way goes; nobody works there.</summary>
+    public static bool IsControl(Node node) =>
+        node is StartNode or EndNode or FinishNode or FlowDecision or FlowSwitch or FlowFork or FlowJoin;
+
+    /// <summary>Its upper left corner: a card wider than usual grows to both sides of its middle.</summary>
+    public Spot At(Spot drawn) => new(drawn.X + (Usual - Width) / 2, drawn.Y);
+
+    /// <summary>Where a line leaves, from the upper left corner.</summary>
+    public Spot Port(string port) =>
+        port == HumanStep.Overdue ? new(Width, 30)
+        : Ports.IndexOf(port) is >= 0 and var index ? new(Width / Ports.Length * (index + 0.5), Height)
+        : new(Width / 2, Height);
+}

@@ -1,0 +1,63 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Api.Application.Viewing;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Flowcharts;
+
+/// <summary>What pictures and descriptions say of a drawn step.</summary>
+internal static class StepWords
+{
+    private static readonly Dictionary<string, StepKind> Kinds = StepKinds.All.ToDictionary(kind =>
+        JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ShortName.Replace("Flow", "", StringComparison.Ordinal))
+    );
+
+    public static StepKind? KindOf(Node node) => Kinds.GetValueOrDefault(node.Kind);
+
+    public static string PortName(Definition definition, Node node, string port, ViewContext context) =>
+        context.Say(
+            node switch
+            {
+                HumanStep step when step.Outcome(port) is { } outcome => outcome.Label,
+                _ when definition.Layout.PortNames.TryGetValue((node.Id, port), out var name) => name,
+                _ => KindOf(node)?.Ports.FirstOrDefault(each => each.Id == port)?.Label
+                    ?? KindOf(node)?.Outcomes.FirstOrDefault(each => each.Id == port)?.Label
+                    ?? new Text(port),
+            }
+        );
+
+    /// <summary>Who, and in what time, as it is drawn.</summary>
+    public static string Caption(Node node, ViewContext context) =>
+        node switch
+        {
+            HumanStep step => string.Join(
+                " · ",
+                new[] { Who(step.Who, context), Time(step, context) }.Where(part => part.Length > 0)
+            ),
+            SendStep => context.Say("gửi hệ thống khác", "to another system"),
+            NoticeStep notice => context.Say("gửi ", "to ") + Who(notice.To, context),
+            _ => "",
+        };
+
+    public static string Who(ImmutableArray<Who> who, ViewContext context) =>
+        string.Join(
+            context.Say(" hoặc ", " or "),
+            who.Select(otherWho =>
+                otherWho.Role is not { } role ? context.Say("người được nêu trong hồ sơ", "a person named in the case")
+                : Places.All.FirstOrDefault(place => place.Id == otherWho.Of).Name is { } at
+                    ? $"{context.Role(role)} · {context.Say(at)}"
+                : context.Role(role)
+            )
+        );
+
+    public static string Time(HumanStep step, ViewContext context) =>
+        step.Deadline?.Rule is { } rule
+            ? context.Rules.TryAt(rule, context.Today, out var value)
+                ? context.Say(value.Short ?? new Text(""))
+                : ""
+            : step.Deadline?.Lasts.FirstOrDefault(length => length.When is null) is { } own
+                ? context.Say(own.Length.Vi, own.Length.En)
+                : "";
+}

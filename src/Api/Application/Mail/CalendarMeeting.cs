@@ -1,0 +1,28 @@
+using Ical.Net;
+using Ical.Net.CalendarComponents;
+using Ical.Net.DataTypes;
+using Ical.Net.Serialization;
+using Calendar = Ical.Net.Calendar;
+
+namespace Procedures.Api.Application.Mail;
+
+/// <summary>A meeting as a calendar keeps it. The same id with a higher sequence takes the place of what was sent before.</summary>
+/// <param name="Id">the same for all invitations to one meeting</param>
+/// <param name="Sequence">grows with each news of the same meeting</param>
+/// <param name="At">null: the calendar shows a whole day</param>
+internal sealed record CalendarMeeting(
+    string Id,
+    int Sequence,
+    Instant SentAt,
+    DateOnly On,
+    TimeOnly? At,
+    string Title,
+    string? Place,
+    string? Agenda
+)
+{
+    public static readonly TimeSpan Length = TimeSpan.FromMinutes(90);
+
+    /// <summary>It does not take place: calendars take it out.</summary>
+    public bool IsCancelled { get; init; }
+}

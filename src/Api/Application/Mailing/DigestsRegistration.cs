@@ -1,0 +1,16 @@
+using Procedures.Api.Application.Meetings;
+
+namespace Procedures.Api.Application.Mailing;
+
+internal static class DigestsRegistration
+{
+    public static IServiceCollection AddDigests(this IServiceCollection services)
+    {
+        services.AddSingleton<MorningMails>();
+        services.AddSingleton<MorningWriter>();
+        services.AddSingleton<MailChoices>();
+        services.AddSingleton<CalendarFeeds>();
+        services.AddSingleton<DigestQueries>();
+        return services;
+    }
+}

@@ -1,0 +1,93 @@
+using System.Text.RegularExpressions;
+using Microsoft.Extensions.Options;
+using Procedures.Api.Application.Mail.Gateway;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Rules;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Mailing;
+
+/// <param name="Allowed">the rhythms that the office allows</param>
+/// <param name="HasGateway">the office can send short messages</param>
+/// <param name="TellsBelow">whether the mails tell of others' work; null for somebody who leads nothing</param>
+public sealed record MailChoiceView(
+    MailChoice Choice,
+    IReadOnlyList<string> Allowed,
+    bool HasGateway,
+    bool? TellsBelow
+);
+
+/// <summary>Each person's own choice of mails and short messages.</summary>
+public sealed partial class MailChoices(
+    MailChoiceStore store,
+    DigestStore digests,
+    ReferenceDataCache referenceData,
+    IOptions<GatewayOptions> gateway
+)
+{
+    private static readonly (string Rhythm, string Rule)[] Optional =
+    [
+        (MailChoice.Weekly, "digest.allow-weekly"),
+        (MailChoice.UrgentOnly, "digest.allow-urgent-only"),
+    ];
+
+    public async Task<MailChoiceView> OfAsync(Viewer viewer)
+    {
+        var choice = await store.OfAsync(viewer.Person);
+        bool? tellsBelow =
+            viewer.May(PostRight.Lead) || viewer.Administrator ? !await digests.IsOffAsync(viewer.Person) : null;
+        var current = referenceData.Current;
+        return new(
+            choice with
+            {
+                Rhythm = RhythmOf(choice, current, viewer.Today),
+            },
+            [.. Allowed(current, viewer.Today)],
+            gateway.Value.IsConfigured,
+            tellsBelow
+        );
+    }
+
+    public async Task<Refusal?> SetAsync(Viewer viewer, string? rhythm, string? typedPhone)
+    {
+        if (rhythm is null || !Allowed(referenceData.Current, viewer.Today).Contains(rhythm))
+            return Refusal.At("rhythm", "invalid", new("Đề nghị chọn một cách nhận thư.", "Choose one of these."));
+        var phone = ReadPhone(typedPhone ?? "");
+        if (phone is null && !string.IsNullOrWhiteSpace(typedPhone))
+            return Refusal.At(
+                "phone",
+                "invalid",
+                new(
+                    "Đề nghị ghi số di động có 10 chữ số, bắt đầu bằng 0.",
+                    "Give a mobile number of 10 digits that begins with 0."
+                )
+            );
+        await store.SetAsync(viewer.Person, new(rhythm, phone));
+        return null;
+    }
+
+    /// <summary>A choice that the office no longer allows counts as daily.</summary>
+    internal static string RhythmOf(MailChoice? choice, ReferenceData current, DateOnly today) =>
+        choice is not null && Allowed(current, today).Contains(choice.Rhythm) ? choice.Rhythm : MailChoice.Daily;
+
+    /// <summary>A Vietnamese mobile number as "+84…". Null when it is none.</summary>
+    internal static string? ReadPhone(string typed) =>
+        Mobile().Match(Separators().Replace(typed, "")) is { Success: true } match
+            ? $"+84{match.Groups[1].Value}"
+            : null;
+
+    private static IEnumerable<string> Allowed(ReferenceData current, DateOnly today) =>
+        Optional
+            .Where(option => current.Rules.At(option.Rule, today, current.Province).Content is FlagRule { On: true })
+            .Select(option => option.Rhythm)
+            .Prepend(MailChoice.Daily);
+
+    [GeneratedRegex(@"[\s\p{Cf}\p{Pd}.()]")]
+    private static partial Regex Separators();
+
+    [GeneratedRegex(@"^(?:(?:\+|00)?840?|0)([35789][0-9]{8})$")]
+    private static partial Regex Mobile();
+}

@@ -1,0 +1,141 @@
+using Procedures.Api.Application.Leading;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Projecting;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Timers;
+using Procedures.Definitions;
+
+namespace Procedures.Api.Application.Mailing;
+
+/// <summary>Writes the mail of an outbox row from the entry that called for it and the case as it stands now.</summary>
+public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache referenceData)
+{
+    /// <summary>The cases that mails about several speak of.</summary>
+    public static IEnumerable<CaseId> CasesOf(IEnumerable<OutboxMail> mails) =>
+        mails
+            .Select(Gathered)
+            .SelectMany(says =>
+                says switch
+                {
+                    DigestMail digest => digest.Lines.Select(line => line.Case),
+                    MorningMail morning => morning
+                        .Tasks.Select(task => task.Case)
+                        .Concat(morning.Parked)
+                        .Concat(morning.Cause is { } cause ? [cause.Case] : [])
+                        .Concat(morning.Notices.Select(notice => notice.Case)),
+                    _ => [],
+                }
+            );
+
+    /// <summary>The tasks that mornings' mails name.</summary>
+    public static IEnumerable<(PersonId Person, CaseId Case, int Item)> TasksOf(IEnumerable<OutboxMail> mails) =>
+        mails.SelectMany(mail =>
+            Gathered(mail) is MorningMail morning
+                ? morning.Tasks.Select(task => (mail.Person, task.Case, task.Item))
+                : []
+        );
+
+    /// <summary>What a mail about several cases says.</summary>
+    private static MailModel? Gathered(OutboxMail mail) =>
+        mail
+            is {
+                Kind: MailKinds.Digest
+                    or MailKinds.Morning
+                    or MailKinds.Brief
+                    or MailKinds.Urging
+                    or MailKinds.Restricted
+                    or MailKinds.AccessRequest
+                    or MailKinds.Campaign
+                    or MailKinds.CampaignWeek,
+                Model: { } json
+            }
+            ? MailJson.Read(mail.Kind, json)
+            : null;
+
+    /// <summary>Null when the row speaks of nothing that is here any more.</summary>
+    /// <param name="stillOpen">of the tasks that it names, those that are not done; null: it is shown as it was written</param>
+    public MailContent? Write(
+        OutboxMail mail,
+        MailSource source,
+        IReadOnlyDictionary<CaseId, CaseSummary> heads,
+        Language language,
+        IReadOnlySet<(PersonId, CaseId, int)>? stillOpen = null
+    )
+    {
+        switch (Gathered(mail))
+        {
+            case MorningMail morning:
+                return MorningContent.Of(
+                    morning,
+                    heads,
+                    task => stillOpen?.Contains((mail.Person, task.Case, task.Item)) != false,
+                    referenceData.Current,
+                    addresses,
+                    language
+                );
+            case UrgingMail urging:
+                return UrgingWords.Mail(urging, mail.Name, addresses, language);
+            case RestrictedMail restricted:
+                return RestrictedContent.Of(restricted, addresses, language);
+            case AccessRequestMail request:
+                return RequestWords.Mail(request, mail.Name, addresses, language);
+            case CampaignMail campaign:
+                return CampaignContent.Of(
+                    campaign,
+                    mail.Name,
+                    referenceData.Current.Words(MailKinds.Campaign, mail.QueuedAt.Day, language),
+                    addresses,
+                    language
+                );
+            case CampaignWeekMail week:
+                return CampaignContent.Of(
+                    week,
+                    mail.Name,
+                    referenceData.Current.Words(MailKinds.CampaignWeek, mail.QueuedAt.Day, language),
+                    addresses,
+                    language
+                );
+            case DigestMail digest:
+                return DigestContent.Of(digest, mail.Name, heads, referenceData.Current, addresses, language);
+        }
+        if (source.Case is not { } @case)
+            return null;
+        var current = referenceData.Current;
+        var definition = current.Definitions.Find(@case.DefinitionVersion);
+        var says =
+            mail.Model is { } json ? MailJson.Read(mail.Kind, json)
+            : source.Entry is { } entry
+                ? Projection.Mails(@case, entry, definition).FirstOrDefault(row => row.Key == mail.Key)?.Says
+            : null;
+        return says switch
+        {
+            ReminderMail reminder => About(reminder.Of, reminder.Due, about => ReminderContent.Of(reminder, about)),
+            NoticeMail notice => About(notice.Step, null, about => NoticeContent.Of(notice, about)),
+            InvitationMail invitation => About(invitation.Called.Step, invitation.Called.On, about =>
+                InvitationContent.Of(invitation, about)
+            ),
+            _ => null,
+        };
+
+        MailContent About(string step, DateOnly? day, Func<MailSubject, MailContent> write)
+        {
+            var about = new MailSubject(
+                @case,
+                definition,
+                current,
+                Max(mail.Class, Projection.ClassOf(step, @case.Class, definition)),
+                mail.Person,
+                mail.Name,
+                mail.QueuedAt.Day,
+                addresses,
+                language
+            );
+            // of a secret step the number may be said, as everybody knows its case; of a secret case nothing
+            return @case.Class.IsNeedToKnow() ? RestrictedContent.Of(about, day) : write(about);
+        }
+    }
+
+    private static Confidentiality Max(Confidentiality a, Confidentiality b) => a > b ? a : b;
+}

@@ -1,0 +1,231 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Procedures.Api.Application.Leading;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Timers;
+using Procedures.Definitions;
+using Procedures.Digests;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Mailing;
+
+/// <summary>
+/// Writes to everybody who has something new once a working morning. At half past one, and before the offices close, they hear of new work who had no mail
+/// that day, or whose new work is due that day. A host that dies on the way goes on where it stopped: what one person is written is one transaction.
+/// </summary>
+public sealed class MorningMails(
+    DigestStore deadlines,
+    MorningStore store,
+    MorningWriter writer,
+    MailChoiceStore choices,
+    LateQueries late,
+    Briefs briefs,
+    ReferenceDataCache referenceData,
+    ScheduleStore schedules
+)
+{
+    // the name that the row has had since there were only leaders' digests
+    internal const string Schedule = "morning-digests";
+    private const int AtOnce = 8;
+
+    // days off of an organisation's own may lie between; the exact day is looked at line by line
+    private const int Slack = 14;
+
+    // after the morning's reminders
+    private static readonly TimeSpan Morning = TimeSpan.FromHours(7.75),
+        Midday = TimeSpan.FromHours(13.5),
+        Evening = TimeSpan.FromHours(16.5);
+
+    // what the keys of a day's mails end with
+    private static readonly string[] Parts = ["", "/2", "/3"];
+
+    /// <summary>When they are next; null before the first time.</summary>
+    public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
+
+    /// <summary>How many were written; 0 when it is not yet time.</summary>
+    public async Task<int> RunDueAsync(Instant now, CancellationToken cancel = default)
+    {
+        var due = await NextAsync(cancel);
+        if (due > now)
+            return 0;
+        var next = new[]
+        {
+            Instant.StartOf(now.Day) + Morning,
+            Instant.StartOf(now.Day) + Midday,
+            Instant.StartOf(now.Day) + Evening,
+            Instant.StartOf(now.Day.AddDays(1)) + Morning,
+        }.First(at => at > now);
+        if (due is not { } was)
+        {
+            await schedules.AddAsync(Schedule, next, cancel);
+            return 0;
+        }
+        var written =
+            was >= Instant.StartOf(now.Day) + Midday
+                ? await WriteLaterAsync(now, cancel)
+                : await WriteMorningAsync(now, was, cancel);
+        await schedules.MoveAsync(Schedule, was, next, cancel);
+        return written;
+    }
+
+    /// <param name="due">the earliest round that has not run yet</param>
+    private async Task<int> WriteMorningAsync(Instant now, Instant due, CancellationToken cancel)
+    {
+        var current = await referenceData.RefreshAsync(cancel);
+        var today = now.Day;
+        if (!current.Calendars.IsWorkedAnywhere(today))
+            return 0;
+        var soon = Soon(current, today);
+        await store.ForgetAsync(cancel);
+        var readers = await store.ReadersAsync(cancel);
+        var (untold, waiting, unsent) = (
+            await store.UntoldAsync(cancel),
+            await store.WaitingAsync(cancel),
+            await store.UnsentAsync(cancel)
+        );
+        var leaders = Leader.Of(current.Directory, today).ToDictionary(leader => leader.Person);
+        var items = (await deadlines.ItemsAsync("/", Until(current, today, soon), current, today, cancel))
+            .Select(item => item.Item)
+            .ToArray();
+        var (told, off) = await deadlines.MailedLinesAsync(cancel);
+        var board = new DigestBoard(items, current.Directory, today);
+        var people = leaders
+            .Keys.Concat(items.SelectMany(item => item.Handlers))
+            .Concat(untold.Select(grouped => grouped.Key))
+            .Concat(waiting.Select(grouped => grouped.Key))
+            .Concat(unsent.Select(grouped => grouped.Key))
+            .Distinct();
+        var chosen = await choices.AllAsync(cancel);
+        MorningReader[] toNotify =
+        [
+            .. people
+                .Select(ReaderOf)
+                .OfType<MorningReader>()
+                .Where(reader => reader.MayHaveNews || untold.Contains(reader.Person)),
+        ];
+
+        var lateWork = await late.ReadAsync(current.Directory.Root, today);
+        var briefUnits = toNotify
+            .Where(reader => reader.IsBriefDue)
+            .Select(reader => reader.BriefUnit!.Value)
+            .ToHashSet();
+        var round = new MorningRound(current, now, KeyEndAt(now))
+        {
+            Late = lateWork,
+            Briefs = await briefs.BeginWeekAsync(briefUnits, lateWork),
+        };
+        var written = 0;
+        await Parallel.ForEachAsync(
+            toNotify,
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
+            async (reader, stop) =>
+            {
+                if (!readers.ContainsKey(reader.Person))
+                    await writer.DropAsync(reader, now, stop);
+                else if (await writer.WriteAsync(reader, round, stop))
+                    Interlocked.Increment(ref written);
+            }
+        );
+        return written;
+
+        MorningReader? ReaderOf(PersonId person)
+        {
+            var leader = leaders.GetValueOrDefault(person)
+                ?? new Leader(person, readers.GetValueOrDefault(person, ""), [], [], false);
+            bool Works(DateOnly day) => IsWorkingDayOf(leader, untold[person].Select(work => work.Place), current, day);
+            if (!Works(today))
+                return null;
+            var firstWorkingDay = Enumerable.Range(0, 7).Select(Weeks.MondayOf(today).AddDays).First(Works);
+            // who wants to hear nothing of others' work still hears of his own
+            var concerned = off.Contains(person) ? leader with { Leads = [], Administrator = false } : leader;
+            var rhythm = MailChoices.RhythmOf(chosen.GetValueOrDefault(person), current, today);
+            var getsBrief = readers.ContainsKey(person) && rhythm != MailChoice.UrgentOnly;
+            return new(concerned, rhythm, today)
+            {
+                Lines = Digest.Lines(board.For(concerned), Known(told[person], unsent[person]), today, soon),
+                Waiting = [.. waiting[person]],
+                Unsent = [.. unsent[person]],
+                // a host that was down on Monday begins the week when it is back
+                BeginsWeek = due <= Instant.StartOf(firstWorkingDay) + Morning,
+                BriefUnit = getsBrief ? CommitteeOf(concerned, current.Directory, today) : null,
+            };
+        }
+    }
+
+    /// <summary>A substitute cannot open a leader's pages, so only the holder of the post gets the brief.</summary>
+    private static OrganisationId? CommitteeOf(Leader leader, OrganisationDirectory tree, DateOnly today) =>
+        leader.Leads.IsEmpty
+            ? null
+            : Leadership.CommitteeOf(Viewer.Of("", leader.Person, "", leader.Name, tree, today), tree);
+
+    private static string KeyEndAt(Instant now)
+    {
+        var start = Instant.StartOf(now.Day);
+        if (now < start + Midday)
+            return Parts[0];
+        return now < start + Evening ? Parts[1] : Parts[2];
+    }
+
+    private async Task<int> WriteLaterAsync(Instant now, CancellationToken cancel)
+    {
+        var current = await referenceData.RefreshAsync(cancel);
+        var today = now.Day;
+        if (!current.Calendars.IsWorkedAnywhere(today) || await store.UntoldAsync(cancel) is not { Count: > 0 } untold)
+            return 0;
+        var readers = await store.ReadersAsync(cancel);
+        var hadOne = await store.WrittenAsync(
+            untold.Select(person => person.Key),
+            person => [.. Parts.Select(part => KeyOf(person, today) + part)],
+            cancel
+        );
+        var chosen = await choices.AllAsync(cancel);
+        var round = new MorningRound(current, now, KeyEndAt(now));
+        var written = 0;
+        foreach (
+            var person in untold.Where(person =>
+                readers.ContainsKey(person.Key)
+                && (!hadOne.Contains(person.Key) || person.Any(work => work.Due <= today))
+            )
+        )
+        {
+            var reader = new Leader(person.Key, readers[person.Key], [], [], false);
+            var rhythm = MailChoices.RhythmOf(chosen.GetValueOrDefault(person.Key), current, today);
+            if (
+                IsWorkingDayOf(reader, person.Select(entry => entry.Place), current, today)
+                && await writer.WriteAsync(new(reader, rhythm, today), round, cancel)
+            )
+                written++;
+        }
+        return written;
+    }
+
+    /// <summary>Of what somebody was told, what has reached him.</summary>
+    private static IEnumerable<ToldLine> Known(IEnumerable<ToldLine> told, IEnumerable<OutboxMail> unsent) =>
+        unsent.Select(mail => (DateOnly?)mail.QueuedAt.Day).Min() is { } first
+            ? told.Where(line => line.On < first)
+            : told;
+
+    /// <summary>The same on every host and at every try.</summary>
+    internal static string KeyOf(PersonId person, DateOnly day) =>
+        string.Create(CultureInfo.InvariantCulture, $"morning/{person}/{day:yyyyMMdd}");
+
+    internal static int Soon(ReferenceData current, DateOnly today) =>
+        current.Rules.At("digest.due-soon", today, current.Province).Duration.Duration.Amount;
+
+    internal static DateOnly Until(ReferenceData current, DateOnly today, int soon) =>
+        current.Calendars.Province.AddWorkingDays(today, soon).AddDays(Slack);
+
+    /// <summary>Nobody is written to on a day off of all the organisations through which he has work or which he leads.</summary>
+    internal static bool IsWorkingDayOf(
+        Leader reader,
+        IEnumerable<OrganisationId> works,
+        ReferenceData current,
+        DateOnly day
+    ) =>
+        reader.Leads.Concat(works).Distinct().ToArray() is { Length: > 0 } places
+            ? places.Any(place => current.CalendarOf(place, day).IsWorkingDay(day))
+            : current.Calendars.Province.IsWorkingDay(day);
+}

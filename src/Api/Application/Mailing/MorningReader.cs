@@ -1,0 +1,116 @@
+using System.Collections.Immutable;
+using Procedures.Api.Storage.Mail;
+using Procedures.Definitions;
+using Procedures.Digests;
+
+namespace Procedures.Api.Application.Mailing;
+
+/// <summary>What could be told to one person at one hour. It decides whether that is worth a mail.</summary>
+internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Today)
+{
+    /// <summary>The deadlines that concern them.</summary>
+    public ImmutableArray<DigestLine> Lines { get; init; } = [];
+
+    /// <summary>Reminders and notices that wait for their next mail.</summary>
+    public ImmutableArray<WaitingMail> Waiting { get; init; } = [];
+
+    /// <summary>Earlier mails that no server has taken.</summary>
+    public ImmutableArray<OutboxMail> Unsent { get; init; } = [];
+
+    /// <summary>It is their first working morning of the week.</summary>
+    public bool BeginsWeek { get; init; }
+
+    /// <summary>The committee whose weekly brief they get; null: they get none.</summary>
+    public OrganisationId? BriefUnit { get; init; }
+
+    public PersonId Person => Leader.Person;
+
+    public bool IsBriefDue => BriefUnit is not null && (BeginsWeek || Unsent.Any(mail => mail.Kind == MailKinds.Brief));
+
+    /// <summary>False where their work need not even be read.</summary>
+    public bool MayHaveNews =>
+        IsBriefDue || !Waiting.IsEmpty || !Unsent.IsEmpty || Lines.Any(line => IsNews(line) || line.Item.Due == Today);
+
+    /// <summary>Ordinary and need-to-know work are judged apart, so that the one mail tells nothing of the other.</summary>
+    public bool WantsMail(IEnumerable<OwnWork> own, bool restricted)
+    {
+        OwnWork[] tasks = [.. own.Where(work => work.Restricted == restricted)];
+        OutboxMail[] waiting =
+        [
+            .. Waiting.Select(row => row.Mail).Where(mail => mail.Class.IsNeedToKnow() == restricted),
+        ];
+        DigestLine[] lines = restricted ? [] : [.. Lines.Where(line => !line.Item.Secret)];
+        if (Unsent.Any(mail => mail.Class.IsNeedToKnow() == restricted))
+            return true;
+        if (Rhythm == MailChoice.UrgentOnly)
+            return tasks.Any(work => work.Due == Today || (work.IsNews && work.Due < Today))
+                || lines.Any(line => IsOwn(line) && IsNewlyLate(line));
+        if (Rhythm == MailChoice.Weekly && !BeginsWeek)
+            return false;
+        return tasks.Any(work => work.IsNews)
+            || lines.Any(IsNews)
+            || waiting.Any(mail => restricted || IsNews(mail, tasks, lines));
+    }
+
+    /// <summary>What is different since the last mail, the most pressing first.</summary>
+    public IEnumerable<MorningCause> Causes(IEnumerable<OwnWork> own)
+    {
+        OwnWork[] tasks = [.. own.Where(work => !work.Restricted)];
+        DigestLine[] late = [.. Lines.Where(line => !line.Item.Secret && IsLate(line)).OrderByDescending(IsOwn)];
+        foreach (var work in tasks.Where(work => work.IsNews))
+            yield return new(work.Case, new("Việc mới", "New"));
+        foreach (var work in tasks.Where(work => work.Due == Today))
+            yield return new(work.Case, new("Hạn hôm nay", "Due today"));
+        foreach (var line in late.Where(IsNewlyLate))
+            yield return new(line.Item.Case, new("Vừa quá hạn", "Just late"));
+        foreach (var row in Waiting.Where(row => row.Mail.Case is not null && !row.Mail.Class.IsNeedToKnow()))
+            yield return new(row.Mail.Case!.Value, NewsOf(row));
+        foreach (var item in late.Select(line => line.Item))
+            yield return new(
+                item.Case,
+                new($"Quá hạn {item.DaysLate(Today)} ngày", $"{item.DaysLate(Today)} days late")
+            );
+    }
+
+    private Text NewsOf(WaitingMail waiting) =>
+        (waiting.Due?.DayNumber - Today.DayNumber) switch
+        {
+            null => new("Thông báo", "Notice"),
+            > 0 and var days => new($"{days} ngày nữa, {waiting.Due:dd/MM}", $"In {days} days, on {waiting.Due:dd/MM}"),
+            _ => new("Nhắc thời hạn", "Reminder"),
+        };
+
+    /// <summary>A mail tells all that is late, so all of it is repeated together a week later.</summary>
+    public IEnumerable<ToldLine> MailedLines() =>
+        from line in Lines
+        where !line.Item.Secret && (line.Consequence != Consequence.DueSoon || IsOwn(line))
+        select new ToldLine(line.Item.Case, line.Item.Deadline, line.Consequence, line.Item.Due, Today);
+
+    /// <summary>Who gets a brief reads there what others hold, and what has long been late.</summary>
+    private bool IsNews(DigestLine line)
+    {
+        if (line is not { IsNews: true, Consequence: not Consequence.DueSoon, Item.ComesRound: false })
+            return false;
+        return BriefUnit is null || line.Item.IsParked || (IsOwn(line) && IsNewlyLate(line));
+    }
+
+    private bool IsNews(OutboxMail waiting, OwnWork[] tasks, DigestLine[] lines)
+    {
+        if (waiting.Kind != MailKinds.Reminder || BeginsWeek)
+            return true;
+        DigestLine[] ofCase = [.. lines.Where(line => line.Item.Case == waiting.Case)];
+        if (ofCase.Length > 0 && ofCase.All(line => IsLate(line) && !IsNewlyLate(line)))
+            return false;
+        return BriefUnit is null
+            || tasks.Any(work => work.Case == waiting.Case)
+            || ofCase.Any(line => line.Item.Statutory && IsNewlyLate(line));
+    }
+
+    private bool IsOwn(DigestLine line) => line.Item.Handlers.Contains(Person);
+
+    private static bool IsLate(DigestLine line) =>
+        line.Consequence is Consequence.StatutoryLate or Consequence.InternalLate;
+
+    private static bool IsNewlyLate(DigestLine line) =>
+        IsLate(line) && (line.Told?.Consequence, line.Told?.Due) != (line.Consequence, line.Item.Due);
+}

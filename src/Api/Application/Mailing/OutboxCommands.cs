@@ -1,0 +1,45 @@
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Mail;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Mailing;
+
+/// <param name="Ids">mails that have bounced or were given up</param>
+/// <param name="All">instead, every mail that has failed in the last seven days</param>
+public sealed record SendAgainRequest(IReadOnlyList<long>? Ids = null, bool All = false);
+
+/// <param name="Queued">how many mails wait again; restricted ones are not counted</param>
+public sealed record SentAgainView(int Queued);
+
+/// <summary>Sends failed mails again, after an administrator has removed the cause.</summary>
+public sealed class OutboxCommands(IDatabase database, MailServerStore server, TimeProvider time)
+{
+    /// <summary>Older mails mostly speak of what is over. They can be sent one by one.</summary>
+    public const int RecentDays = 7;
+    private const int MostChosen = 500;
+
+    private static readonly Refusal WrongChoice = Refusal.At(
+        "ids",
+        "invalid",
+        new($"Đề nghị chọn từ 1 đến {MostChosen} thư.", $"Choose from 1 to {MostChosen} mails.")
+    );
+
+    public async Task<(SentAgainView? View, Refusal? Refusal)> SendAgainAsync(Viewer viewer, SendAgainRequest request)
+    {
+        if (!viewer.Administrator)
+            return (null, Refusal.NotAllowed);
+        if (!request.All && request.Ids is not { Count: > 0 and <= MostChosen })
+            return (null, WrongChoice);
+
+        var now = Instant.From(time.GetUtcNow());
+        var since = now + TimeSpan.FromDays(-RecentDays);
+        Call[] counted = request.All
+            ? [MailsAgain.OrdinarySince(since, now)]
+            : [.. request.Ids!.Select(id => MailsAgain.One(id, now))];
+        Call[] uncounted = request.All ? [MailsAgain.RestrictedSince(since, now)] : [];
+        var endOfPause = MailServerStore.Saving(await server.ReadAsync() with { Paused = false });
+        var touched = await database.WriteAsync([.. counted, .. uncounted, endOfPause]);
+        return (new(touched.Take(counted.Length).Sum()), null);
+    }
+}

@@ -1,0 +1,73 @@
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Api.Storage.Mail;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Mailing;
+
+/// <summary>The envelopes of mails as a workbook, for administrators; never what a mail says.</summary>
+internal sealed class OutboxList(Outbox outbox) : ITakenList
+{
+    public string Id => "outbox";
+    public Text Lines { get; } = new("thư", "mails");
+
+    public ValueTask<TakenList?> OpenAsync(
+        Viewer viewer,
+        ListFilter filter,
+        Language language,
+        CancellationToken cancel
+    )
+    {
+        if (!viewer.Administrator)
+            return new((TakenList?)null);
+        string Say(string vi, string en) => language == Language.English ? en : vi;
+        var state = OutboxWords.Known(filter["state"]);
+        var search = new OutboxSearch(
+            filter[ListFilter.Words],
+            OutboxWords.KnownKind(filter["kind"]),
+            TypedDay.Read(filter["day"])
+        );
+        return new(
+            new TakenList(
+                null,
+                [
+                    new(Say("Lúc", "At"), 17),
+                    new(Say("Gửi đến", "To"), 30),
+                    new(Say("Địa chỉ", "Address"), 32),
+                    new(Say("Loại", "Kind"), 20),
+                    new(Say("Hồ sơ", "Case"), 16),
+                    new(Say("Tình trạng", "State"), 24),
+                    new(Say("Số lần gửi", "Attempts"), 10),
+                    new(Say("Trả lời của máy chủ", "Answer of the server"), 60),
+                ],
+                Paged
+                    .AllAsync(
+                        async cursor =>
+                            await outbox.ListAsync(viewer.ForReads(), state, cursor, Paged.Size, search, cancel)
+                                is var page
+                                ? new Page<OutboxEnvelope>(page.Items, page.Next)
+                                : null,
+                        cancel
+                    )
+                    .Select<OutboxEnvelope, SheetValue[]>(mail =>
+                        [
+                            mail.QueuedAt.InVietnam,
+                            mail.Name,
+                            mail.Address,
+                            OutboxWords.Kind(mail.Kind).In(language),
+                            mail.CaseNumber,
+                            OutboxWords.State(mail.State).In(language),
+                            mail.Attempts,
+                            mail.LastAnswer,
+                        ]
+                    )
+            )
+            {
+                Narrowed = state is null ? [] : [OutboxWords.State(state)],
+            }
+        );
+    }
+}

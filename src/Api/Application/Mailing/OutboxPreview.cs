@@ -1,0 +1,77 @@
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Timers;
+
+namespace Procedures.Api.Application.Mailing;
+
+/// <summary>A mail as its reader would see it.</summary>
+public sealed record RenderedMail(
+    long Id,
+    string To,
+    string Name,
+    Instant QueuedAt,
+    string Subject,
+    string Text,
+    string Html
+)
+{
+    public required Language Language { get; init; }
+}
+
+/// <summary>
+/// Shows the mails of an installation without a mail server, which nobody gets otherwise. With a server the mails are their readers' own, and the
+/// administrator sees envelopes only.
+/// </summary>
+public sealed class OutboxPreview(
+    Outbox outbox,
+    DueWorkStore cases,
+    DigestStore digests,
+    MailWriter writer,
+    IMailTransport transport,
+    IServiceProvider services,
+    ILoggerFactory loggers
+)
+{
+    /// <summary>Whether mails can be read here at all.</summary>
+    public bool IsOpen => !transport.IsConfigured;
+
+    /// <summary>Null when there is no such mail, or not for these eyes.</summary>
+    public async Task<RenderedMail?> FindAsync(
+        ReadScope scope,
+        long id,
+        Language language,
+        CancellationToken cancel = default
+    )
+    {
+        if (!IsOpen || await outbox.FindAsync(scope, id, cancel) is not { } mail)
+            return null;
+        // a brief is stored in the words in which it was sent
+        if (mail.Kind == MailKinds.Brief)
+            language = Language.Vietnamese;
+        if (
+            writer.Write(
+                mail,
+                (await cases.SourcesAsync([mail], cancel))[id],
+                await digests.HeadsAsync(MailWriter.CasesOf([mail]), cancel),
+                language
+            )
+            is not { } content
+        )
+            return null;
+        await using var rendering = services.CreateAsyncScope();
+        await using var renderer = new MailRenderer(rendering.ServiceProvider, loggers);
+        return new RenderedMail(
+            mail.Id,
+            mail.Address ?? "",
+            mail.Name,
+            mail.QueuedAt,
+            content.Subject,
+            content.ToPlainText(),
+            await renderer.HtmlAsync(content)
+        )
+        {
+            Language = language,
+        };
+    }
+}

@@ -1,0 +1,341 @@
+using System.Collections.Immutable;
+using Microsoft.Extensions.Options;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mail.Smtp;
+using Procedures.Api.Application.Meetings;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Timers;
+using Procedures.Definitions;
+
+namespace Procedures.Api.Application.Mailing;
+
+/// <summary>What came of sending.</summary>
+/// <param name="Sent">the server has them</param>
+/// <param name="Kept">there is no mail server; they can be read on the administrator's page</param>
+/// <param name="Waiting">are tried again later</param>
+/// <param name="Failed">bounced or given up</param>
+public sealed record OutboxRun(int Sent, int Kept, int Waiting, int Failed)
+{
+    public static readonly OutboxRun Nothing = new(0, 0, 0, 0);
+
+    public static OutboxRun operator +(OutboxRun a, OutboxRun b) =>
+        new(a.Sent + b.Sent, a.Kept + b.Kept, a.Waiting + b.Waiting, a.Failed + b.Failed);
+}
+
+/// <summary>
+/// Sends what waits in the outbox, in batches over one connection each, and writes down what became of each mail as soon as it is known. A mail costs
+/// a few journeys to the server, not work: when a batch is full, two go beside each other. The transport's third connection stays free for passwords.
+/// </summary>
+public sealed class OutboxSender(
+    IDatabase database,
+    Outbox outbox,
+    MailServerStore server,
+    DueWorkStore cases,
+    DigestStore digests,
+    MorningStore mornings,
+    CaseClock clock,
+    ReferenceDataCache referenceData,
+    MailWriter writer,
+    MailAddresses addresses,
+    IMailTransport transport,
+    IOptions<SmtpOptions> options,
+    TimeProvider time,
+    IServiceProvider services,
+    ILoggerFactory loggers
+) : IDisposable
+{
+    private const int MostTries = 60;
+    private const string InDoubt = "Máy chủ thư không trả lời: không rõ thư đã đến hay chưa";
+    private const string WaitsForServer = "Chờ máy chủ thư nhận thư trở lại";
+    private static readonly TimeSpan TheNextMorning = TimeSpan.FromHours(1);
+
+    // a batch is given back long before another host may take it
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+
+    // people without a known language read Vietnamese
+    private const Language Spoken = Language.Vietnamese;
+
+    private readonly SmtpOptions smtp = options.Value;
+    private readonly ILogger<OutboxSender> log = loggers.CreateLogger<OutboxSender>();
+    private readonly SemaphoreSlim oneRound = new(1);
+
+    private Instant Now => Instant.From(time.GetUtcNow());
+
+    /// <summary>Sends until nothing is due, the server takes no more, or the mails of this minute are used up.</summary>
+    public async Task<OutboxRun> SendDueAsync(CancellationToken cancel = default)
+    {
+        if (!transport.IsConfigured)
+            return new(0, await outbox.KeepAllAsync(cancel), 0, 0);
+        await oneRound.WaitAsync(cancel);
+        try
+        {
+            return await SendRoundAsync(cancel);
+        }
+        finally
+        {
+            oneRound.Release();
+        }
+    }
+
+    public void Dispose() => oneRound.Dispose();
+
+    private async Task<OutboxRun> SendRoundAsync(CancellationToken cancel)
+    {
+        var before = await server.ReadAsync(cancel);
+        var round = new SendingRound(before, smtp.PerMinute, time.GetUtcNow());
+        var first = await ClaimAsync(round, cancel);
+        var second = round.WantsSecondConnection(first.Length) ? await ClaimAsync(round, cancel) : [];
+        var runs = await Task.WhenAll(SendBatchesAsync(first, round, cancel), SendBatchesAsync(second, round, cancel));
+        if (round.HasOffered)
+        {
+            var after = round.End(time.GetUtcNow());
+            await PersistAsync(() => server.SaveAsync(after));
+            // the server's words may name an address, so they stay out of the log
+            if (before.Fault is null && after.Fault is not null)
+                log.LogWarning(
+                    "The mail server takes no mail (reply {Code} at {Stage}). Mails wait.",
+                    round.Refusal!.Code,
+                    round.Refusal.Stage
+                );
+        }
+        return runs[0] + runs[1];
+    }
+
+    private async Task<ImmutableArray<OutboxMail>> ClaimAsync(SendingRound round, CancellationToken cancel)
+    {
+        var size = cancel.IsCancellationRequested ? 0 : round.NextBatch;
+        return size == 0 ? [] : await outbox.ClaimAsync(size, messages: false, CancellationToken.None);
+    }
+
+    private async Task<OutboxRun> SendBatchesAsync(
+        ImmutableArray<OutboxMail> first,
+        SendingRound round,
+        CancellationToken cancel
+    )
+    {
+        var run = OutboxRun.Nothing;
+        for (var mails = first; !mails.IsEmpty; mails = await ClaimAsync(round, cancel))
+            run += await SendBatchAsync(mails, round, cancel);
+        return run;
+    }
+
+    /// <summary>When it is told to stop, or the server takes no more, it ends after the mail in hand and gives the others back.</summary>
+    private async Task<OutboxRun> SendBatchAsync(
+        ImmutableArray<OutboxMail> mails,
+        SendingRound round,
+        CancellationToken cancel
+    )
+    {
+        var (ready, run) = await PrepareAsync(mails);
+        if (ready.Count == 0)
+            return run;
+
+        // Each fate is written down at once, beside the next mail's journey: what a sudden end leaves in doubt is one mail, not the batch.
+        var settled = new List<Task<OutboxRun>>(ready.Count);
+        var begun = time.GetTimestamp();
+        var cutOff = true;
+        try
+        {
+            await foreach (var result in transport.SendAsync([.. ready.Select(mail => mail.Message)], cancel))
+            {
+                var mail = ready[settled.Count].Mail;
+                var recipient = result.Recipients[0];
+                round.Note(recipient);
+                settled.Add(
+                    recipient.ConcernsServer
+                        ? KeepAsync(mail, result.MessageId, recipient, round)
+                        : SettleAsync(mail, result.MessageId, recipient)
+                );
+                if (round.Refusal is not null || time.GetElapsedTime(begun) > Patience)
+                    break;
+            }
+            cutOff = false;
+        }
+        finally
+        {
+            foreach (var otherRun in await Task.WhenAll(settled))
+                run += otherRun;
+            // What was cut off on its way may have arrived: it keeps its lease. The others were not begun.
+            var unsent = ready.Skip(cutOff ? settled.Count + 1 : settled.Count).Select(mail => mail.Mail).ToArray();
+            if (unsent.Length > 0)
+                await PersistAsync(() => outbox.GiveBackAsync(unsent, round.Refusal is null ? null : WaitsForServer));
+            if (round.Refusal is not null)
+                run += new OutboxRun(0, 0, Waiting: unsent.Length, 0);
+        }
+        return run;
+    }
+
+    /// <summary>Writes what is to be sent. It goes through even when the host is told to stop: mails in hand are given back only by who sends them.</summary>
+    private async Task<(List<(OutboxMail Mail, MailMessage Message)> Ready, OutboxRun Run)> PrepareAsync(
+        ImmutableArray<OutboxMail> mails
+    )
+    {
+        await referenceData.RefreshAsync();
+        var run = OutboxRun.Nothing;
+        var ready = new List<(OutboxMail, MailMessage)>(mails.Length);
+        // a morning's mail is true on its day; the next one takes its place
+        foreach (var late in mails.Where(IsPast))
+            await outbox.RetryAsync(
+                late.Id,
+                addresses.MessageIdOf(late),
+                "Chờ thư sáng hôm sau",
+                Now + TheNextMorning,
+                counts: false
+            );
+        await foreach (var (mail, message, fault) in WriteAsync([.. mails.Where(mail => !IsPast(mail))]))
+        {
+            if (message is not null)
+                ready.Add((mail, message));
+            else if (fault is null)
+                await outbox.OutdatedAsync(mail.Id);
+            else
+            {
+                await outbox.BouncedAsync(mail.Id, fault);
+                run += new OutboxRun(0, 0, 0, 1);
+            }
+        }
+        return (ready, run);
+    }
+
+    private bool IsPast(OutboxMail mail) =>
+        mail.Kind is MailKinds.Morning or MailKinds.Brief or MailKinds.Restricted && mail.QueuedAt.Day < clock.Today;
+
+    /// <summary>Without fault and message: nothing that it says is true any more.</summary>
+    private async IAsyncEnumerable<(OutboxMail Mail, MailMessage? Message, string? Fault)> WriteAsync(
+        ImmutableArray<OutboxMail> mails
+    )
+    {
+        var sources = await cases.SourcesAsync(mails);
+        var heads = await digests.HeadsAsync(MailWriter.CasesOf(mails));
+        var open = await mornings.StillOpenAsync(MailWriter.TasksOf(mails));
+        await using var scope = services.CreateAsyncScope();
+        await using var renderer = new MailRenderer(scope.ServiceProvider, loggers);
+        foreach (var mail in mails)
+        {
+            MailMessage? message = null;
+            string? fault = null;
+            try
+            {
+                (message, fault) = await WriteAsync(mail, sources[mail.Id], heads, open, renderer);
+            }
+#pragma warning disable CA1031 // one mail that cannot be written must not hold up the others; the outbox page shows what is wrong with it
+            catch (Exception e) when (e is not OperationCanceledException)
+#pragma warning restore CA1031
+            {
+                log.LogError(e, "Mail {Key} could not be written.", mail.Key);
+                fault = $"Không lập được thư: {e.Message}";
+            }
+            yield return (mail, message, fault);
+        }
+    }
+
+    private async Task<(MailMessage? Message, string? Fault)> WriteAsync(
+        OutboxMail mail,
+        MailSource source,
+        IReadOnlyDictionary<CaseId, CaseSummary> heads,
+        HashSet<(PersonId, CaseId, int)> open,
+        MailRenderer renderer
+    )
+    {
+        if (!Mailbox.IsAddress(mail.Address))
+            return (null, $"“{mail.Address}” không phải là địa chỉ thư điện tử.");
+        if (writer.Write(mail, source, heads, Spoken, open) is not { } content)
+            return (null, mail.Kind == MailKinds.Morning ? null : "Hồ sơ của thư này không còn.");
+        return (
+            new MailMessage
+            {
+                MessageId = addresses.MessageIdOf(mail),
+                References = mail.Case is { } thread && !mail.Class.IsNeedToKnow() ? [addresses.ThreadOf(thread)] : [],
+                Date = mail.QueuedAt,
+                From = smtp.Sender,
+                To = [new Mailbox(mail.Address!, mail.Name)],
+                Subject = content.Subject,
+                TextBody = content.ToPlainText(),
+                HtmlBody = await renderer.HtmlAsync(content),
+                Calendar = content.Calendar is { } meeting
+                    ? MeetingCalendar.Of(meeting, smtp.Sender, new Mailbox(mail.Address!, mail.Name))
+                    : null,
+            },
+            null
+        );
+    }
+
+    /// <summary>Keeps the mail at which the server stopped, however long the fault lasts.</summary>
+    private async Task<OutboxRun> KeepAsync(
+        OutboxMail mail,
+        string messageId,
+        RecipientResult result,
+        SendingRound round
+    )
+    {
+        var mayBeTheCause = result.Stage > MailStage.Sender;
+        var repeated =
+            result.Verdict == MailVerdict.Permanent
+            && mail.LastAnswer?.StartsWith($"{result.Code} ", StringComparison.Ordinal) == true;
+        var counts = mayBeTheCause && repeated && round.HasAccepted;
+        if (counts && mail.Attempts >= OutboxRetry.MostRefusalsAmongAccepted)
+        {
+            await PersistAsync(() => outbox.GivenUpAsync(mail.Id, result.Answer));
+            return new(0, 0, 0, Failed: 1);
+        }
+        var next = mayBeTheCause ? Now + OutboxRetry.AfterServerFault(repeated) : Now;
+        var answer = mail.LastAnswer == InDoubt ? InDoubt : result.Answer;
+        await PersistAsync(() => outbox.RetryAsync(mail.Id, messageId, answer, next, counts));
+        return new(0, 0, Waiting: 1, 0);
+    }
+
+    private async Task<OutboxRun> SettleAsync(OutboxMail mail, string messageId, RecipientResult result)
+    {
+        var answer = result.Answer;
+        if (result.Verdict == MailVerdict.Accepted)
+        {
+            await PersistAsync(() => outbox.AcceptedAsync(mail.Id, messageId, answer));
+            return new(1, 0, 0, 0);
+        }
+        if (result.IsInDoubt)
+        {
+            // once more under the same Message-ID, and no third time: a server that never answers would fill somebody's mailbox
+            if (mail.LastAnswer == InDoubt)
+            {
+                await PersistAsync(() => outbox.GivenUpAsync(mail.Id, InDoubt));
+                return new(0, 0, 0, 1);
+            }
+            await PersistAsync(() =>
+                outbox.RetryAsync(mail.Id, messageId, InDoubt, Now + OutboxRetry.AfterDoubt, counts: true)
+            );
+            return new(0, 0, 1, 0);
+        }
+        if (result.Verdict == MailVerdict.Temporary && OutboxRetry.After(mail.Attempts) is { } pause)
+        {
+            await PersistAsync(() => outbox.RetryAsync(mail.Id, messageId, answer, Now + pause, counts: true));
+            return new(0, 0, 1, 0);
+        }
+        await PersistAsync(() =>
+            result.Verdict == MailVerdict.Permanent
+                ? outbox.BouncedAsync(mail.Id, answer)
+                : outbox.GivenUpAsync(mail.Id, answer)
+        );
+        return new(0, 0, 0, 1);
+    }
+
+    /// <summary>A database that is away for a moment must not make a mail that has left be sent again.</summary>
+    private async Task PersistAsync(Func<Task> write)
+    {
+        for (var tries = 1; ; tries++)
+        {
+            try
+            {
+                await write();
+                return;
+            }
+            catch (Exception passing) when (database.IsPassing(passing) && tries < MostTries)
+            {
+                await Task.Delay(TimeSpan.FromSeconds(1), CancellationToken.None);
+            }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+using Procedures.Api.Storage.Mail;
+
+namespace Procedures.Api.Application.Mailing;
+
+/// <summary>The words of a mail's states and kinds.</summary>
+public static class OutboxWords
+{
+    public static readonly string[] States = ["queued", "accepted", "bounced", "given-up"];
+
+    public static string? Known(string? state) => States.Contains(state) ? state : null;
+
+    /// <summary>The kinds by which the outbox is searched.</summary>
+    public static readonly string[] Kinds =
+    [
+        MailKinds.Morning,
+        MailKinds.Brief,
+        MailKinds.Urging,
+        MailKinds.Message,
+        MailKinds.Invitation,
+        MailKinds.Reminder,
+        MailKinds.Notice,
+        MailKinds.Campaign,
+        MailKinds.CampaignWeek,
+        MailKinds.AccessRequest,
+    ];
+
+    public static string? KnownKind(string? kind) => Kinds.Contains(kind) ? kind : null;
+
+    public static bool HasFailed(string state) => state is "bounced" or "given-up";
+
+    public static Text State(string state) =>
+        state switch
+        {
+            "queued" => new("Chờ gửi", "Waiting"),
+            "accepted" => new("Máy chủ đã nhận", "Accepted"),
+            "bounced" => new("Bị trả lại", "Bounced"),
+            "given-up" => new("Không gửi được", "Given up"),
+            "not-configured" => new("Chưa có máy chủ thư", "No mail server"),
+            "gathering" => new("Chờ thư sáng", "Waits for the morning's mail"),
+            "gathered" => new("Đã gộp vào thư sáng", "Told in a morning's mail"),
+            "outdated" => new("Không còn đúng, không gửi", "No longer true, not sent"),
+            "no-address" => new("Chưa có địa chỉ thư", "No address"),
+            _ => new(state),
+        };
+
+    public static string Tone(string state) =>
+        state switch
+        {
+            "accepted" or "gathered" => "done",
+            "bounced" or "given-up" => "late",
+            "not-configured" or "outdated" or "no-address" => "paused",
+            _ => "soon",
+        };
+
+    public static Text Kind(string kind) =>
+        kind switch
+        {
+            "reminder" => new("Nhắc việc", "Reminder"),
+            "assigned" or "work-assigned" => new("Giao việc", "Assignment"),
+            "overdue" => new("Quá hạn", "Overdue"),
+            "notice" => new("Thông báo", "Notice"),
+            "access-request" => new("Duyệt quyền", "Approval"),
+            "invitation" => new("Mời họp", "Invitation"),
+            "brief" => new("Bản tin tuần", "Weekly brief"),
+            "urging" => new("Đôn đốc", "Urging"),
+            "message" => new("Tin nhắn", "Short message"),
+            "campaign-week" => new("Đợt công tác, hằng tuần", "Campaign, weekly"),
+            "campaign" => new("Đợt công tác", "Campaign"),
+            "digest" => new("Thư tổng hợp", "Digest"),
+            "morning" => new("Thư sáng", "Morning's mail"),
+            "restricted" => new("Việc hạn chế", "Restricted work"),
+            "returned" => new("Bị trả lại", "Returned"),
+            _ => new(kind),
+        };
+}

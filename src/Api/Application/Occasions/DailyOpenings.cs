@@ -1,0 +1,228 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Timers;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Occasions;
+
+/// <summary>
+/// Every morning at six: opens the cases that the register calls for. For each procedure with a daily start, one for every member for whom its condition
+/// holds and whose day has come, once per member and the values that the procedure names. Who was imported, or whose day passed while the host was down,
+/// is found like everybody else. What recurs is opened by <see cref="PeriodOpenings"/>. Before a procedure's first day (<see cref="FirstDayStore"/>), and without one, it opens nothing.
+/// </summary>
+public sealed class DailyOpenings(
+    IDatabase database,
+    CaseRunner runner,
+    ReferenceDataCache referenceData,
+    DueWorkStore reads,
+    ScheduleStore schedules,
+    FirstDayStore firstDays,
+    PeriodOpenings periods,
+    Suggesting suggesting,
+    ILogger<DailyOpenings> log
+)
+{
+    internal const string Schedule = "daily-openings";
+    private const int Block = 500;
+    private static readonly TimeSpan Morning = TimeSpan.FromHours(6);
+    private static readonly JsonElement NothingGiven = JsonSerializer.SerializeToElement(new { });
+
+    /// <summary>When it is next; null before the first time, which is at once.</summary>
+    public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
+
+    /// <summary>How many were opened; 0 when it is not yet time.</summary>
+    public Task<int> RunDueAsync(Instant now, CancellationToken cancel = default) => RunDueAsync(now, now.Day, cancel);
+
+    /// <summary>The same for a clock that is being moved on to the day <paramref name="goal"/>.</summary>
+    public async Task<int> RunDueAsync(Instant now, DateOnly goal, CancellationToken cancel)
+    {
+        var due = await NextAsync(cancel);
+        if (due > now)
+            return 0;
+        var current = await referenceData.RefreshAsync(cancel);
+        var rollouts = await firstDays.RolloutsAsync(cancel);
+        var begun = rollouts.Where(rollout => rollout.Value.EarliestDay() <= now.Day).ToDictionary();
+        var opened = 0;
+        foreach (var definition in current.Definitions.Published.Where(definition => begun.ContainsKey(definition.Id)))
+        {
+            if (definition.Start.Daily is { } daily)
+                opened += await OpenAsync(definition, daily, begun[definition.Id], current, now.Day, cancel);
+            if (definition.Start.Openings.Any(opening => opening.Suggest is null))
+                opened += await OpenPeriodsAsync(definition, begun[definition.Id], now, cancel);
+        }
+        if (LooksForSuggestions(now.Day, goal))
+            await SuggestAsync(current, now, cancel);
+        if (opened >= Block)
+            await database.MeasureAsync(cancel);
+        // Only now: a host that dies before does it again, and the keys in the database keep it from opening anything twice.
+        var today = Instant.StartOf(now.Day) + Morning;
+        var next = now < today ? today : Instant.StartOf(now.Day.AddDays(1)) + Morning;
+        if (due is { } was)
+            await schedules.MoveAsync(Schedule, was, next, cancel);
+        else
+            await schedules.AddAsync(Schedule, next, cancel);
+        return opened;
+    }
+
+    /// <summary>
+    /// Suggestions read the whole register, and nobody sees them before a moved clock has stopped.
+    /// So a clock that is more than a week from its goal looks for them on Mondays only.
+    /// </summary>
+    private static bool LooksForSuggestions(DateOnly today, DateOnly goal) =>
+        today.DayOfWeek == DayOfWeek.Monday || goal <= today.AddDays(7);
+
+    /// <summary>Nobody is surprised by what he may leave undone, so suggestions need no first day.</summary>
+    private async Task SuggestAsync(ReferenceData current, Instant now, CancellationToken cancel)
+    {
+        foreach (var definition in current.Definitions.Published)
+            if (definition.Start.Openings.Any(opening => opening.Suggest is not null))
+                await suggesting.RunAsync(definition, now, cancel);
+    }
+
+    /// <summary>How many cases a procedure would open on the morning of a day, as the register stands now.</summary>
+    /// <param name="rollout">null: the whole province begins on that day</param>
+    public async Task<int> ForecastAsync(
+        Definition definition,
+        DateOnly day,
+        Rollout? rollout = null,
+        CancellationToken cancel = default
+    )
+    {
+        rollout ??= new Rollout(day);
+        var count = definition.Start.Openings.All(opening => opening.Suggest is not null)
+            ? 0
+            : await periods.CountAsync(definition, rollout, day, cancel);
+        if (definition.Start.Daily is not { } daily)
+            return count;
+        var current = await referenceData.RefreshAsync(cancel);
+        await foreach (var _ in DueAsync(definition, daily, rollout, current, day, cancel))
+            count++;
+        return count;
+    }
+
+    /// <summary>A rule that has no value today keeps back its own procedure alone.</summary>
+    private async Task<int> OpenPeriodsAsync(
+        Definition definition,
+        Rollout rollout,
+        Instant now,
+        CancellationToken cancel
+    )
+    {
+        try
+        {
+            return await periods.RunAsync(definition, rollout, now, cancel);
+        }
+        catch (RuleFaultException fault)
+        {
+            log.LogError(fault, "Nothing was opened for {Procedure}.", definition.Id);
+            return 0;
+        }
+    }
+
+    private async IAsyncEnumerable<MemberRecord> DueAsync(
+        Definition definition,
+        DailyStart daily,
+        Rollout rollout,
+        ReferenceData current,
+        DateOnly today,
+        [EnumeratorCancellation] CancellationToken cancel
+    )
+    {
+        await foreach (
+            var record in reads.MembersWithoutOpenCaseAsync(definition.Id, StateAskedBy(daily.Members), today, cancel)
+        )
+        {
+            var takesPart = rollout.Opens(record.Cell, period: null, current.Directory, today);
+            if (takesPart && await IsDueAsync(definition, daily, record, current, today, cancel))
+                yield return record;
+        }
+    }
+
+    private async Task<int> OpenAsync(
+        Definition definition,
+        DailyStart daily,
+        Rollout rollout,
+        ReferenceData current,
+        DateOnly today,
+        CancellationToken cancel
+    )
+    {
+        var opened = 0;
+        var block = new List<OpenCase>(Block);
+        await foreach (var record in DueAsync(definition, daily, rollout, current, today, cancel))
+        {
+            block.Add(
+                new OpenCase(CaseIds.New(), record.Cell, SubjectValues.Of(record), NothingGiven) { By = Actor.Clock }
+            );
+            if (block.Count < Block)
+                continue;
+            opened += await OpenAsync(definition, block, cancel);
+            block.Clear();
+        }
+        return opened + (block.Count > 0 ? await OpenAsync(definition, block, cancel) : 0);
+    }
+
+    private async Task<bool> IsDueAsync(
+        Definition definition,
+        DailyStart daily,
+        MemberRecord record,
+        ReferenceData current,
+        DateOnly today,
+        CancellationToken cancel
+    )
+    {
+        var subject = SubjectValues.Of(record);
+        var values = new SubjectValues(subject, current, today);
+        if (!daily.Members.Holds(values) || daily.On.Of(values).Day is not { } day || day > today)
+            return false;
+        if (daily.Once.IsDefault)
+            return true;
+        var earlier = await reads.SubjectsOfAsync(definition.Id, record.Id, cancel);
+        return !earlier.Any(past =>
+            daily.Once.All(path => Same(values.At(path), new SubjectValues(past, current, today).At(path)))
+        );
+    }
+
+    private async Task<int> OpenAsync(Definition definition, List<OpenCase> block, CancellationToken cancel)
+    {
+        var opened = 0;
+        foreach (var (result, asked) in (await runner.OpenManyAsync(definition.Id, block, cancel)).Zip(block))
+        {
+            if (result is RunResult.Done)
+                opened++;
+            // somebody else was quicker: that is as it should be; anything else an administrator may want to know
+            else if (result is RunResult.Refused { Other: null } refused)
+                log.LogWarning(
+                    "No case of {Procedure} was opened for person {Person} in organisation {Organisation}: {Reason}",
+                    definition.Id,
+                    asked.Subject.Person,
+                    asked.Organisation,
+                    refused.Refusal.Sentence.En
+                );
+        }
+        return opened;
+    }
+
+    /// <summary>The state of the register that the condition asks for, so that not the whole register has to be read; null when it asks for none.</summary>
+    internal static string? StateAskedBy(Condition condition) =>
+        condition switch
+        {
+            Compare
+            {
+                Field: PathTerm { Path: "subject.state" },
+                Operator: Operator.Is,
+                Value: LiteralTerm { Value: var state }
+            } => state.Print() is { Length: > 0 } name ? name : null,
+            All all => all.Conditions.Select(StateAskedBy).FirstOrDefault(state => state is not null),
+            _ => null,
+        };
+
+    private static bool Same(Value a, Value b) => a.Print() == b.Print();
+}

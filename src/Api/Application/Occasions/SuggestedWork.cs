@@ -1,0 +1,129 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Occasions;
+
+/// <summary>Something that it is time to do, if somebody thinks so.</summary>
+/// <param name="Procedure">name of the procedure whose case would be opened</param>
+/// <param name="Words">why: "Đồng chí A: 5 năm liền hoàn thành xuất sắc nhiệm vụ"</param>
+public sealed record SuggestionView(
+    long Id,
+    string Procedure,
+    string Words,
+    OrganisationReference Organisation,
+    DateOnly Since
+);
+
+/// <summary>What is suggested to the holders of a post: one tap opens the case, or somebody says why not.</summary>
+public sealed class SuggestedWork(
+    SuggestionStore suggestions,
+    CaseRunner runner,
+    ReferenceDataCache referenceData,
+    CaseClock clock,
+    Views views
+)
+{
+    /// <summary>So many on a page.</summary>
+    public const int Size = 50;
+
+    private static readonly Refusal Gone = new(
+        "already-done",
+        "Việc này đã có hồ sơ, đã được bỏ qua hoặc không còn phù hợp.",
+        "There is a case already, it was dismissed, or nothing calls for it any more."
+    );
+
+    /// <summary>What waits for the viewer, the oldest first.</summary>
+    public async Task<Page<SuggestionView>> WaitingAsync(
+        Viewer viewer,
+        string? cursor,
+        Language language,
+        int size = Size,
+        CancellationToken cancel = default
+    )
+    {
+        if (viewer.Posts.IsEmpty)
+            return new([], null);
+        var context = views.Context(viewer, language);
+        var after =
+            Cursor.Read(cursor, 1) is [var last]
+            && long.TryParse(last, System.Globalization.CultureInfo.InvariantCulture, out var id)
+                ? id
+                : 0;
+        var found = await suggestions.OfAsync(viewer.Person, PostsOf(viewer), after, size + 1, cancel);
+        var definitions = referenceData.Current.Definitions;
+        return new(
+            [
+                .. found
+                    .Take(size)
+                    .Select(suggestion => new SuggestionView(
+                        suggestion.Id,
+                        definitions.Latest(suggestion.Procedure) is { } definition
+                            ? context.Say(definition.Name)
+                            : suggestion.Procedure,
+                        context.Say(suggestion.Words),
+                        context.Organisation(suggestion.Place),
+                        suggestion.Since
+                    )),
+            ],
+            found.Length > size ? Cursor.Write(found[size - 1].Id) : null
+        );
+    }
+
+    public Task<int> CountAsync(Viewer viewer, CancellationToken cancel = default) =>
+        viewer.Posts.IsEmpty ? Task.FromResult(0) : suggestions.CountAsync(viewer.Person, PostsOf(viewer), cancel);
+
+    /// <summary>Opens the case for which it was made.</summary>
+    public async Task<ActResult> OpenAsync(
+        Viewer viewer,
+        long id,
+        Idempotency? idempotency = null,
+        CancellationToken cancel = default
+    )
+    {
+        if (await FindAsync(viewer, id, cancel) is not { } found)
+            return ActResult.No(Gone);
+        var context = views.Context(viewer, Language.Vietnamese);
+        var subject = found.Person is { } person
+            ? new Subject(Subject.Member, person, null, "")
+            : new Subject(Subject.OrganisationKind, null, found.Place, "");
+        var command = new OpenCase(CaseIds.New(), found.Place, subject, found.Data)
+        {
+            By = CaseCommands.Actor(viewer, found.Place, context),
+            Occasion = found.Occasion,
+        };
+        return CaseCommands.Result(await runner.OpenAsync(found.Procedure, command, idempotency, cancel: cancel));
+    }
+
+    /// <summary>Not now and not again for the same occasion.</summary>
+    /// <returns>why not; null: done</returns>
+    public async Task<Refusal?> DismissAsync(Viewer viewer, long id, string? why, CancellationToken cancel = default)
+    {
+        if (Remarks.TooLong(why) is { } tooLong)
+            return tooLong;
+        if (string.IsNullOrWhiteSpace(why))
+            return Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
+        return
+            await FindAsync(viewer, id, cancel) is not null
+            && await suggestions.DismissAsync(id, clock.Now, viewer.Person, why.Trim(), cancel)
+            ? null
+            : Gone;
+    }
+
+    /// <summary>Null for the person concerned, and for whoever does not hold the post: for him there is none.</summary>
+    private async Task<StoredSuggestion?> FindAsync(Viewer viewer, long id, CancellationToken cancel) =>
+        await suggestions.FindAsync(id, cancel) is { } found
+        && viewer.Holds(found.Role, found.Organisation)
+        && found.Person != viewer.Person
+            ? found
+            : null;
+
+    private static IEnumerable<(OrganisationId, string)> PostsOf(Viewer viewer) =>
+        viewer.Posts.Select(post => (post.Organisation, post.Role));
+}

@@ -1,0 +1,278 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.FactLoading;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Timers;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Occasions;
+
+/// <summary>
+/// Every morning: finds the cases that a procedure suggests and nobody has opened, for every organisation or member of the register. What is noted of members is read a
+/// block at a time; nobody is looked at on days on which nothing can be due, or while nothing has been noted since the last morning.
+/// </summary>
+public sealed class Suggesting(
+    IDatabase database,
+    SuggestionStore suggestions,
+    ReferenceDataCache referenceData,
+    DueWorkStore members,
+    OpeningStore reads,
+    ILogger<Suggesting> log
+)
+{
+    private const int Block = 500;
+
+    // while nothing is noted of anybody, what was found on the last morning is so today; once a month all are looked at again
+    private readonly ConcurrentDictionary<string, (string State, DateOnly Day, int Count)> mornings = [];
+
+    /// <returns>how many there are now</returns>
+    public async Task<int> RunAsync(Definition definition, Instant now, CancellationToken cancel = default)
+    {
+        try
+        {
+            var current = await referenceData.RefreshAsync(cancel);
+            var periods = Openings.PeriodsToSuggest(definition, current.Facts(), now);
+            var looksAtAbsences = LookedAt(definition)
+                .Any(path => path.StartsWith($"records.{RecordKinds.Absence}", StringComparison.Ordinal));
+            var last = await suggestions.LastNotedAsync(looksAtAbsences, cancel);
+            var state =
+                $"{definition.VersionId} {current.Version} {last.Record} {last.MemberRow} {now.Day:yyyy-MM} {periods}";
+            var isSame =
+                mornings.TryGetValue(definition.Id, out var before) && before.State == state && periods is not null;
+            if (isSame)
+                await suggestions.KeepAsync(definition.Id, before.Day, now.Day, cancel);
+            var count =
+                isSame ? before.Count
+                : periods is "" ? 0
+                : await FindAsync(definition, current, now, cancel);
+            mornings[definition.Id] = (state, now.Day, count);
+            await suggestions.DropOldAsync(definition.Id, now.Day, cancel);
+            return count;
+        }
+        catch (RuleFaultException fault)
+        {
+            log.LogError(fault, "Nothing was suggested for {Procedure}.", definition.Id);
+            return 0;
+        }
+    }
+
+    /// <summary>The suggestions that lose their ground when these effects annul records. Nothing is written.</summary>
+    public Task<List<StoredSuggestion>> GroundlessAsync(ImmutableArray<RegisterEffect> effects, Instant now) =>
+        GroundlessAsync(
+            effects,
+            [.. effects.OfType<RecordEffect>().Select(effect => effect.Replaced).OfType<long>()],
+            now
+        );
+
+    /// <summary>After a correction, nobody waits for the next morning to be rid of a wrong suggestion.</summary>
+    public async Task DropGroundlessAsync(ImmutableArray<RegisterEffect> effects, Instant now)
+    {
+        if (await GroundlessAsync(effects, annulled: [], now) is { Count: > 0 } groundless)
+            await suggestions.DropAsync(groundless);
+    }
+
+    private async Task<List<StoredSuggestion>> GroundlessAsync(
+        ImmutableArray<RegisterEffect> effects,
+        HashSet<long> annulled,
+        Instant now
+    )
+    {
+        var current = referenceData.Current;
+        var loader = new FactLoader(queries => database.ReadAsync(default, queries), now);
+        var suggesting = current.Definitions.Published.Where(definition =>
+            definition.Start.Openings.Any(opening => opening.Suggest is not null)
+        );
+        var groundless = new List<StoredSuggestion>();
+        foreach (var person in effects.Select(effect => effect.Of).OfType<PersonId>().Distinct())
+        foreach (var definition in suggesting)
+        {
+            var standing = await suggestions.AboutAsync(definition.Id, person);
+            if (
+                standing.Count == 0
+                || MemberHistory.AsOf(await loader.HistoryAsync(person), now.Day, now) is not { } member
+            )
+                continue;
+            var noted = await NotedAsync(definition, [member], now, default);
+            foreach (var (key, value) in noted.ToArray())
+                if (value is ImmutableArray<RegisterRecord> records)
+                    noted[key] = records.RemoveAll(record => annulled.Contains(record.Id));
+            var found = await FoundAsync(definition, current, Subjects([member]), noted, now, default);
+            groundless.AddRange(
+                standing
+                    .Where(old => !found.Any(still => still.Key.SequenceEqual(old.Key)))
+                    .Select(old => old.Suggestion)
+            );
+        }
+        return groundless;
+    }
+
+    private async Task<int> FindAsync(
+        Definition definition,
+        ReferenceData current,
+        Instant now,
+        CancellationToken cancel
+    )
+    {
+        var (count, suggested) = (0, definition.Start.Openings.Where(opening => opening.Suggest is not null).ToArray());
+        var places = suggested.Any(opening => opening.OfOrganisations)
+            ? await reads.NotedAsync(current.Directory, cancel)
+            : [];
+        if (suggested.Any(opening => opening.OfOrganisations))
+            count += await KeepAsync(
+                [
+                    .. current
+                        .Directory.All.Where(organisation => organisation.Exists(now.Day))
+                        .Select(organisation =>
+                            (
+                                new Subject(Subject.OrganisationKind, null, organisation.Id, organisation.Name),
+                                organisation.Id
+                            )
+                        ),
+                ],
+                places
+            );
+        string?[] states =
+        [
+            .. suggested
+                .Where(opening => !opening.OfOrganisations)
+                .Select(opening => DailyOpenings.StateAskedBy(opening.Scope))
+                .Distinct(),
+        ];
+        foreach (var state in states.Contains(null) ? [null] : states)
+        {
+            var block = new List<MemberRecord>(Block);
+            await foreach (var record in members.MembersAsync(state, now.Day, cancel))
+            {
+                block.Add(record);
+                if (block.Count < Block)
+                    continue;
+                count += await KeepAsync(Subjects(block), await NotedAsync(definition, block, now, cancel));
+                block.Clear();
+            }
+            if (block.Count > 0)
+                count += await KeepAsync(Subjects(block), await NotedAsync(definition, block, now, cancel));
+        }
+        return count;
+
+        async Task<int> KeepAsync(
+            IReadOnlyCollection<(Subject Subject, OrganisationId Place)> subjects,
+            Dictionary<FactKey, object?> noted
+        )
+        {
+            var found = await FoundAsync(definition, current, subjects, noted, now, cancel);
+            if (found.Count > 0)
+                await suggestions.PutAsync(
+                    definition.Id,
+                    found.DistinctBy(suggestion => Convert.ToHexString(suggestion.Key)),
+                    now.Day,
+                    cancel
+                );
+            return found.Count;
+        }
+    }
+
+    private async Task<List<FoundSuggestion>> FoundAsync(
+        Definition definition,
+        ReferenceData current,
+        IEnumerable<(Subject Subject, OrganisationId Place)> subjects,
+        Dictionary<FactKey, object?> noted,
+        Instant now,
+        CancellationToken cancel
+    )
+    {
+        var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), now);
+        var facts = current.Facts();
+        foreach (var (key, value) in noted)
+            facts.Add(key, value);
+        var found = new List<FoundSuggestion>();
+        foreach (var (subject, place) in subjects)
+        foreach (var suggestion in await SuggestedAsync(subject, place))
+            found.Add(
+                new(
+                    suggestions.KeyOf(subject, suggestion.Occasion),
+                    subject.Person,
+                    place,
+                    PostOf(suggestion, subject, current.Directory, now.Day)
+                )
+            );
+        return found;
+
+        async Task<ImmutableArray<Suggestion>> SuggestedAsync(Subject subject, OrganisationId place)
+        {
+            while (true)
+            {
+                var due = Openings.Suggested(definition, facts, subject, place, now, DateOnly.MinValue);
+                if (due.Needs.IsEmpty)
+                    return due.Suggestions;
+                await loader.AddAsync(facts, due.Needs);
+            }
+        }
+    }
+
+    private static IReadOnlyCollection<(Subject, OrganisationId)> Subjects(IEnumerable<MemberRecord> block) =>
+        [.. block.Select(record => (SubjectValues.Of(record), record.Cell))];
+
+    /// <summary>Where nobody holds the post, or only the person concerned, whoever stands in for it is told.</summary>
+    private static Suggestion PostOf(
+        Suggestion suggestion,
+        Subject subject,
+        OrganisationDirectory directory,
+        DateOnly today
+    ) =>
+        directory.Holders(
+            suggestion.Role,
+            suggestion.At,
+            today,
+            subject.Person is { } person ? new HashSet<PersonId> { person } : null
+        )
+            is [{ How: not Holder.AsSubstitute } holder, ..]
+            ? suggestion with
+            {
+                Role = holder.Role,
+                At = holder.Organisation,
+            }
+            : suggestion;
+
+    private static HashSet<string> LookedAt(Definition definition) =>
+        [
+            .. definition
+                .Start.Openings.SelectMany(opening => opening.Scope.References)
+                .Concat(definition.Terms.Values.SelectMany(term => term.References))
+                .Select(reference => reference.Name),
+        ];
+
+    /// <summary>What the procedure looks at of these members' records; who has none has none.</summary>
+    private async Task<Dictionary<FactKey, object?>> NotedAsync(
+        Definition definition,
+        List<MemberRecord> block,
+        Instant now,
+        CancellationToken cancel
+    )
+    {
+        var looked = LookedAt(definition);
+        var noted = new Dictionary<FactKey, object?>();
+        foreach (var record in block)
+            noted[new MemberFact(record.Id, now.Day)] = record;
+        foreach (
+            var kind in RecordKinds
+                .All.Select(kind => kind.Id)
+                .Where(kind =>
+                    looked.Any(path =>
+                        path == $"records.{kind}" || path.StartsWith($"records.{kind}.", StringComparison.Ordinal)
+                    )
+                )
+        )
+        {
+            var rows = await suggestions.RecordsAsync(kind, [.. block.Select(record => record.Id)], cancel);
+            foreach (var (person, records) in rows)
+                noted[new RecordsFact(kind, person, null)] = records.ToImmutableArray();
+        }
+        return noted;
+    }
+}

@@ -1,0 +1,157 @@
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Papers;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Papers;
+
+/// <summary>A series in which a body numbers papers: QĐ/ĐU.</summary>
+/// <param name="Papers">which papers of the procedures in force bear it</param>
+/// <param name="Last">the last number used in the open book; 0: none</param>
+/// <param name="Next">the number that the next paper gets, as it is printed</param>
+public sealed record PaperBookView(string Series, string Papers, int Last, string Next);
+
+/// <summary>An office that begins in the middle of a term or a year says which numbers it has used already; its papers go on from there.</summary>
+public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
+{
+    private const int Most = 99_999;
+
+    /// <summary>What a number of the issuer's own series is called where only a circle may know what stands under it.</summary>
+    internal static readonly Text Restricted = new("Văn bản hạn chế", "Restricted paper");
+
+    /// <summary>The series of an organisation's papers; null where there is none such.</summary>
+    public async Task<IReadOnlyList<PaperBookView>?> ListAsync(OrganisationId issuer, Language language)
+    {
+        if (referenceData.Current.Directory.Find(issuer) is not { } organisation)
+            return null;
+        var books = new List<PaperBookView>();
+        foreach (var series in SeriesOf(issuer))
+        {
+            var (_, last) = await PaperBookStore.OpenAsync(
+                Read,
+                issuer,
+                series.Key,
+                clock.Today,
+                organisation.Term?.From
+            );
+            books.Add(
+                new(
+                    series.Key,
+                    string.Join(", ", series.Select(paper => paper.In(language)).Distinct()),
+                    last,
+                    PaperNumbers.Written(last + 1, series.Key)
+                )
+            );
+        }
+        return books;
+    }
+
+    /// <param name="last">by series; those that are not named stay as they are</param>
+    public async Task<Refusal?> SetAsync(ActingUser by, OrganisationId issuer, IReadOnlyDictionary<string, int> last)
+    {
+        if (!by.Administrator)
+            return Refusal.NotAllowed;
+        if (referenceData.Current.Directory.Find(issuer) is not { } organisation)
+            return Refusals.NotFound;
+        var known = SeriesOf(issuer).Select(series => series.Key).ToHashSet();
+        return await database.RunAsync<Refusal?>(
+            async session =>
+            {
+                var number = await AuditLog.NextAsync(session, 0);
+                var calls = new List<Call>();
+                foreach (var (series, used) in last.OrderBy(pair => pair.Key, StringComparer.Ordinal))
+                {
+                    if (!known.Contains(series))
+                        return Refusal.At(
+                            series,
+                            "invalid",
+                            new(
+                                $"{organisation.Name} không có sổ {series}.",
+                                $"{organisation.NameEn} has no book {series}."
+                            )
+                        );
+                    if (used is < 0 or > Most)
+                        return Refusal.At(
+                            series,
+                            "invalid",
+                            new(
+                                "Đề nghị nhập số, ví dụ 27. Chưa dùng số nào thì nhập 0.",
+                                "Give a number, e.g. 27; 0 where none was used."
+                            )
+                        );
+                    var (open, before) = await PaperBookStore.OpenAsync(
+                        session.ReadAsync,
+                        issuer,
+                        series,
+                        clock.Today,
+                        organisation.Term?.From
+                    );
+                    // whoever says where the term's book stands goes on in it
+                    var book =
+                        organisation.Term is { From: var first } && first <= clock.Today
+                            ? open with
+                            {
+                                Begins = PaperBook.Of(first),
+                            }
+                            : open;
+                    if (book != open)
+                        before = await PaperBookStore.LastAsync(session.ReadAsync, book);
+                    if (used < before)
+                        return Refusal.At(
+                            series,
+                            "invalid",
+                            new($"Sổ này đã đến số {before}.", $"This book has already come to {before}.")
+                        );
+                    calls.Add(PaperBookStore.Setting(book, used));
+                }
+                if (calls.Count > 0)
+                {
+                    number = await AuditLog.NextAsync(session);
+                    var words = string.Join(
+                        "; ",
+                        last.OrderBy(pair => pair.Key, StringComparer.Ordinal)
+                            .Select(pair => $"{pair.Key}: {pair.Value}")
+                    );
+                    calls.Add(
+                        AuditLog.Adding(
+                            number,
+                            clock.Now,
+                            by.Person,
+                            by.Name,
+                            "paper-books-set",
+                            new(Organisation: issuer, Other: CommitteeNames.Of(organisation.Name), Detail: words)
+                        )
+                    );
+                    await session.CommitAsync([.. calls]);
+                }
+                return null;
+            },
+            alone: true
+        );
+    }
+
+    private Task Read(Query[] queries) => database.ReadAsync(default, queries);
+
+    /// <summary>Papers of the procedures in force that a cell, or a committee, numbers.</summary>
+    internal IEnumerable<IGrouping<string, Text>> SeriesOf(OrganisationId issuer)
+    {
+        var cell = OrganisationTypes.IsCell(referenceData.Current.Directory.TypeAt(issuer, clock.Today));
+        return (
+            from definition in referenceData.Current.Definitions.Published
+            from step in definition.Nodes.Values.OfType<HumanStep>()
+            where step.Issues is { Series.Length: > 0 } document && document.Issuer == "cell" == cell
+            group definition.Class.IsNeedToKnow() || step.Class.IsNeedToKnow()
+                ? Restricted
+                : step.Issues!.Name by step.Issues!.Series into series
+            select series
+        ).OrderBy(series => series.Key, StringComparer.Ordinal);
+    }
+}

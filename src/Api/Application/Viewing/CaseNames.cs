@@ -1,0 +1,81 @@
+using System.Globalization;
+using Procedures.Definitions;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Viewing;
+
+/// <summary>
+/// A case's name is stored in Vietnamese: "Chi bộ thôn 1, tháng 1/2026". This puts its organisation and its period into English.
+/// The name of a person and a title that somebody typed stay as they are.
+/// </summary>
+internal static class CaseNames
+{
+    private const string Separator = ", ";
+
+    /// <summary>A sitting is named after its body and its day.</summary>
+    private const string Meets = " họp ngày ";
+
+    public static string CaseName(this ViewContext context, string stored, OrganisationId organisation) =>
+        In(context.Language, stored, organisation, context.Organisations);
+
+    public static string In(
+        Language language,
+        string stored,
+        OrganisationId organisation,
+        OrganisationDirectory directory
+    )
+    {
+        if (language != Language.English)
+            return stored;
+        if (stored.Split(Meets) is [var body, var day] && EnglishBody(body, directory) is { } sits)
+            return $"{sits} meets on {day}";
+        var period = PeriodsEnding(stored).FirstOrDefault(candidate => EndsWith(stored, candidate));
+        var subject = period is null ? stored : stored[..^(Separator + period.Name.Vi).Length];
+        if (subject == directory.NameOf(organisation))
+            subject = directory.NameOf(organisation, english: true);
+        return period is null ? subject : subject + Separator + period.Name.En;
+    }
+
+    private static string? EnglishBody(string name, OrganisationDirectory directory) =>
+        directory.Bodies.All.FirstOrDefault(body => directory.Bodies.NameOf(body) == name) is { } found
+            ? directory.Bodies.NameOf(found, english: true)
+            : null;
+
+    private static bool EndsWith(string name, Period period) =>
+        name.EndsWith(Separator + period.Name.Vi, StringComparison.Ordinal);
+
+    /// <summary>The name of every period ends with its year, and that of a round with its last day.</summary>
+    private static IEnumerable<Period> PeriodsEnding(string name)
+    {
+        var lastWord = name[(name.LastIndexOf(' ') + 1)..];
+        if (
+            DateOnly.TryParseExact(
+                lastWord,
+                "dd/MM/yyyy",
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.None,
+                out var day
+            )
+        )
+            yield return new($"{day:yyyy-MM-dd}", day, day);
+        var lastNumber = lastWord[(lastWord.LastIndexOf('/') + 1)..];
+        if (
+            !DateOnly.TryParseExact(
+                lastNumber,
+                "yyyy",
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.None,
+                out var first
+            )
+        )
+            yield break;
+        yield return new(lastNumber, first, first);
+        for (var month = 1; month <= 12; month++)
+        {
+            var end = first.AddMonths(month - 1);
+            yield return new($"{end:yyyy-MM}", first, end);
+            yield return new($"{lastNumber}-Q{(month + 2) / 3}", first, end);
+            yield return new($"{lastNumber}-H{(month + 5) / 6}", first, end);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+using System.Collections.Frozen;
+using System.Collections.Immutable;
+using System.Globalization;
+using Procedures.Api.Application.Access;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Guarding;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Viewing;
+
+/// <summary>What a view is made with beside the case: who looks, in which language, on which day, and what is held in memory.</summary>
+/// <param name="UserNames">sign-in names of the persons that the view names</param>
+public sealed record ViewContext(
+    Viewer Viewer,
+    Language Language,
+    Instant Now,
+    OrganisationDirectory Organisations,
+    CompetenceTable Competence,
+    RuleBook Rules,
+    Calendars Calendars,
+    IReadOnlyDictionary<PersonId, string> UserNames
+)
+{
+    /// <summary>Names of members who hold no post, as far as what is shown speaks of them.</summary>
+    public IReadOnlyDictionary<PersonId, string> Members { get; init; } = FrozenDictionary<PersonId, string>.Empty;
+
+    public DateOnly Today => Now.Day;
+    public bool English => Language == Language.English;
+
+    public string Say(Text text) => text.In(Language);
+
+    public string Say(string vi, string en) => English ? en : vi;
+
+    /// <summary>The field as this viewer may read it: its label may tell of a sanction.</summary>
+    public Field Worded(Field field, CaseState @case, Definition definition) =>
+        field.ShownWhen is null || SanctionWords.AreToldTo(Viewer.Person, @case, Organisations, Today)
+            ? field
+            : SanctionWords.Neutral(field, definition);
+
+    public ImmutableArray<Field> Worded(ImmutableArray<Field> fields, CaseState @case, Definition definition) =>
+        [.. fields.Select(field => Worded(field, @case, definition))];
+
+    public string Day(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
+
+    public OrganisationReference Organisation(OrganisationId id) =>
+        Organisations.Find(id) is null
+            ? new(id.Value, Organisations.NameOf(id, English), OrganisationTypes.Cell)
+            : new(id.Value, Organisations.NameOf(id, English), Organisations.TypeAt(id, Today))
+            {
+                Label = string.Join(", ", WithCommune(id)),
+            };
+
+    /// <summary>Every commune has a "Chi bộ thôn 1", so such a viewer needs to read whose it is.</summary>
+    public bool SeesSeveralCommunes =>
+        Viewer.Sees(OrganisationDirectory.Everywhere)
+        || (Viewer.Posts.Length > 1 && Viewer.Posts.DistinctBy(post => CommuneOf(post.Organisation)).Count() > 1);
+
+    /// <summary>"Chi bộ thôn 3, Đảng bộ xã A": the organisation and the next one above it, the province left out.</summary>
+    public string OrganisationWords(OrganisationId id)
+    {
+        if (Organisations.Find(id) is null)
+            return Organisations.NameOf(id, English);
+        return string.Join(", ", NamesAbove(id).Prepend(Organisations.NameOf(id, English)));
+    }
+
+    /// <summary>The parent, and the commune where the viewer needs it. The province is left out.</summary>
+    public IEnumerable<string> NamesAbove(OrganisationId id) =>
+        Organisations.ParentAt(id, Today) is { } parent && parent != Organisations.Root ? WithCommune(parent) : [];
+
+    private string[] WithCommune(OrganisationId id)
+    {
+        var name = Organisations.NameOf(id, English);
+        if (!SeesSeveralCommunes)
+            return [name];
+        var commune = Organisations.NameOf(CommuneOf(id), English);
+        var saysIt = name.EndsWith(commune.Replace("Đảng bộ ", "", StringComparison.Ordinal), StringComparison.Ordinal);
+        return saysIt ? [name] : [name, commune];
+    }
+
+    /// <summary>The organisation directly below the province to which it belongs.</summary>
+    private OrganisationId CommuneOf(OrganisationId id) =>
+        Organisations.AncestorsAt(id, Today) is [.., var commune, _] ? commune : id;
+
+    /// <summary>The working days that count for an organisation.</summary>
+    public WorkingCalendar CalendarOf(OrganisationId id) => Calendars.Of(id, Organisations, Today);
+
+    public string Role(string role) => Organisations.Roles.NameOfHolder(role, English);
+
+    /// <summary>The role inside a sentence: "bí thư chi bộ".</summary>
+    public string RoleWithin(string role) =>
+        Role(role) is { Length: > 0 } name ? char.ToLower(name[0], CultureInfo.InvariantCulture) + name[1..] : "";
+
+    public AssigneeView Assignee(Assignee assignee) =>
+        new(
+            UserNames.GetValueOrDefault(assignee.Person),
+            assignee.Name,
+            Role(assignee.Role),
+            Organisations.NameOf(assignee.Organisation, English),
+            assignee.How,
+            assignee.Person.Value
+        );
+
+    public string NameOf(PersonId person) =>
+        Organisations.NameOf(person) ?? Members.GetValueOrDefault(person) ?? "#" + person;
+}

@@ -1,0 +1,141 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Organisations;
+using Procedures.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Backup;
+
+/// <summary>
+/// What the database keeps in letters made for comparing: search columns, the order of people, the keys of open cases. When the rules of these letters have changed
+/// since, all of it is computed anew before the first request. Ended halfway it is done again; two hosts may do it at once.
+/// </summary>
+internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
+{
+    /// <summary>Moves on with <see cref="Folded"/>, <see cref="NameOrder"/> and <see cref="StepRows.SubjectKey"/>.</summary>
+    private const string Rules = "4";
+    private const string Setting = "spelling";
+    private const int Block = 2000;
+
+    private static readonly Statement Persons = new(
+        "select id, name, search, sorted from persons where id > $1 order by id limit $2",
+        Int,
+        Int
+    );
+    private static readonly Statement PutPerson = new(
+        "update persons set search = $2, sorted = $3 where id = $1",
+        Int,
+        Str,
+        Str
+    );
+    private static readonly Statement Organisations = new("select id, name, name_en, code, search from organisations");
+    private static readonly Statement PutOrganisation = new(
+        "update organisations set search = $2 where id = $1",
+        Int,
+        Str
+    );
+
+    // of whom an open case is, its first entry says: what was typed later corrects forms, not the key
+    private static readonly Statement Cases = new(
+        $"""
+        select c.id, c.number, c.subject_name, c.search, e.payload from {CaseRows.ForSystem} c
+        left join case_events e on e.case_id = c.id and e.number = 1 and c.subject_kind = 'applicant' and c.closed_at is null where c.id > $1 order by c.id limit $2
+        """,
+        Case,
+        Int
+    );
+    private static readonly Statement PutCase = new("update cases set search = $2 where id = $1", Case, Str);
+
+    // two open cases may get one key: earlier rules told their people apart by letters that look the same
+    private static readonly Statement KeepSubject = new(
+        """
+        insert into open_subjects (procedure, subject_key, another, case_id)
+        select $1, $2, coalesce((select max(another) + 1 from open_subjects where procedure = $1 and subject_key = $2), 0), $3
+        where not exists (select 1 from open_subjects where procedure = $1 and subject_key = $2 and case_id = $3)
+        """,
+        Str,
+        Bytes,
+        Case
+    );
+
+    public async Task RenewAsync(CancellationToken cancel)
+    {
+        if (await settings.GetAsync(Setting, cancel) == Rules)
+            return;
+        await InBlocksAsync(
+            new PersonId(int.MinValue),
+            Persons,
+            row => row.Person(0),
+            row =>
+                (Folded.Of(row.Text(1)), NameOrder.Of(row.Text(1))) is var (search, sorted)
+                && (search != row.Text(2) || sorted != row.Text(3))
+                    ? [PutPerson.With(row.Person(0), search, sorted)]
+                    : [],
+            cancel
+        );
+        var organisations = new List<Call>();
+        await database.ReadAsync(cancel, new Query(Organisations.With(), row =>
+            {
+                if (Folded.Of($"{row.Text(1)} {row.Text(2)} {row.Text(3)}") is var search && search != row.Text(4))
+                    organisations.Add(PutOrganisation.With(row.Int(0), search));
+            }));
+        if (organisations.Count > 0)
+            await database.WriteAsync(organisations, cancel);
+        await InBlocksAsync(default(CaseId), Cases, row => row.Case(0), OfCase, cancel);
+        await settings.SetAsync(Setting, Rules, cancel);
+    }
+
+    private IEnumerable<Call> OfCase(Row row)
+    {
+        // behind a title stands the subject's name
+        if (
+            Folded.Of($"{row.Text(1)} {row.Text(2)}") is var search
+            && !row.Text(3).StartsWith(search, StringComparison.Ordinal)
+        )
+            yield return PutCase.With(row.Case(0), search);
+        // the key by earlier rules stays until the case is closed: nobody has it any more
+        if (
+            row.DecryptedBytesOrNull(4) is { } first
+            && CaseJson.ReadEvents(Packed.Open(first)).OfType<CaseOpened>().FirstOrDefault() is { } opened
+        )
+            yield return KeepSubject.With(
+                opened.Procedure,
+                SubjectKeys.Of(opened.Subject, opened.Occasion, settings.SubjectKey),
+                opened.Id
+            );
+    }
+
+    private async Task InBlocksAsync<TId>(
+        TId last,
+        Statement read,
+        Func<Row, TId> id,
+        Func<Row, IEnumerable<Call>> renew,
+        CancellationToken cancel
+    )
+        where TId : struct
+    {
+        for (var found = Block; found == Block; )
+        {
+            found = 0;
+            var (calls, next) = (new List<Call>(), last);
+            await database.ReadAsync(cancel, new Query(read.With(last, Block), row =>
+                {
+                    found++;
+                    next = id(row);
+                    calls.AddRange(renew(row));
+                }));
+            try
+            {
+                if (calls.Count > 0)
+                    await database.WriteAsync(calls, cancel);
+                last = next;
+            }
+            catch (LostRaceException)
+            {
+                found = Block; // another host was there first: the same rows again
+            }
+        }
+    }
+}

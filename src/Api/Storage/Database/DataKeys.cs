@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text.Json;
+
+namespace Procedures.Api.Storage.Database;
+
+/// <summary>
+/// The random keys of one database. The last one encrypts. Earlier ones stay, so that nothing is lost if a host went on writing while the key was changed.
+/// The database stores them wrapped with Database:Key.
+/// </summary>
+internal sealed record DataKeys(ImmutableArray<byte[]> All)
+{
+    private const int SaltBytes = 16;
+    private const int Rounds = 600_000;
+
+    public static readonly DataKeys None = new([]);
+
+    private sealed record Wrapped(byte[] Salt, int Rounds, byte[] Box);
+
+    public DataKeys WithNewKey() => new(All.Add(RandomNumberGenerator.GetBytes(AesBox.KeyBytes)));
+
+    public string Wrap(string databaseKey)
+    {
+        var salt = RandomNumberGenerator.GetBytes(SaltBytes);
+        var box = AesBox.Seal(Derive(databaseKey, salt, Rounds), [.. All.SelectMany(key => key)]);
+        return JsonSerializer.Serialize(new Wrapped(salt, Rounds, box));
+    }
+
+    /// <summary>Null when the key is missing or wrong.</summary>
+    public static DataKeys? Unwrap(string stored, string? databaseKey)
+    {
+        if (string.IsNullOrEmpty(databaseKey))
+            return null;
+        var wrapped = JsonSerializer.Deserialize<Wrapped>(stored)!;
+        var keys = AesBox.Open(Derive(databaseKey, wrapped.Salt, wrapped.Rounds), wrapped.Box);
+        return keys is null ? null : new([.. keys.Chunk(AesBox.KeyBytes)]);
+    }
+
+    private static byte[] Derive(string databaseKey, byte[] salt, int rounds) =>
+        Rfc2898DeriveBytes.Pbkdf2(databaseKey, salt, rounds, HashAlgorithmName.SHA256, AesBox.KeyBytes);
+}

@@ -1,0 +1,238 @@
+using System.Collections.Immutable;
+using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Rules;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Storage.Designing;
+
+/// <summary>An open case that something entered by the office reaches.</summary>
+/// <param name="Step">the step that waits there and uses it; null: it comes later, or was done before</param>
+public sealed record ReachedCase(
+    CaseId Id,
+    string Number,
+    string Procedure,
+    string SubjectName,
+    OrganisationId Organisation,
+    string? Step
+);
+
+/// <summary>The open cases and deadlines that a change of what the office keeps would touch.</summary>
+public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, ProvinceSums sums)
+{
+    private static readonly CaseStatus[] Open = [CaseStatus.Running, CaseStatus.Suspended];
+
+    /// <summary>How many cases of each procedure run, of those that one may see.</summary>
+    public async Task<IReadOnlyDictionary<string, int>> RunningAsync(
+        ReadScope scope,
+        CancellationToken cancel = default
+    )
+    {
+        await using var db = database.Open();
+        if (!scope.SeesEverywhere || scope.IsHost)
+            return await CountAsync(db.CasesVisibleTo(scope));
+        var ordinary = db.CasesVisibleTo(scope).Where(row => row.Class < NeedToKnow.From);
+        var forAll = await sums.GetAsync("running cases", () => CountAsync(ordinary));
+        var circle = Secrecy.Gate.Circle(db, scope);
+        var restricted = await CountAsync(
+            db.CasesVisibleTo(scope).Where(row => circle.Contains(row.Id) && row.Class >= NeedToKnow.From)
+        );
+        return forAll
+            .Concat(restricted)
+            .AggregateBy(count => count.Key, 0, (sum, count) => sum + count.Value)
+            .ToDictionary();
+
+        Task<Dictionary<string, int>> CountAsync(IQueryable<CaseRow> rows) =>
+            rows.Where(row => Open.Contains(row.Status))
+                .GroupBy(row => row.Procedure)
+                .Select(group => new { group.Key, Count = group.Count() })
+                .ToDictionaryAsync(group => group.Key, group => group.Count, cancel);
+    }
+
+    /// <summary>The open cases of some procedures, those first that stand at one of the steps.</summary>
+    /// <param name="steps">as "procedure/step"</param>
+    public async Task<(ImmutableArray<ReachedCase> Cases, int There)> CasesAsync(
+        ReadScope scope,
+        string[] procedures,
+        string[] steps,
+        int take,
+        CancellationToken cancel = default
+    )
+    {
+        await using var db = database.Open();
+        var open = db.CasesVisibleTo(scope)
+            .Where(row => Open.Contains(row.Status) && procedures.Contains(row.Procedure));
+        // what only a circle may know of waits in no count
+        var there =
+            from row in open
+            join item in db.WorkItems on row.Id equals item.CaseId
+            where
+                item.State == WorkItemRow.Open
+                && item.Class < NeedToKnow.From
+                && steps.Contains(row.Procedure + "/" + item.Step)
+            select new
+            {
+                row.Id,
+                row.Number,
+                row.Procedure,
+                row.SubjectName,
+                row.Organisation,
+                row.OpenedAt,
+                item.Step,
+            };
+        var count = await there.Select(row => row.Id).Distinct().CountAsync(cancel);
+        var first = await there
+            .OrderByDescending(row => row.OpenedAt)
+            .ThenByDescending(row => row.Number)
+            .Take(take)
+            .ToListAsync(cancel);
+        var known = first.Select(row => row.Id).Distinct().ToArray();
+        var others =
+            known.Length >= take
+                ? []
+                : await open.Where(row => !known.Contains(row.Id))
+                    .OrderByDescending(row => row.OpenedAt)
+                    .ThenByDescending(row => row.Number)
+                    .Take(take - known.Length)
+                    .Select(row => new
+                    {
+                        row.Id,
+                        row.Number,
+                        row.Procedure,
+                        row.SubjectName,
+                        row.Organisation,
+                    })
+                    .ToListAsync(cancel);
+        return (
+            [
+                .. first
+                    .DistinctBy(row => row.Id)
+                    .Select(row => new ReachedCase(
+                        row.Id,
+                        row.Number,
+                        row.Procedure,
+                        row.SubjectName,
+                        row.Organisation,
+                        row.Step
+                    )),
+                .. others.Select(row => new ReachedCase(
+                    row.Id,
+                    row.Number,
+                    row.Procedure,
+                    row.SubjectName,
+                    row.Organisation,
+                    null
+                )),
+            ],
+            count
+        );
+    }
+
+    /// <summary>The running deadlines to which the rules of a register give another due day than their row has, the earliest first. Those of a circle are among them: who shows them leaves them out.</summary>
+    /// <param name="rules">ids of the rules that have changed</param>
+    /// <param name="from">the first day on which one of them says something else</param>
+    public async Task<ImmutableArray<DeadlineMove>> MovesAsync(
+        ReferenceData referenceData,
+        IReadOnlyCollection<string> rules,
+        DateOnly from,
+        DateOnly today,
+        CancellationToken cancel = default
+    )
+    {
+        var drawn = referenceData
+            .Definitions.All.SelectMany(definition =>
+                DeadlinesBy(definition, rules).Select(entry => (Key: (definition.VersionId, entry.Of), entry.Rule))
+            )
+            .DistinctBy(entry => entry.Key)
+            .ToDictionary(entry => entry.Key, entry => entry.Rule);
+        if (drawn.Count == 0)
+            return [];
+        string[] versions = [.. drawn.Keys.Select(key => key.VersionId).Distinct()],
+            ofs = [.. drawn.Keys.Select(key => key.Of).Distinct()];
+        await using var db = database.Open();
+        var rows = await (
+            from row in db.Deadlines
+            join @case in db.CasesVisibleTo(ReadScope.ForSystem) on row.CaseId equals @case.Id
+            where
+                !row.Resting
+                && !row.IsWait
+                && !row.IsReminder
+                && row.Start >= @from
+                && ofs.Contains(row.Of)
+                && versions.Contains(@case.DefinitionVersion)
+            orderby row.Due, row.CaseId, row.Deadline
+            select new
+            {
+                row,
+                @case.Number,
+                @case.SubjectName,
+                @case.Organisation,
+                @case.DefinitionVersion,
+                @case.Class,
+            }
+        ).ToListAsync(cancel);
+        var moves = ImmutableArray.CreateBuilder<DeadlineMove>();
+        foreach (var deadline in rows)
+        {
+            if (
+                !drawn.TryGetValue((deadline.DefinitionVersion, deadline.row.Of), out var rule)
+                || !referenceData.Rules.TryAt(rule, deadline.row.Start, out var value, referenceData.Province)
+            )
+                continue;
+            // a rule may be chosen by another day of the case than that from which it is counted
+            if (
+                value.Content is DurationRule { ChosenBy: { } field }
+                && (await cases.FindAsync(ReadScope.ForSystem, deadline.row.CaseId, cancel))?.State.LatestDay(field)
+                    is { } chosen
+            )
+                referenceData.Rules.TryAt(rule, chosen, out value, referenceData.Province);
+            if (value?.Content is not DurationRule { Duration: var length })
+                continue;
+            var calendar = referenceData.CalendarOf(deadline.Organisation, today);
+            var due = calendar.AddWorkingDays(
+                DeadlineArithmetic.Due(deadline.row.Start, length, calendar),
+                deadline.row.ExtendedBy
+            );
+            if (due != deadline.row.Due)
+                moves.Add(
+                    new(
+                        deadline.row.CaseId,
+                        deadline.row.Deadline,
+                        deadline.row.Of,
+                        deadline.row.Statutory,
+                        deadline.row.Due,
+                        due,
+                        deadline.Number,
+                        deadline.SubjectName,
+                        deadline.Organisation,
+                        deadline.DefinitionVersion,
+                        deadline.row.Class.IsNeedToKnow() || deadline.Class.IsNeedToKnow()
+                    )
+                );
+        }
+        return moves.ToImmutable();
+    }
+
+    /// <summary>The deadlines of a drawing that are counted by one of the rules; none that a fixed day ends.</summary>
+    private static IEnumerable<(string Of, string Rule)> DeadlinesBy(
+        Definition definition,
+        IReadOnlyCollection<string> rules
+    ) =>
+        [
+            .. definition
+                .Nodes.Values.OfType<HumanStep>()
+                .Where(step => step.Deadline is { Due: null, Rule: { } rule } && rules.Contains(rule))
+                .Select(step => (step.Id, step.Deadline!.Rule!)),
+            .. definition
+                .Spans.Where(span => span is { Due: null, Rule: { } rule } && rules.Contains(rule))
+                .Select(span => (span.Id, span.Rule!)),
+        ];
+}

@@ -1,0 +1,68 @@
+using System.Globalization;
+using System.Text.Json;
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.FactLoading;
+
+/// <summary>What cases ask about the work of a part of the tree: how its cases have ended, who came to their meetings, how much is past its day.</summary>
+internal static class CaseTallies
+{
+    // a case of a period counts by its month, any other by the day on which it was opened
+    private static readonly Statement ReadCases = new(
+        $"""
+        select c.outcome, (select m.sheet from meetings m where m.case_id = c.id order by m.entry desc limit 1)
+        from {CaseRows.ForAnybody} c where c.procedure = $1 and c.unit_path >= $2 and c.unit_path < $3 and (c.period >= $4 or c.period is null and c.opened_at >= $5) and (c.outcome is null or c.outcome <> $6)
+        """,
+        Str,
+        Str,
+        Str,
+        Str,
+        Long,
+        Str
+    );
+
+    private static readonly Statement CountOverdue = new(
+        $"""
+        select count(*) from deadlines d join {CaseRows.ForAnybody} c on c.id = d.case_id
+        where d.due < $1 and d.unit_path >= $2 and d.unit_path < $3 and d.work_item is not null and not d.is_reminder and not d.resting and d.{ByClass.Open} and c.status = 'running'
+        """,
+        Day,
+        Str,
+        Str
+    );
+
+    public static async Task<CaseTally> ReadAsync(Func<Query[], Task> read, CaseTallyFact fact)
+    {
+        var cases = new List<(string? Result, JsonElement? Meeting)>();
+        var month = fact.Since.ToString("yyyy-MM", CultureInfo.InvariantCulture);
+        await read([
+            new Query(
+                ReadCases.With(
+                    fact.Procedure,
+                    fact.Within,
+                    SubCaseStore.EndOf(fact.Within),
+                    month,
+                    Instant.StartOf(fact.Since),
+                    PeriodEnds.OutOfScope
+                ),
+                row => cases.Add((row.TextOrNull(0), row.TextOrNull(1) is { } sheet ? JsonElement.Parse(sheet) : null))
+            ),
+        ]);
+        return CaseTally.Of(cases);
+    }
+
+    public static async Task<int> ReadAsync(Func<Query[], Task> read, OverdueFact fact)
+    {
+        var overdue = 0;
+        await read([
+            new Query(CountOverdue.With(fact.On, fact.Within, SubCaseStore.EndOf(fact.Within)), row =>
+                overdue = (int)row.Long(0)
+            ),
+        ]);
+        return overdue;
+    }
+}

@@ -1,0 +1,292 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Papers;
+using Procedures.Running;
+
+namespace Procedures.Api.Storage.FactLoading;
+
+/// <summary>Loads what the engine asks for. Remembers the files it found, so that the step links them.</summary>
+public sealed class FactLoader(Func<Query[], Task> read, Instant now)
+{
+    private readonly List<string> files = [];
+    private readonly List<FactKey> asked = [];
+
+    public IReadOnlyList<string> Files => files;
+
+    /// <summary>What the engine had to ask for, in its order.</summary>
+    public IReadOnlyList<FactKey> Asked => asked;
+
+    /// <summary>Takes numbers of new cases; only a step that runs alone can.</summary>
+    public Func<string, int, Task<int>>? TakeNumber { get; init; }
+
+    public CaseId Case { get; init; }
+
+    /// <summary>Whose eyes a look at the form has: what another case says is told only to who may know of that case.</summary>
+    public ReadScope? Eyes { get; init; }
+
+    /// <summary>What several steps of one commit ask alike: people's records, rolls and accounts.</summary>
+    public Dictionary<FactKey, object?>? Known { get; init; }
+
+    /// <summary>What was read of the register beforehand, for many commits.</summary>
+    public IReadOnlyDictionary<FactKey, object?>? Noted { get; init; }
+
+    /// <summary>What the same commit has changed already.</summary>
+    public Unwritten? Unwritten { get; init; }
+
+    /// <summary>With what others have asked before: the engine need not begin again for each of them.</summary>
+    public Facts Knowing(Facts facts)
+    {
+        foreach (var (key, value) in Known ?? [])
+            if (Unwritten?.Changes(key) != true)
+                facts.Add(key, value);
+        return facts;
+    }
+
+    public async Task AddAsync(Facts facts, IEnumerable<FactKey> keys)
+    {
+        var many = keys.ToArray();
+        // a list of a whole commune is asked for at once
+        var together =
+            many.Length > 1 && Known is null && Unwritten is null ? await FactQueries.ReadAsync(read, many, now) : null;
+        foreach (var key in many)
+        {
+            if (Unwritten?.Changes(key) == true)
+                throw new AskedTooEarly();
+            asked.Add(key);
+            if (Known is { } known && key is (MemberFact or RollFact or AccountFact or RecordsFact))
+            {
+                if (!known.TryGetValue(key, out var value))
+                    known.Add(
+                        key,
+                        value =
+                            Noted is { } noted && noted.TryGetValue(key, out var there) ? there : await LoadAsync(key)
+                    );
+                facts.Add(key, value);
+            }
+            else
+            {
+                facts.Add(
+                    key,
+                    together is not null && together.TryGetValue(key, out var fact) ? fact : await LoadAsync(key)
+                );
+            }
+        }
+    }
+
+    public async Task<object?> LoadAsync(FactKey key)
+    {
+        if (FactQueries.Of(key, now) is not var (query, answer))
+            return await LoadInStepsAsync(key);
+        await read([query]);
+        return answer();
+    }
+
+    /// <summary>What takes more than one question, or looks at this case.</summary>
+    private async Task<object?> LoadInStepsAsync(FactKey key) =>
+        key switch
+        {
+            CaseNumberFact number => TakeNumber is { } take
+                ? await take(number.Prefix, number.Year)
+                : throw new InvalidOperationException("Only opening a case takes a number."),
+            PaperBookFact book => (await PaperBookStore.OpenAsync(read, book.Issuer, book.Series, book.On, book.Term))
+                .Book
+                .Begins,
+            PaperNumberFact paper => await StandingAsync(paper),
+            SamePaperFact paper => await IsPaperAsync(paper),
+            PaperBookClosedFact closed => await PaperBookStore.ClosedOnAsync(read, closed.Book),
+            StaysInsideFact inside => StaysInsideFact.Of(
+                (await EntriesAsync(inside.Entry + 1)).Single(entry => entry.Number == inside.Entry)
+            ),
+            NextPaperNumberFact next => await PaperBookStore.LastAsync(read, next.Book) + 1,
+            FileFact file => await FileAsync(file.File),
+            DraftFact draft => await DraftAsync(draft.WorkItem),
+            SharedMeetingFact meeting => await MeetingAsync(meeting),
+            EarlierCasesFact earlier => await EarlierAsync(earlier),
+            WaitingFact waiting => await WaitingAsync(waiting),
+            OtherCaseFact other => (await StoredCases.ReadAsync(read, [other.Case]))[other.Case],
+            RecordNumberFact number => await AnyAsync(
+                StepStatements.ReadRecordNumber.With(number.Kind, number.Except?.Value ?? 0, number.Number)
+            ),
+            KeptRecordsFact kept => await KeptRecordStore.KeptAsync(read, kept, now.Day, now),
+            ScopeFact scope => await ScopeAsync(scope),
+            LaunchedFact launched => await LaunchedAsync(launched),
+            RelatedFact related => await RelatedCases.ReadAsync(read, related),
+            CaseTallyFact tally => await CaseTallies.ReadAsync(read, tally),
+            OverdueFact overdue => await CaseTallies.ReadAsync(read, overdue),
+            HistoryFact => (await EntriesAsync(int.MaxValue)).ToImmutableArray(),
+            MemberRowsFact rows => (await HistoryAsync(rows.Person)).ToImmutableArray(),
+            StateBeforeFact before => CaseEntry.Fold(await EntriesAsync(before.Event)),
+            NoticeReadersFact readers => await ReadersAsync(readers.Since),
+            _ => throw new InvalidOperationException($"Nobody loads {key.GetType().Name}."),
+        };
+
+    private async Task<NumberStanding> StandingAsync(PaperNumberFact paper)
+    {
+        var standing = NumberStanding.Free;
+        await read([
+            new Query(
+                StepStatements.ReadPapers.With(
+                    paper.Book.Issuer,
+                    paper.Book.Series,
+                    paper.Book.Begins,
+                    PaperNumbers.SerialOf(paper.Number),
+                    paper.Number
+                ),
+                row =>
+                {
+                    if (PaperNumbers.AreSame(row.Text(0), paper.Number, paper.Book.Series))
+                        standing =
+                            row.TextOrNull(1) == PaperStates.Held && standing == NumberStanding.Free
+                                ? NumberStanding.Held
+                                : NumberStanding.Taken;
+                }
+            ),
+        ]);
+        return standing;
+    }
+
+    private async Task<bool> IsPaperAsync(SamePaperFact paper)
+    {
+        var same = false;
+        await read([
+            new Query(
+                StepStatements.ReadSamePaper.With(
+                    paper.Book.Issuer,
+                    paper.Book.Series,
+                    paper.Book.Begins,
+                    paper.Code,
+                    paper.On
+                ),
+                row => same |= PaperNumbers.AreSame(row.Text(0), paper.Number, paper.Book.Series)
+            ),
+        ]);
+        return same;
+    }
+
+    public async Task<List<MemberRow>> HistoryAsync(PersonId person)
+    {
+        var rows = new List<MemberRow>();
+        await read([new Query(StepStatements.ReadHistory.With(person), row => rows.Add(MemberJson.Read(row)))]);
+        return rows;
+    }
+
+    internal Task ReadAsync(Query query) => read([query]);
+
+    /// <summary>Everybody who has stood on the lists of an organisation since a day.</summary>
+    public async Task<IReadOnlyList<PersonId>> PeopleAtAsync(OrganisationId organisation, DateOnly? since)
+    {
+        var people = new List<PersonId>();
+        await read([
+            new Query(StepStatements.ReadPeopleAt.With(organisation, since), row => people.Add(row.Person(0))),
+        ]);
+        return people;
+    }
+
+    /// <summary>The last one typed, of those of which the reader may know.</summary>
+    private async Task<SharedMeeting?> MeetingAsync(SharedMeetingFact fact)
+    {
+        if (Eyes is not { } eyes)
+            return null;
+        SharedMeeting? found = null;
+        await read([
+            new Query(StepStatements.ReadMeetings.With(fact.Organisation, fact.Body, fact.On, eyes.Person, Case), row =>
+            {
+                if (
+                    found is null
+                    && eyes.Knows((Confidentiality)row.Int(2), row.Text(3), (Confidentiality?)row.IntOrNull(4))
+                )
+                    found = new SharedMeeting(row.Text(1), JsonElement.Parse(row.Text(0)));
+            }),
+        ]);
+        return found;
+    }
+
+    private async Task<ImmutableArray<EarlierCase>> EarlierAsync(EarlierCasesFact fact)
+    {
+        var cases = ImmutableArray.CreateBuilder<EarlierCase>();
+        var call = fact.Person is { } person
+            ? StepStatements.ReadEarlierOfPerson.With(person, fact.Procedure, fact.Before, fact.Period ?? "")
+            : StepStatements.ReadEarlierOfPlace.With(fact.UnitPath, fact.Procedure, fact.Before, fact.Period ?? "");
+        await read([new Query(call, row => cases.Add(new(row.Case(0), row.TextOrNull(1), row.TextOrNull(2))))]);
+        return cases.ToImmutable();
+    }
+
+    private async Task<ImmutableArray<WaitingCase>> WaitingAsync(WaitingFact fact)
+    {
+        var cases = ImmutableArray.CreateBuilder<WaitingCase>();
+        await read([
+            new Query(StepStatements.ReadWaiting.With(fact.With, fact.Procedure, fact.Step, fact.Except), row =>
+                cases.Add(new(row.Case(0), row.Text(1), row.Text(2), row.Organisation(3)))
+            ),
+        ]);
+        return cases.ToImmutable();
+    }
+
+    private async Task<ScopeStanding?> ScopeAsync(ScopeFact scope)
+    {
+        ScopeStanding? standing = null;
+        await read([
+            new Query(SubCaseStatements.ReadStanding.With(scope.Campaign, scope.Step, scope.Row), row =>
+                standing = new(row.Text(0), row.DayOrNull(1), row.TextOrNull(2))
+            ),
+        ]);
+        return standing;
+    }
+
+    private async Task<CampaignLaunched?> LaunchedAsync(LaunchedFact fact)
+    {
+        CampaignLaunched? launched = null;
+        await read([
+            new Query(SubCaseStatements.ReadLaunch.With(fact.Campaign, fact.Step), row =>
+                launched = (CampaignLaunched)CaseJson.ReadEvents(row.Text(0))[0]
+            ),
+        ]);
+        return launched;
+    }
+
+    private async Task<JsonElement?> DraftAsync(int item)
+    {
+        JsonElement? data = null;
+        await read([
+            new Query(StepStatements.ReadDraft.With(Case, item), row => data = JsonElement.Parse(row.DecryptedText(0))),
+        ]);
+        return data;
+    }
+
+    private async Task<bool> FileAsync(string file)
+    {
+        var exists = await AnyAsync(StepStatements.ReadFile.With(file, Case));
+        if (exists)
+            files.Add(file);
+        return exists;
+    }
+
+    private async Task<ImmutableHashSet<PersonId>> ReadersAsync(int since)
+    {
+        var readers = ImmutableHashSet.CreateBuilder<PersonId>();
+        await read([new Query(StepStatements.ReadNoticeReaders.With(Case, since), row => readers.Add(row.Person(0)))]);
+        return readers.ToImmutable();
+    }
+
+    private async Task<List<CaseEntry>> EntriesAsync(int before)
+    {
+        var entries = new List<CaseEntry>();
+        await read([new Query(StoredCases.ReadEntries.With(Case, before - 1), row => entries.Add(Entries.Read(row)))]);
+        return entries;
+    }
+
+    private async Task<bool> AnyAsync(Call call)
+    {
+        var any = false;
+        await read([new Query(call, _ => any = true)]);
+        return any;
+    }
+}

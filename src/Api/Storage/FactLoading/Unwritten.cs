@@ -1,0 +1,108 @@
+using Procedures.Papers;
+using Procedures.Running;
+
+namespace Procedures.Api.Storage.FactLoading;
+
+/// <summary>
+/// What the rows of one commit have changed so far and nobody can read yet. Who asks for any of it waits for the next commit, and so finds what he would find
+/// if each had one of its own.
+/// </summary>
+/// <param name="issued">papers that the commits before this one have written: several cases may name one paper</param>
+public sealed class Unwritten(IReadOnlySet<string> issued)
+{
+    private readonly HashSet<CaseId> cases = [];
+    private readonly HashSet<string> procedures = [];
+    private readonly HashSet<PersonId> subjects = [],
+        people = [];
+    private readonly HashSet<int> serials = [];
+    private Unwritten[] parts = [];
+    private bool register,
+        others;
+
+    /// <summary>Papers that came with these rows: issuer, series and number.</summary>
+    public HashSet<string> Papers { get; } = [];
+
+    /// <summary>Neither the register nor a book of papers.</summary>
+    public bool IsOfCasesAlone => !register && Papers.Count == 0;
+
+    /// <summary>What these change when each gets his case and nothing else comes of it.</summary>
+    public static Unwritten Of(string procedure, IReadOnlyList<OpenCase> openings)
+    {
+        var all = new Unwritten(new HashSet<string>());
+        all.procedures.Add(procedure);
+        all.cases.UnionWith(openings.Select(opening => opening.Id));
+        all.subjects.UnionWith(openings.Select(opening => opening.Subject.Person).OfType<PersonId>());
+        return all;
+    }
+
+    /// <summary>What all of these have changed; nothing is added to them any more.</summary>
+    public static Unwritten Of(Unwritten[] parts)
+    {
+        var all = new Unwritten(new HashSet<string>())
+        {
+            parts = parts,
+            register = parts.Any(part => part.register),
+            others = parts.Any(part => part.others),
+        };
+        // cases and their subjects are many and seldom asked for: they stay where they are
+        foreach (var part in parts)
+        {
+            all.procedures.UnionWith(part.procedures);
+            all.people.UnionWith(part.people);
+            all.serials.UnionWith(part.serials);
+        }
+        return all;
+    }
+
+    public void Add(Accepted accepted)
+    {
+        var (state, effects) = (
+            accepted.State,
+            accepted.Events.Only<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray()
+        );
+        cases.Add(state.Id);
+        procedures.Add(state.Procedure);
+        if (state.Subject.Person is { } about)
+            subjects.Add(about);
+        foreach (var paper in accepted.Events.Only<PaperIssued>())
+        {
+            // each issuer counts for himself: two cells have a number 1 each
+            var name = $"{paper.Paper.Issuer}/{paper.Series}/{paper.Paper.Number}";
+            if (!issued.Contains(name) && Papers.Add(name))
+                serials.Add(PaperNumbers.SerialOf(paper.Paper.Number));
+        }
+        if (effects.Length == 0)
+            return;
+        register = true;
+        if (state.Subject.Person is { } subject)
+            people.Add(subject);
+        else
+            others = true;
+        others |= effects.Any(effect => effect.Of is { } person && person != state.Subject.Person);
+    }
+
+    public bool Has(CaseId @case) => cases.Contains(@case) || parts.Any(part => part.Has(@case));
+
+    private bool IsAbout(PersonId person) => subjects.Contains(person) || parts.Any(part => part.IsAbout(person));
+
+    public bool Changes(FactKey key) =>
+        key switch
+        {
+            CaseTallyFact tally => procedures.Contains(tally.Procedure),
+            OverdueFact => procedures.Count > 0,
+            RelatedFact related => procedures.Contains(related.Procedure),
+            EarlierCasesFact earlier => procedures.Contains(earlier.Procedure)
+                && (earlier.Person is not { } person || IsAbout(person) || others),
+            WaitingFact waiting => procedures.Contains(waiting.Procedure),
+            OtherCaseFact other => Has(other.Case),
+            PaperNumberFact paper => serials.Contains(PaperNumbers.SerialOf(paper.Number)),
+            NextPaperNumberFact or PaperBookFact => serials.Count > 0,
+            MemberFact member => others || people.Contains(member.Person),
+            RecordsFact records => register && (others || records.Person is not { } person || people.Contains(person)),
+            RollFact or CellFact or RecordNumberFact or KeptRecordsFact => register,
+            _ => false,
+        };
+}
+
+/// <summary>Something was asked for that this very commit changes.</summary>
+internal sealed class AskedTooEarly : Exception;

@@ -1,0 +1,86 @@
+using System.Globalization;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Storage.History;
+
+/// <summary>
+/// The time of cases. In production it is the real time; with Clock:Start set (demo and tests) it starts there and can be moved forward. Sign-in,
+/// tokens, retries and keys never ask it.
+/// </summary>
+public sealed class CaseClock
+{
+    internal const string OffsetSetting = "clock-offset";
+
+    private readonly TimeProvider time;
+    private readonly Instant? start;
+    private long offset;
+
+    public CaseClock(TimeProvider time, Instant? start) => (this.time, this.start) = (time, start);
+
+    public bool IsMovable => start is not null;
+
+    public Instant Now => FromReal(Real);
+
+    /// <summary>The day in Vietnam.</summary>
+    public DateOnly Today => Now.Day;
+
+    /// <summary>The real time, for what must not move.</summary>
+    public Instant Real => Instant.From(time.GetUtcNow());
+
+    /// <summary>A real instant as this clock shows it.</summary>
+    public Instant FromReal(Instant real) => new(real.Milliseconds + Interlocked.Read(ref offset));
+
+    /// <summary>Moves to a later instant and goes on from there.</summary>
+    public async Task MoveToAsync(Instant to, SettingStore settings, CancellationToken cancel = default)
+    {
+        if (!IsMovable)
+            throw new InvalidOperationException("This clock shows the real time.");
+        if (to < Now)
+            throw new ArgumentOutOfRangeException(nameof(to), "The clock does not go back.");
+        Interlocked.Exchange(ref offset, to.Milliseconds - Real.Milliseconds);
+        await settings.SetAsync(OffsetSetting, offset.ToString(CultureInfo.InvariantCulture), cancel);
+    }
+
+    /// <summary>Goes on where the last run of the host stopped counting from, or begins at the start.</summary>
+    internal async Task LoadAsync(SettingStore settings, CancellationToken cancel)
+    {
+        if (start is not { } begin)
+            return;
+        if (await settings.GetAsync(OffsetSetting, cancel) is { } stored)
+            Interlocked.Exchange(ref offset, long.Parse(stored, CultureInfo.InvariantCulture));
+        else
+            await BeginAsync(settings, cancel);
+    }
+
+    /// <summary>The day it is when nothing has been moved.</summary>
+    public DateOnly FirstDay => (start ?? Real).Day;
+
+    /// <summary>Shows an earlier time, before the host listens: what a demo begins with has happened on its own days. <see cref="BeginAsync"/> ends it.</summary>
+    public void LiveAt(Instant earlier) => Interlocked.Exchange(ref offset, earlier.Milliseconds - Real.Milliseconds);
+
+    /// <summary>Shows the start, or the real time where none is set.</summary>
+    public async Task BeginAsync(SettingStore settings, CancellationToken cancel)
+    {
+        Interlocked.Exchange(ref offset, start is { } begin ? begin.Milliseconds - Real.Milliseconds : 0);
+        if (IsMovable)
+            await settings.SetAsync(OffsetSetting, offset.ToString(CultureInfo.InvariantCulture), cancel);
+    }
+
+    /// <summary>"2026-01-05T08:00" means Vietnamese time; "now" is the real time, as nothing is.</summary>
+    public static Instant? Parse(string? text)
+    {
+        if (string.IsNullOrWhiteSpace(text) || text == "now")
+            return null;
+        if (
+            DateTime.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.None, out var local)
+            && local.Kind == DateTimeKind.Unspecified
+        )
+            return Instant.From(new DateTimeOffset(local, Instant.VietnamOffset));
+        return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.None, out var time)
+            ? Instant.From(time)
+            : throw new ConfigurationFaultException(
+                $"Clock:Start: “{text}” không phải thời điểm; đề nghị ghi như 2026-01-05T08:00, hoặc now.",
+                $"Clock:Start: '{text}' is no time; write it as 2026-01-05T08:00, or now."
+            );
+    }
+}

@@ -1,0 +1,27 @@
+using System.Collections.Immutable;
+using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Definitions;
+using Procedures.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.History;
+
+/// <summary>A case as one person may see it: secret steps outside whose circle he stands are taken out of everything.</summary>
+/// <param name="Drawings">the versions of its procedure, as far as the same person may know them</param>
+public sealed record FoundCase(
+    CaseState State,
+    ImmutableArray<CaseEntry> Entries,
+    string UnitPath,
+    SeenDrawings Drawings
+)
+{
+    /// <summary>What is said to wait where nothing else does: the neutral name of a secret step.</summary>
+    public Text? Meanwhile { get; init; }
+
+    /// <summary>The version on which it runs.</summary>
+    public Definition Drawing =>
+        Drawings.Find(State.DefinitionVersion)
+        ?? throw new KeyNotFoundException($"There is no version {State.DefinitionVersion} of {State.Procedure}.");
+}

@@ -1,0 +1,160 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Definitions;
+using Procedures.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.History;
+
+/// <summary>
+/// States of cases as they are stored. A closed case has none: it changes no more and is seldom read, so it is folded from its entries when somebody
+/// looks. Its row keeps the digest of the state's text for the replay. One that was opened and nothing else has none either: its first entry says all there is to know, and of a campaign
+/// most cases wait like that for weeks.
+/// </summary>
+internal static class StoredCases
+{
+    /// <summary>So many histories are held at a time.</summary>
+    private const int Histories = 200;
+
+    private const int LargestKept = 4 * 1024;
+
+    /// <summary>To send a sheet reads each of its cases three times. The key is the stored bytes, so no state is ever stale.</summary>
+    private static readonly Recent<byte[], CaseState> RecentStates = new(
+        places: 256,
+        Parse,
+        EqualityComparer<byte[]>.Create((first, second) => first.AsSpan().SequenceEqual(second), HashOf)
+    );
+
+    /// <summary>Up to an entry.</summary>
+    public static readonly Statement ReadEntries = new(
+        $"select {Entries.Columns} from case_events where case_id = $1 and number <= $2 order by number",
+        Case,
+        Int
+    );
+
+    private static readonly ManyStatement ReadStates = new(
+        $"select id, {Of("cases")}, version from {CaseRows.ForSystem} where id in ($keys)",
+        Case
+    );
+    private static readonly ManyStatement ReadHistories = new(
+        $"select {Entries.Columns}, case_id from case_events where case_id in ($keys) order by case_id, number",
+        Case
+    );
+    private static readonly ManyStatement ReadOutlines = new(
+        $"select procedure, definition_version, number, organisation, subject_kind, subject_person, subject_name, class, status, outcome, opened_at, closed_at, version, id from {CaseRows.ForSystem} where id in ($keys)",
+        Case
+    );
+
+    /// <summary>Where a statement reads the state of a case, for <see cref="StateOf"/>.</summary>
+    /// <param name="cases">what the statement calls the table</param>
+    public static string Of(string cases) =>
+        $"coalesce({cases}.state, case when {cases}.version = 1 and {cases}.closed_at is null then (select f.payload from case_events f where f.case_id = {cases}.id and f.number = 1) end)";
+
+    /// <summary>Null when the case is closed.</summary>
+    public static CaseState? StateOf(Row row, int column) =>
+        row.DecryptedBytesOrNull(column) is { } packed ? Read(packed) : null;
+
+    /// <summary>A state, or the entry that stands for it.</summary>
+    public static CaseState Read(byte[] packed) =>
+        packed.Length <= LargestKept ? RecentStates.Of(packed) : Parse(packed);
+
+    private static CaseState Parse(byte[] packed)
+    {
+        var text = Packed.Open(packed);
+        return text[0] == (byte)'['
+            ? new CaseEntry(1, default, null, "", null, null, default, CaseJson.ReadEvents(text)).ApplyTo(null)
+            : CaseJson.ReadState(text);
+    }
+
+    private static int HashOf(byte[] packed)
+    {
+        var hash = new HashCode();
+        hash.AddBytes(packed);
+        return hash.ToHashCode();
+    }
+
+    /// <summary>Cases as they stand, in the order in which they are asked for: a few commands, however many they are, and one round trip where the database can and none of them is closed.</summary>
+    /// <param name="beside">what else is read in the same round trip</param>
+    public static async Task<Dictionary<CaseId, CaseState>> ReadAsync(
+        Func<Query[], Task> read,
+        IEnumerable<CaseId> cases,
+        params Query[] beside
+    )
+    {
+        CaseId[] asked = [.. cases.Distinct()];
+        var states = new Dictionary<CaseId, CaseState>(asked.Length);
+        var closed = new Dictionary<CaseId, int>();
+        Query[] queries = [.. ReadStates.Of(asked, row =>
+            {
+                if (StateOf(row, 1) is { } state)
+                    states.Add(row.Case(0), state);
+                else
+                    closed.Add(row.Case(0), row.Int(2));
+            }), .. beside];
+        if (queries.Length > 0)
+            await read(queries);
+        if (closed.Count == 0 && states.Count == 1)
+            return states;
+        foreach (var some in closed.Chunk(Histories))
+        foreach (var (id, state) in await ClosedAsync(read, some.ToDictionary()))
+            states.Add(id, state);
+        return asked.Where(states.ContainsKey).ToDictionary(id => id, id => states[id]);
+    }
+
+    /// <summary>A closed case as it stood after an entry.</summary>
+    public static async Task<CaseState> ClosedAsync(Func<Query[], Task> read, CaseId id, int version) =>
+        (await ClosedAsync(read, new Dictionary<CaseId, int> { [id] = version }))[id];
+
+    /// <param name="versions">the entry after which each case is wanted</param>
+    private static async Task<Dictionary<CaseId, CaseState>> ClosedAsync(
+        Func<Query[], Task> read,
+        Dictionary<CaseId, int> versions
+    )
+    {
+        var entries = versions.ToDictionary(pair => pair.Key, pair => new List<CaseEntry>(pair.Value));
+        await read([.. ReadHistories.Of(versions.Keys, row =>
+            {
+                var id = row.Case(8);
+                if (row.Int(0) <= versions[id])
+                    entries[id].Add(Entries.Read(row));
+            })]);
+        var states = entries.ToDictionary(pair => pair.Key, pair => Fold(pair.Value));
+        CaseId[] destroyed = [.. states.Where(pair => pair.Value is null).Select(pair => pair.Key)];
+        var outlines = destroyed.Length == 0 ? [] : await OutlinesAsync(read, destroyed);
+        return states.ToDictionary(pair => pair.Key, pair => pair.Value ?? outlines[pair.Key]);
+    }
+
+    /// <summary>Null when the payload of an entry was destroyed: then nothing can be replayed.</summary>
+    public static CaseState? Fold(IReadOnlyCollection<CaseEntry> entries) =>
+        entries.Any(entry => entry.Events.IsEmpty) ? null : CaseEntry.Fold(entries);
+
+    /// <summary>What the row alone says of a closed case whose history was destroyed.</summary>
+    public static async Task<CaseState> OutlineAsync(Func<Query[], Task> read, CaseId id) =>
+        (await OutlinesAsync(read, [id])).GetValueOrDefault(id)
+        ?? throw new KeyNotFoundException($"There is no case {id}.");
+
+    private static async Task<Dictionary<CaseId, CaseState>> OutlinesAsync(Func<Query[], Task> read, CaseId[] cases)
+    {
+        var outlines = new Dictionary<CaseId, CaseState>();
+        await read([.. ReadOutlines.Of(cases, row => outlines[row.Case(13)] = new CaseState
+                {
+                    Id = row.Case(13),
+                    Procedure = row.Text(0),
+                    DefinitionVersion = row.Text(1),
+                    Number = row.Text(2),
+                    Organisation = row.Organisation(3),
+                    Subject = new Subject(row.Text(4), row.PersonOrNull(5), null, row.Text(6)),
+                    Class = (Confidentiality)row.Int(7),
+                    Status = CaseStatusNames.Read(row.Text(8)),
+                    Outcome = row.TextOrNull(9),
+                    OpenedAt = row.Instant(10),
+                    ClosedAt = row.InstantOrNull(11),
+                    EventDate = (row.InstantOrNull(11) ?? row.Instant(10)).Day,
+                    Version = row.Int(12),
+                })]);
+        return outlines;
+    }
+
+    public static async Task<CaseState?> FindAsync(Func<Query[], Task> read, CaseId id) =>
+        (await ReadAsync(read, [id])).GetValueOrDefault(id);
+}

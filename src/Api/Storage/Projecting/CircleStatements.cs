@@ -1,0 +1,90 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Projecting;
+
+/// <summary>What is written of circles with a step, and the one condition by which a case exists for somebody.</summary>
+internal static class CircleStatements
+{
+    /// <summary>
+    /// The case $1 exists for the person $2, who holds the posts $3, at the moment $4. A statement with it reads nothing of any other: it takes no longer than for a number that
+    /// nobody has given. What exists may still show itself in part.
+    /// </summary>
+    public static readonly string Exists = $"""
+        exists (select 1 from {CaseRows.ForViewer} c where c.id = $1 and (c.{ByClass.Open} or exists (select 1 from work_item_assignees a where a.case_id = c.id and a.person = $2)
+        or exists (select 1 from circle k where k.case_id = c.id and k.part <> 'involved' and k.since <= $4 and (k.until is null or k.until > $4) and (k.person = $2 or (k.person is null and $3 like '%|' || k.part || k.organisation || '|%')))))
+        """;
+
+    public static readonly Statement PutKnower = new(
+        """
+        insert into circle (case_id, number, person, name, role, organisation, part, step, since, until, why, "by") values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
+        on conflict (case_id, number) do update set until = excluded.until
+        """,
+        Case,
+        Int,
+        Int,
+        Str,
+        Str,
+        Int,
+        Str,
+        Str,
+        Long,
+        Long,
+        Str,
+        Str
+    )
+    {
+        PutsRow = true,
+    };
+
+    // where a circle is drawn nobody stays in it by what he once did
+    public static readonly Statement DropAssignee = new(
+        "delete from work_item_assignees where case_id = $1 and item = $2 and person = $3",
+        Case,
+        Int,
+        Int
+    );
+    private static readonly Statement DropPast = new(
+        $"delete from work_item_assignees where case_id = $1 and box = '{WorkItemAssigneeRow.Past}'",
+        Case
+    );
+    private static readonly Statement ForgetDoers = new(
+        "update work_items set done_by = null where case_id = $1",
+        Case
+    );
+
+    public static IEnumerable<Call> Of(CaseId @case, ProjectedRows rows)
+    {
+        foreach (var row in rows.Knowers)
+            yield return PutKnower.With(
+                row.CaseId,
+                row.Number,
+                row.Person,
+                row.Name,
+                row.Role,
+                row.Organisation,
+                row.Part,
+                row.Step,
+                row.Since,
+                row.Until,
+                row.Why,
+                row.By
+            );
+        foreach (var (item, person) in rows.Left)
+            yield return DropAssignee.With(@case, item, person);
+        if (!rows.DrawsCircle)
+            yield break;
+        yield return DropPast.With(@case);
+        yield return ForgetDoers.With(@case);
+    }
+
+    /// <summary>"|inspects12||keeps15|": parameter $3 of <see cref="Exists"/>.</summary>
+    public static string PostsOf(ReadScope scope) =>
+        string.Concat([
+            .. scope.Inspects.Select(at => $"|{Knower.Inspects}{at}|"),
+            .. scope.Keeps.Select(at => $"|{Knower.Keeps}{at}|"),
+        ]);
+}

@@ -1,0 +1,416 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.Json;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Papers;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Storage.Projecting;
+
+/// <summary>The rows beside a case that one entry changes. Rows are whole: writing one again changes nothing.</summary>
+internal sealed record ProjectedRows(
+    ImmutableArray<WorkItemRow> WorkItems,
+    ImmutableArray<WorkItemAssigneeRow> Assignees,
+    ImmutableArray<DeadlineRow> Deadlines,
+    ImmutableArray<int> EndedDeadlines,
+    ImmutableArray<MailRow> Mails,
+    ImmutableArray<PaperRow> Papers,
+    ImmutableArray<string> LapsedPapers,
+    ImmutableArray<MeetingRow> Meetings,
+    int? VoidMeetingsFrom
+)
+{
+    /// <summary>Who may know the case from now on, or no longer.</summary>
+    public ImmutableArray<KnowerRow> Knowers { get; init; } = [];
+
+    /// <summary>Whose work it was in a case with a circle: nothing of it stays his.</summary>
+    public ImmutableArray<(int Item, PersonId Person)> Left { get; init; } = [];
+
+    /// <summary>A circle was drawn around a case that had none.</summary>
+    public bool DrawsCircle { get; init; }
+
+    /// <summary>The first entry that was taken back, and all after it.</summary>
+    public int? TakenBack { get; init; }
+
+    /// <summary>Deadlines that no longer end on the day of which somebody was reminded.</summary>
+    public ImmutableArray<Deadline> Moved { get; init; } = [];
+}
+
+/// <summary>A mail that an entry calls for; its address comes from the register.</summary>
+/// <param name="Says">what it says; not stored, for the entry says it</param>
+public sealed record MailRow(
+    string Key,
+    string Kind,
+    CaseId CaseId,
+    Confidentiality Class,
+    PersonId Person,
+    string Name,
+    MailModel Says
+);
+
+/// <summary>
+/// What the tables say of a case is a pure function of its entries: the same function writes them with the step and checks them in a replay.
+/// </summary>
+public static class Projection
+{
+    internal static ProjectedRows Of(
+        CaseState? before,
+        CaseState after,
+        CaseEntry entry,
+        Definition? definition,
+        string unitPath,
+        bool moved
+    )
+    {
+        // another version may have made a step more secret: what stands of the case is written again
+        moved |=
+            before is not null && (before.DefinitionVersion != after.DefinitionVersion || before.Class != after.Class);
+        var (gone, back) = (new List<(int, PersonId)>(), TakenBackBy(entry));
+        var items = new List<WorkItemRow>();
+        var assignees = new List<WorkItemAssigneeRow>();
+        foreach (var (id, item) in Touched(before, after, entry))
+        {
+            var now = after.WorkItems.GetValueOrDefault(id);
+            if (now is not null && !moved && before is not null && Unchanged(before, after, now))
+                continue;
+            var row = RowOf(after, item, now is not null, entry, definition, unitPath);
+            items.Add(row);
+            if (after.Circle is not null)
+            {
+                assignees.AddRange(now is null ? [] : AssigneesOf(after.Id, item, open: true));
+                gone.AddRange(
+                    (before?.WorkItems.GetValueOrDefault(id)?.Assignees ?? [])
+                        .Where(assignee => now?.Assignees.Any(still => still.Person == assignee.Person) != true)
+                        .Select(assignee => (id, assignee.Person))
+                        .Distinct()
+                );
+                continue;
+            }
+            assignees.AddRange(AssigneesOf(after.Id, item, now is not null));
+            if (now is not null && before?.WorkItems.GetValueOrDefault(id) is { } was && was.Assignees != now.Assignees)
+                assignees.AddRange(
+                    was.Assignees.Where(left => now.Assignees.All(assignee => assignee.Person != left.Person))
+                        .DistinctBy(left => left.Person)
+                        .Select(left => AssigneeOf(after.Id, was, left, WorkItemAssigneeRow.Past))
+                );
+        }
+        var deadlines = ImmutableArray.CreateBuilder<DeadlineRow>(after.Deadlines.Count);
+        foreach (var (id, deadline) in after.Deadlines)
+            if (moved || !ReferenceEquals(before?.Deadlines.GetValueOrDefault(id), deadline))
+                deadlines.Add(RowOf(after, deadline, definition, unitPath));
+        return new(
+            [.. items],
+            [.. assignees],
+            deadlines.DrainToImmutable(),
+            before is null ? [] : [.. before.Deadlines.Keys.Where(id => !after.Deadlines.ContainsKey(id))],
+            [.. Mails(after, entry, definition)],
+            entry.Events.Only<PaperIssued>() is { IsEmpty: false } papers
+                ? [.. papers.Where(issued => !issued.Again).Select(issued => RowOf(after.Id, issued))]
+                : [],
+            entry.Events.Only<Lapsed>() is { IsEmpty: false } lapses
+                ? [.. lapses.SelectMany(lapsed => lapsed.Codes)]
+                : [],
+            Meetings(after, entry, definition),
+            VoidMeetingsFrom(before, entry)
+        )
+        {
+            Knowers = (before?.Circle ?? after.Circle) is null ? [] : [.. Knowers(before, after, entry)],
+            Left = [.. gone],
+            DrawsCircle = before is { Circle: null } && after.Circle is not null,
+            TakenBack = back,
+            Moved = [.. Moved(before, after, back is not null)],
+        };
+    }
+
+    /// <summary>A vote that was taken back or voided was no meeting.</summary>
+    private static int? VoidMeetingsFrom(CaseState? before, CaseEntry entry)
+    {
+        foreach (var @event in entry.Events)
+            switch (@event)
+            {
+                case TakenBack:
+                    return before?.Last?.Event;
+                case CaseRewound rewound:
+                    return rewound.Entry;
+                case CaseDiscarded:
+                    return 1;
+            }
+        return null;
+    }
+
+    /// <summary>The first entry that this one takes back.</summary>
+    private static int? TakenBackBy(CaseEntry entry) =>
+        entry.Events.FirstOrDefault(@event => BeforeOf(@event) is not null) is { } first
+            ? BeforeOf(first)!.Version + 1
+            : null;
+
+    private static CaseState? BeforeOf(CaseEvent @event) =>
+        @event switch
+        {
+            TakenBack taken => taken.Before,
+            MigrationUndone undone => undone.Before,
+            CaseRewound rewound => rewound.Before,
+            _ => null,
+        };
+
+    /// <summary>One that has ended was true until then, unless it began with what was taken back.</summary>
+    private static IEnumerable<Deadline> Moved(CaseState? before, CaseState after, bool isTakenBack) =>
+        before is null
+            ? []
+            : before.Deadlines.Values.Where(was =>
+                !was.Sent.IsEmpty
+                && (after.Deadlines.GetValueOrDefault(was.Id) is { } now ? now.Due != was.Due : isTakenBack)
+            );
+
+    /// <summary>How secret a step is: as drawn, but never less than its case.</summary>
+    public static Confidentiality ClassOf(string step, Confidentiality @case, Definition? definition) =>
+        definition?.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } own } && own > @case ? own
+        // a span tells of the step that began it
+        : definition?.Spans.FirstOrDefault(span => span.Id == step)?.StartsAt is { } began
+        && definition.Nodes.GetValueOrDefault(began) is HumanStep { Class: { } first }
+        && first > @case
+            ? first
+        : @case;
+
+    /// <summary>The rows of the circle that the entry changed. Who is no longer in it has been out since then, unless his time was over before.</summary>
+    private static IEnumerable<KnowerRow> Knowers(CaseState? before, CaseState after, CaseEntry entry)
+    {
+        var (was, @is) = (before?.Circle ?? CircleChanged.NoCircle, after.Circle ?? CircleChanged.NoCircle);
+        if (ReferenceEquals(was, @is))
+            yield break;
+        foreach (var row in @is.Values)
+            if (was.GetValueOrDefault(row.Id) != row)
+                yield return KnowerRow.Of(after.Id, row, row.Until);
+        foreach (var row in was.Values)
+            if (!@is.ContainsKey(row.Id))
+                yield return KnowerRow.Of(after.Id, row, row.Until is { } over && over < entry.At ? over : entry.At);
+    }
+
+    private static IEnumerable<(int Id, WorkItem Item)> Touched(CaseState? before, CaseState after, CaseEntry entry)
+    {
+        foreach (var (id, item) in after.WorkItems)
+            yield return (id, item);
+        if (before is not null)
+            foreach (var (id, item) in before.WorkItems)
+                if (!after.WorkItems.ContainsKey(id))
+                    yield return (id, item);
+        // An item may come and go within one entry; then only its opening event knows it.
+        foreach (var opened in entry.Events.Only<WorkItemOpened>())
+            if (!after.WorkItems.ContainsKey(opened.Item.Id) && before?.WorkItems.ContainsKey(opened.Item.Id) != true)
+                yield return (opened.Item.Id, opened.Item);
+    }
+
+    private static bool Unchanged(CaseState before, CaseState after, WorkItem now) =>
+        ReferenceEquals(before.WorkItems.GetValueOrDefault(now.Id), now)
+        && (
+            now.Deadline is not { } deadline
+            || ReferenceEquals(
+                before.Deadlines.GetValueOrDefault(deadline),
+                after.Deadlines.GetValueOrDefault(deadline)
+            )
+        );
+
+    private static WorkItemRow RowOf(
+        CaseState after,
+        WorkItem item,
+        bool open,
+        CaseEntry entry,
+        Definition? definition,
+        string unitPath
+    )
+    {
+        var done = open ? null : entry.Events.Only<WorkItemCompleted>().LastOrDefault(e => e.WorkItem == item.Id);
+        var deadline = open && item.Deadline is { } id ? after.Deadlines.GetValueOrDefault(id) : null;
+        return new WorkItemRow
+        {
+            CaseId = after.Id,
+            Item = item.Id,
+            Step = item.Step,
+            Class = ClassOf(item.Step, after.Class, definition),
+            State =
+                open ? WorkItemRow.Open
+                : done is not null ? WorkItemRow.Done
+                : WorkItemRow.Closed,
+            Version = item.Version,
+            ClaimedBy = item.ClaimedBy,
+            Returned = item.Returned is not null,
+            OpenedAt = item.OpenedAt,
+            DoneAt = open ? null : done?.At ?? entry.At,
+            DoneBy = after.Circle is null ? done?.By : null,
+            Outcome = done?.Outcome,
+            Due = deadline?.Due,
+            Statutory = deadline?.Statutory ?? false,
+            UnitPath = unitPath,
+            SheetGroup = item.Together?.Key.ToString(),
+            Part = item.Part,
+        };
+    }
+
+    private static IEnumerable<WorkItemAssigneeRow> AssigneesOf(CaseId @case, WorkItem item, bool open) =>
+        item.Assignees is [var only]
+            ? [AssigneeOf(@case, item, only, open ? BoxOf(item, only) : WorkItemAssigneeRow.Past)]
+            : item
+                .Assignees.DistinctBy(assignee => assignee.Person)
+                .Select(assignee =>
+                    AssigneeOf(@case, item, assignee, open ? BoxOf(item, assignee) : WorkItemAssigneeRow.Past)
+                );
+
+    private static WorkItemAssigneeRow AssigneeOf(CaseId @case, WorkItem item, Assignee assignee, string box) =>
+        new()
+        {
+            CaseId = @case,
+            Item = item.Id,
+            Person = assignee.Person,
+            Role = assignee.Role,
+            Organisation = assignee.Organisation,
+            How = assignee.How,
+            Box = box,
+            Returned = item.Returned is not null,
+        };
+
+    private static string BoxOf(WorkItem item, Assignee assignee) =>
+        item.ClaimedBy is { } by
+            ? by == assignee.Person
+                ? WorkItemAssigneeRow.Mine
+                : WorkItemAssigneeRow.Taken
+            : item.Assignees.All(other => other.Person == assignee.Person)
+                ? WorkItemAssigneeRow.Mine
+                : WorkItemAssigneeRow.Queue;
+
+    private static DeadlineRow RowOf(CaseState after, Deadline deadline, Definition? definition, string unitPath) =>
+        new()
+        {
+            CaseId = after.Id,
+            Deadline = deadline.Id,
+            Of = deadline.Of,
+            Class = ClassOf(deadline.Of, after.Class, definition),
+            IsSpan = deadline.IsSpan,
+            IsWait = deadline.IsWait,
+            IsReminder = deadline.Reminder is not null,
+            WorkItem = deadline.WorkItem,
+            Statutory = deadline.Statutory,
+            Start = deadline.Start,
+            Due = deadline.Due,
+            WorkingDays = deadline.Length is { Unit: DeadlineUnit.WorkingDays } length ? length.Amount : null,
+            ExtendedBy = deadline.ExtendedBy + deadline.RestedFor,
+            Passed = deadline.Passed,
+            Resting = deadline.RestingWith is not null,
+            NextAt = deadline.RestingWith is null ? deadline.Next : null,
+            UnitPath = unitPath,
+        };
+
+    private static PaperRow RowOf(CaseId @case, PaperIssued issued) =>
+        new()
+        {
+            Issuer = issued.Paper.Issuer,
+            Series = issued.Series,
+            Book = issued.Term > 0 ? issued.Term : issued.Year,
+            Number = issued.Paper.Number,
+            Serial = PaperNumbers.SerialOf(issued.Paper.Number),
+            CaseId = @case,
+            Code = issued.Paper.Code,
+            Step = issued.Paper.Step,
+            PaperDate = issued.Paper.Date,
+        };
+
+    /// <summary>A corrected meeting takes the place of its row.</summary>
+    private static ImmutableArray<MeetingRow> Meetings(CaseState after, CaseEntry entry, Definition? definition)
+    {
+        ImmutableArray<MeetingRow> meetings = [];
+        foreach (var @event in entry.Events)
+            if (@event is WorkItemCompleted { Body: { } seat, Next: null } done)
+                Add(done.Step, seat, done.On, entry.Number, VoteSheetFields.MeetingOf(done.Data, done.Record));
+            else if (@event is StepCorrected corrected && after.Visits[corrected.Step] is { Body: { } body } visit)
+                Add(
+                    corrected.Step,
+                    body,
+                    visit.EventDate,
+                    corrected.Entry,
+                    VoteSheetFields.MeetingOf(corrected.Data, corrected.Record)
+                );
+        return meetings;
+
+        void Add(string step, Seat seat, DateOnly day, int number, JsonElement sheet) =>
+            meetings = meetings.Add(
+                new()
+                {
+                    Organisation = seat.Organisation,
+                    Body = seat.Body,
+                    Day = day,
+                    CaseId = after.Id,
+                    Entry = number,
+                    Class = ClassOf(step, after.Class, definition),
+                    Sheet = sheet.GetRawText(),
+                }
+            );
+    }
+
+    public static IEnumerable<MailRow> Mails(CaseState after, CaseEntry entry, Definition? definition) =>
+        entry.Events.Any(@event => @event is Reminded or NoticeSent or MeetingCalled)
+            ? entry.Events.SelectMany((@event, index) => Mails(after, entry, @event, index, definition))
+            : [];
+
+    private static IEnumerable<MailRow> Mails(
+        CaseState after,
+        CaseEntry entry,
+        CaseEvent @event,
+        int index,
+        Definition? definition
+    ) =>
+        @event switch
+        {
+            Reminded reminded => reminded
+                .To.DistinctBy(to => to.Person)
+                .Select(to => new MailRow(
+                    ReminderKey.Of(after.Id, reminded.Deadline, reminded.Rung, reminded.Due, to.Person),
+                    MailKinds.Reminder,
+                    after.Id,
+                    ClassOf(reminded.Of, after.Class, definition),
+                    to.Person,
+                    to.Name,
+                    new ReminderMail(
+                        reminded.Deadline,
+                        reminded.Of,
+                        reminded.Rung,
+                        reminded.On,
+                        reminded.Due,
+                        reminded.DaysLeft,
+                        to.As
+                    )
+                )),
+            NoticeSent notice => notice
+                .To.DistinctBy(to => to.Person)
+                .Select(to => new MailRow(
+                    string.Create(CultureInfo.InvariantCulture, $"{after.Id}/{entry.Number}.{index}/{to.Person}"),
+                    MailKinds.Notice,
+                    after.Id,
+                    ClassOf(notice.Step, after.Class, definition),
+                    to.Person,
+                    to.Name,
+                    new NoticeMail(notice.Step, to.As, notice.Subject, notice.Body)
+                )),
+            MeetingCalled called => called
+                .To.DistinctBy(to => to.Person)
+                .Select(to => new MailRow(
+                    string.Create(CultureInfo.InvariantCulture, $"{after.Id}/{entry.Number}.{index}/{to.Person}"),
+                    MailKinds.Invitation,
+                    after.Id,
+                    ClassOf(called.Step, after.Class, definition),
+                    to.Person,
+                    to.Name,
+                    new InvitationMail(
+                        called with
+                        {
+                            Reason = called.Reason ?? entry.Events.Only<WorkItemCompleted>().LastOrDefault()?.Comment,
+                        },
+                        entry.Number,
+                        entry.At
+                    )
+                )),
+            _ => [],
+        };
+}

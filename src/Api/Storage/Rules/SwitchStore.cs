@@ -1,0 +1,54 @@
+using System.Text.Json;
+using Procedures.Api.Storage.Database;
+using Procedures.Definitions;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Rules;
+
+/// <summary>The order that switched a procedure on.</summary>
+public sealed record SwitchOrder(string Number, DateOnly Date);
+
+/// <summary>
+/// Procedures that are delivered switched off. That one is so is written when it is first published here and stands whatever is drawn later: only the order of an
+/// administrator changes it.
+/// </summary>
+public static class SwitchStore
+{
+    private const string Name = "switch.",
+        Off = "off";
+
+    private static readonly Statement Read = new($"select name, value from settings where name like '{Name}%'");
+    private static readonly Statement SwitchOn = new(
+        "update settings set value = $2 where name = $1 and value = $3",
+        Str,
+        Str,
+        Str
+    );
+
+    // an office that has begun with it under an earlier version goes on
+    private static readonly Statement PutOff = new(
+        """
+        insert into settings (name, value)
+        select $1, $2 where not exists (select 1 from definitions where procedure = $3 and version_id <> $4 and published_at is not null) on conflict (name) do nothing
+        """,
+        Str,
+        Str,
+        Str,
+        Str
+    );
+
+    /// <summary>Fills in every procedure that has a switch; null: it is off.</summary>
+    public static Query All(Dictionary<string, SwitchOrder?> found) =>
+        new(Read.With(), row =>
+            found[row.Text(0)[Name.Length..]] =
+                row.Text(1) == Off ? null : JsonSerializer.Deserialize<SwitchOrder>(row.Text(1))
+        );
+
+    /// <summary>Of a drawing that is being published; nothing for one that needs no order.</summary>
+    public static IEnumerable<Call> OfNew(Definition definition) =>
+        definition.Start.ByOrder ? [PutOff.With(Name + definition.Id, Off, definition.Id, definition.VersionId)] : [];
+
+    /// <summary>Touches no row when it is on already.</summary>
+    public static Call Setting(string procedure, SwitchOrder order) =>
+        SwitchOn.With(Name + procedure, JsonSerializer.Serialize(order), Off);
+}

@@ -1,0 +1,109 @@
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Campaigns;
+using Procedures.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Running;
+
+/// <summary>People or organisations of a scope who get their cases in one commit, and are counted in it.</summary>
+public sealed class PlannedBlock(
+    CampaignStore campaigns,
+    ReferenceDataCache referenceData,
+    CaseClock clock,
+    StoredCampaign campaign,
+    int opens,
+    List<PlannedRow> rows,
+    IReadOnlyList<OpenCase> openings
+) : OpeningPlan(openings)
+{
+    private static readonly Statement ReadNumber = new($"select number from {CaseRows.ForSystem} where id = $1", Case);
+    private static readonly Statement ReadName = new("select name from persons where id = $1", Int);
+
+    private readonly SubCaseCount counts = new(campaign.Id, campaign.Step);
+    private readonly List<Call> moved = [],
+        excluded = [];
+
+    public long Last => rows[^1].Row;
+    public override IEnumerable<Call> Before => counts.Calls.Concat(moved);
+    public override IEnumerable<Call> After => excluded;
+
+    public override async Task<bool> StandsAsync(Func<Query[], Task> read) =>
+        (await campaigns.PlannedAsync(read, campaign, opens, rows[0].Row - 1, rows.Count, hold: true)).SequenceEqual(
+            rows
+        );
+
+    public override async Task NoteAsync(Func<Query[], Task> read, int index, RunResult result)
+    {
+        var (row, opening) = (rows[index], Openings[index]);
+        var planned = new SubCaseRow
+        {
+            Parent = campaign.Id,
+            Step = campaign.Step,
+            Row = row.Row,
+            Organisation = row.Organisation,
+            Person = row.Person,
+            UnitPath = row.UnitPath,
+            Grassroots = row.Grassroots,
+            State = SubCaseRow.Planned,
+            Added = row.Added,
+        };
+        switch (result)
+        {
+            case RunResult.Done done:
+                var place = PlaceOf(row, opening);
+                if (place != (row.UnitPath, row.Grassroots))
+                    moved.Add(
+                        SubCaseStatements.Place.With(
+                            campaign.Id,
+                            campaign.Step,
+                            row.Row,
+                            opening.Organisation,
+                            place.UnitPath,
+                            place.Grassroots
+                        )
+                    );
+                counts.Change(
+                    planned,
+                    SubCaseCalls.RowOf(done.Case, place.UnitPath, place.Grassroots)! with
+                    {
+                        Added = row.Added,
+                    }
+                );
+                break;
+            // who could not get a case stands in the scope with the reason, and is counted apart
+            default:
+                var reason = result switch
+                {
+                    RunResult.Refused { Other: { } other } => await OpenAlreadyAsync(row, other, read),
+                    RunResult.Refused refused => refused.Refusal.Sentence.Vi,
+                    _ => "Quy trình của hồ sơ này đã ngừng sử dụng.",
+                };
+                excluded.Add(SubCaseStatements.Exclude.With(campaign.Id, campaign.Step, row.Row, reason));
+                counts.Change(planned, planned with { State = SubCaseRow.Excluded, Reason = reason });
+                break;
+        }
+    }
+
+    /// <summary>Where his case hangs: mostly where he was planned.</summary>
+    private (string UnitPath, OrganisationId Grassroots) PlaceOf(PlannedRow row, OpenCase opening)
+    {
+        var (directory, today) = (referenceData.Current.Directory, clock.Today);
+        return directory.PathAt(opening.Organisation, today) is var path && path == row.UnitPath
+            ? (path, row.Grassroots)
+            : (path, SubCaseCalls.GrassrootsOf(opening.Organisation, directory, today));
+    }
+
+    private async Task<string> OpenAlreadyAsync(PlannedRow row, CaseId other, Func<Query[], Task> read)
+    {
+        var (number, name) = ("", referenceData.Current.Directory.NameOf(row.Organisation));
+        await read([new Query(ReadNumber.With(other), found => number = found.Text(0))]);
+        if (row.Person is { } person)
+            await read([new Query(ReadName.With(person), found => name = found.Text(0))]);
+        return CampaignRefusals.OpenAlready(name, number).Sentence.Vi;
+    }
+}

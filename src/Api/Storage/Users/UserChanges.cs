@@ -1,0 +1,377 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.FactLoading;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Organisations;
+using Procedures.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Users;
+
+/// <summary>The people whom an act is about, with every account there is.</summary>
+public sealed record UsersFound(
+    IReadOnlyDictionary<PersonId, (string Name, string State, string? Email)> People,
+    IReadOnlyDictionary<PersonId, Account> Accounts,
+    HashSet<string> UserNames
+);
+
+/// <summary>
+/// Accounts, posts and absences as an act finds them, and what it changes of them. All of it is one commit, with the entries of the protocol and the note that
+/// open work has to follow.
+/// </summary>
+public sealed class UserChanges
+{
+    /// <summary>Above this open work is looked through once as a whole, not for each change.</summary>
+    private const int ManyChanges = 200;
+
+    private static readonly Statement ReadPeople = new(
+        $"select id, name, state, email from persons where id in ({string.Join(", ", Enumerable.Range(1, StepStatements.Many).Select(number => $"${number}"))})",
+        [.. Enumerable.Repeat(Int, StepStatements.Many)]
+    );
+    private static readonly Statement ReadPerson = new("select name, state, cell from persons where id = $1", Int);
+    private static readonly Statement Taken = new("select user_name from accounts where user_name like $1", Str);
+
+    // need-to-know work is counted for nobody but himself
+    private static readonly Statement Claimed = new(
+        $"select count(*) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.person = $1 and a.box = 'mine' and w.claimed_by = $1 and (w.{ByClass.Open} or a.person = $2)",
+        Int,
+        Int
+    );
+    private static readonly Statement NextPost = new("select coalesce(max(id), 0) + 1 from positions");
+    private static readonly Statement AddPost = new(
+        "insert into positions (id, person, name, organisation, role, valid_from) values ($1, $2, $3, $4, $5, $6)",
+        Int,
+        Int,
+        Str,
+        Int,
+        Str,
+        Day
+    );
+    private static readonly Statement EndPost = new("update positions set valid_to = $2 where id = $1", Int, Day);
+    private static readonly Statement SetOnPaper = new(
+        "update positions set on_paper = $2 where person = $1",
+        Int,
+        Flag
+    );
+    private static readonly Statement AddAbsence = new(
+        "insert into absences (person, first_day, last_day, substitute) values ($1, $2, $3, $4)",
+        Int,
+        Day,
+        Day,
+        Int
+    );
+    private static readonly Statement EndAbsence = new(
+        "update absences set last_day = $3 where person = $1 and first_day = $2",
+        Int,
+        Day,
+        Day
+    );
+    private static readonly Statement DropAbsence = new(
+        "delete from absences where person = $1 and first_day = $2",
+        Int,
+        Day
+    );
+    private static readonly Statement AnyOrganisation = new("select 1 from organisations limit 1");
+    private static readonly Statement AddOrganisation = new(
+        "insert into organisations (id, code, name, name_en, search, founded) values ($1, $2, $3, $4, $5, $6)",
+        Int,
+        Str,
+        Str,
+        Str,
+        Str,
+        Day
+    );
+    private static readonly Statement AddRoot = new(
+        "insert into organisation_parents (organisation, valid_from) values ($1, $2)",
+        Int,
+        Day
+    );
+    private static readonly Statement AddType = new(
+        "insert into organisation_types (organisation, valid_from, type) values ($1, $2, $3)",
+        Int,
+        Day,
+        Str
+    );
+
+    private readonly ITransaction session;
+    private readonly CaseClock clock;
+    private readonly List<Call> calls = [];
+    private readonly List<(string Act, AuditLogEntry Says)> entries = [];
+    private readonly List<RoutingChange> presences = [];
+    private readonly List<Position> given = [];
+    private readonly Dictionary<int, DateOnly> ended = [];
+    private readonly Dictionary<PersonId, bool> onPaper = [];
+    private IReadOnlyCollection<Absence>? absences;
+    private int nextPost;
+
+    public UserChanges(ITransaction session, OrganisationDirectory directory, CaseClock clock) =>
+        (this.session, Directory, this.clock) = (session, directory, clock);
+
+    /// <summary>The posts and absences before the act.</summary>
+    public OrganisationDirectory Directory { get; }
+
+    /// <summary>Whether the same request was answered before; null: its key was not used yet; false: it was, for another content.</summary>
+    public async Task<bool?> RepeatsAsync(Idempotency? idempotency)
+    {
+        if (idempotency is null)
+            return null;
+        bool? repeats = null;
+        await session.ReadAsync(AuditLog.Answered(idempotency, (hash, _, _) => repeats = hash == idempotency.BodyHash));
+        return repeats;
+    }
+
+    public async Task<(string Name, string State, OrganisationId Cell)?> PersonAsync(PersonId person)
+    {
+        (string, string, OrganisationId)? found = null;
+        await session.ReadAsync(
+            new Query(ReadPerson.With(person), row => found = (row.Text(0), row.Text(1), row.Organisation(2)))
+        );
+        return found;
+    }
+
+    /// <summary>The one with which he can sign in, where he has several.</summary>
+    public Task<Account?> AccountAsync(PersonId person) => FirstAsync(each => AccountStore.Reading(person, each));
+
+    public Task<Account?> AccountAsync(string userName) => FirstAsync(each => AccountStore.Reading(userName, each));
+
+    public Task<Account?> AccountAsync(string issuer, string sub) =>
+        FirstAsync(each => AccountStore.Reading(issuer, sub, each));
+
+    public async Task<UsersFound> FindAsync(IEnumerable<PersonId> persons)
+    {
+        var (people, accounts, names) = (
+            new Dictionary<PersonId, (string, string, string?)>(),
+            new Dictionary<PersonId, Account>(),
+            new HashSet<string>()
+        );
+        await session.ReadAsync([
+            AccountStore.ReadingAll(account =>
+            {
+                names.Add(account.UserName);
+                accounts.TryAdd(account.Person, account);
+            }),
+            .. persons
+                .Distinct()
+                .Chunk(StepStatements.Many)
+                .Select(ids => new Query(
+                    ReadPeople.With([
+                        .. Enumerable
+                            .Range(0, StepStatements.Many)
+                            .Select(i => (object)ids[Math.Min(i, ids.Length - 1)]),
+                    ]),
+                    row => people[row.Person(0)] = (row.Text(1), row.Text(2), row.TextOrNull(3))
+                )),
+        ]);
+        return new(people, accounts, names);
+    }
+
+    /// <summary>The names to sign in with that begin like this one.</summary>
+    public async Task<HashSet<string>> UserNamesLikeAsync(string wanted)
+    {
+        var taken = new HashSet<string>();
+        await session.ReadAsync(
+            new Query(Taken.With(wanted.Replace("_", "%", StringComparison.Ordinal) + "%"), row =>
+                taken.Add(row.Text(0))
+            )
+        );
+        return taken;
+    }
+
+    /// <summary>How many work items he has taken out of a queue, as far as whoever asks may know.</summary>
+    public async Task<int> ClaimedAsync(PersonId person, PersonId? asking)
+    {
+        var claimed = 0;
+        await session.ReadAsync(new Query(Claimed.With(person, asking), row => claimed = (int)row.Long(0)));
+        return claimed;
+    }
+
+    /// <summary>Whether a case that only its circle knows, or a removal from a post not long ago, keeps somebody from another one.</summary>
+    public async Task<bool> IsBarredAsync(PersonId person, DateOnly from, ReferenceData current)
+    {
+        var facts = new FactLoader(session.ReadAsync, clock.Now);
+        if ((bool)(await facts.LoadAsync(new UnderReviewFact(person, default)))!)
+            return true;
+        var sanctions =
+            (ImmutableArray<RegisterRecord>)
+                (await facts.LoadAsync(new RecordsFact(RecordKinds.Sanction, person, null)))!;
+        return from
+            <= Sanctions.NoPostUntil(sanctions, (rule, on) =>
+                current.Rules.At(rule, on, current.Province).Duration.Duration.Amount
+            );
+    }
+
+    public void Put(Account account) => calls.Add(AccountStore.Putting(account));
+
+    /// <summary>Somebody whom no list names.</summary>
+    public async Task<PersonId> AddPersonAsync(string name, OrganisationId at)
+    {
+        var id = default(PersonId);
+        await session.ReadAsync(
+            new Query(StepStatements.TakePersonId.With(), row =>
+                id = new(int.Parse(row.Text(0), CultureInfo.InvariantCulture))
+            )
+        );
+        calls.Add(
+            StepStatements.PutPerson.With(
+                id,
+                name,
+                Folded.Of(name),
+                NameOrder.Of(name),
+                null,
+                MemberStates.Out,
+                at,
+                Directory.PathAt(at, clock.Today),
+                null,
+                null,
+                KnownPart.Day,
+                KnownPart.Day
+            )
+        );
+        return id;
+    }
+
+    /// <summary>An empty register gets its province.</summary>
+    public async Task FoundProvinceAsync()
+    {
+        var empty = true;
+        await session.ReadAsync(new Query(AnyOrganisation.With(), _ => empty = false));
+        if (!empty)
+            return;
+        var province = Directory.Get(Directory.Root);
+        calls.Add(
+            AddOrganisation.With(
+                province.Id,
+                province.Code,
+                province.Name,
+                province.NameEn,
+                Folded.Of($"{province.Name} {province.NameEn} {province.Code}"),
+                province.Founded
+            )
+        );
+        calls.Add(AddRoot.With(province.Id, province.Founded));
+        calls.Add(AddType.With(province.Id, province.Founded, OrganisationTypes.Province));
+    }
+
+    public async Task GiveAsync(PersonId person, string name, string role, OrganisationId organisation, DateOnly from)
+    {
+        if (nextPost == 0)
+            await session.ReadAsync(new Query(NextPost.With(), row => nextPost = row.Int(0)));
+        var post = new Position(nextPost++, person, name, organisation, role, from);
+        given.Add(post);
+        calls.Add(AddPost.With(post.Id, person, name, organisation, role, from));
+    }
+
+    public void End(Position post, DateOnly last)
+    {
+        ended[post.Id] = last;
+        calls.Add(EndPost.With(post.Id, last));
+    }
+
+    /// <summary>He works on paper from now on, or no longer.</summary>
+    public void WorksOnPaper(PersonId person, bool on)
+    {
+        if (onPaper.TryAdd(person, on))
+            calls.Add(SetOnPaper.With(person, on));
+    }
+
+    public void Add(Absence absence)
+    {
+        absences = [.. Directory.AllAbsences, absence];
+        calls.Add(AddAbsence.With(absence.Person, absence.From, absence.To, absence.Substitute));
+    }
+
+    /// <param name="last">before its first day: it is taken back</param>
+    public void End(Absence absence, DateOnly last)
+    {
+        var gone = last < absence.From;
+        absences =
+        [
+            .. Directory.AllAbsences.Where(allAbsence =>
+                allAbsence.Person != absence.Person || allAbsence.From != absence.From
+            ),
+            .. gone ? Array.Empty<Absence>() : [absence with { To = last }],
+        ];
+        calls.Add(
+            gone ? DropAbsence.With(absence.Person, absence.From) : EndAbsence.With(absence.Person, absence.From, last)
+        );
+    }
+
+    public void Set(string setting, string value) => calls.Add(SettingStore.Setting(setting, value));
+
+    /// <summary>Cases that name these people look again who does their work.</summary>
+    public void Follow(IEnumerable<PersonId> people, Text why) =>
+        presences.Add(new(RoutingChangeKind.Presence, null, [.. people], why));
+
+    /// <summary>An entry in the protocol.</summary>
+    public void Log(string act, AuditLogEntry entry) => entries.Add((act, entry));
+
+    /// <param name="by">null: the server itself</param>
+    public async Task CommitAsync(PersonId? by, string byName, Idempotency? idempotency = null)
+    {
+        var number = await AuditLog.NextAsync(session, entries.Count);
+        var after = After();
+        List<RoutingChange> routing = after is not null
+            ? [.. RoutingChange.Between(Directory, clock.Today, after, clock.Today), .. presences]
+            : presences;
+        if (after is not null)
+            calls.Add(ReferenceDataCache.MoveVersion.With());
+        if (routing.Sum(change => Math.Max(1, change.People.Length)) > ManyChanges)
+            routing =
+            [
+                new(
+                    RoutingChangeKind.Place,
+                    Directory.Root,
+                    [],
+                    new(
+                        $"Đã giao chức danh, tài khoản cho {entries.Count} đồng chí.",
+                        $"Posts and accounts were given to {entries.Count} people."
+                    )
+                ),
+            ];
+        await session.CommitAsync([
+            .. calls,
+            .. routing.Select(ReroutingStore.Adding),
+            .. entries.Select(
+                (entry, index) =>
+                    AuditLog.Adding(
+                        number + index,
+                        clock.Now,
+                        by,
+                        byName,
+                        entry.Act,
+                        entry.Says,
+                        index == 0 ? idempotency : null
+                    )
+            ),
+        ]);
+    }
+
+    /// <summary>The posts and absences as they are then; null when they stay.</summary>
+    private OrganisationDirectory? After() =>
+        given.Count + ended.Count + onPaper.Count == 0 && absences is null
+            ? null
+            : Directory.With(
+                Directory
+                    .AllPosts.Concat(given)
+                    .Select(post =>
+                        post with
+                        {
+                            To = ended.TryGetValue(post.Id, out var last) ? last : post.To,
+                            OnPaper = onPaper.TryGetValue(post.Person, out var on) ? on : post.OnPaper,
+                        }
+                    ),
+                absences
+            );
+
+    private async Task<Account?> FirstAsync(Func<Action<Account>, Query> reading)
+    {
+        Account? first = null;
+        await session.ReadAsync(reading(found => first ??= found));
+        return first;
+    }
+}
