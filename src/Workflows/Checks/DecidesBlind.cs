@@ -13,11 +13,7 @@ internal sealed class DecidesBlind : DefinitionCheck
     {
         foreach (var step in drawing.Steps.Where(step => drawing.Reachable.Contains(step.Id)))
         {
-            if (
-                step is Consultation asking
-                && asking.Asked is { Question: null, Instructions: null }
-                && !ShowsFacts(asking.Form)
-            )
+            if (step.FormWithoutQuestion is { } form && !ShowsFacts(form))
                 yield return Warning(
                     step.Id,
                     "fields",
@@ -51,6 +47,6 @@ internal sealed class DecidesBlind : DefinitionCheck
             earlier.Id != step.Id
             && (!earlier.Class.IsNeedToKnow() || earlier.SecretUntil is not null || step.Class.IsNeedToKnow())
             && drawing.CanReach(earlier.Id, step.Id)
-            && (earlier is SubCases || earlier.Fields.Any(field => !field.Private))
+            && (earlier.Campaign is not null || earlier.Fields.Any(field => !field.Private))
         );
 }

@@ -50,14 +50,14 @@ internal sealed class IncompleteSending : DefinitionCheck
                 );
         }
 
-        if (node is AskSystemStep { Deadline: null })
+        if (node is HumanStep { AsksSystem: true, Deadline: null })
             yield return Error(
                 node.Id,
                 "deadline",
                 $"{at.Vi}: chưa có thời hạn chờ trả lời.",
                 $"{at.En}: the answer has no deadline."
             );
-        if (node is AskSystemStep && !drawing.Definition.Map.From(node.Id, HumanStep.Overdue).IsEmpty)
+        if (node is HumanStep { AsksSystem: true } && !drawing.Definition.Map.From(node.Id, HumanStep.Overdue).IsEmpty)
             yield return Error(
                 node.Id,
                 "deadline",

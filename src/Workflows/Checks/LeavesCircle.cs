@@ -36,8 +36,8 @@ internal sealed class LeavesCircle : DefinitionCheck
                 );
 
         var handles = drawing.Steps.SelectMany(step => step.Who).SelectMany(WithOther).ToArray();
-        foreach (var notice in drawing.Definition.Nodes.Values.OfType<NoticeStep>())
-        foreach (var (index, to) in notice.To.Index())
+        foreach (var notice in drawing.Definition.Nodes.Values)
+        foreach (var (index, to) in notice.MailsTo.Index())
             if (
                 WithOther(to)
                     .Any(who =>

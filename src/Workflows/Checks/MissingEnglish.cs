@@ -31,7 +31,7 @@ internal sealed class MissingEnglish : DefinitionCheck
                 .Interrupts.Index()
                 .Select(interrupt => ((string?)null, $"interrupts[#{interrupt.Index}].en", (Text?)interrupt.Item.Name)),
             .. definition
-                .Nodes.Values.Where(node => node is { Holds: true } or FinishNode or NoticeStep or SendStep)
+                .Nodes.Values.Where(node => node is { Holds: true } or FinishNode or { OnlySends: true })
                 .Select(node => ((string?)node.Id, "en.displayText", (Text?)node.Label)),
             .. definition.Nodes.Values.SelectMany(node =>
                 node.Texts.Select(text => ((string?)node.Id, text.Path, text.Words))

@@ -121,7 +121,8 @@ internal sealed class UnknownPath : DefinitionCheck
             ),
             "previous" => rest.Split('.', 2) is [var before, var value]
                 && (
-                    definition.Nodes.GetValueOrDefault(before) is SubCases && value.Split('.')[0] == SubCases.Left
+                    definition.Nodes.GetValueOrDefault(before)?.Campaign is not null
+                        && value.Split('.')[0] == SubCases.Left
                     || value is "outcome" or "eventDate"
                         ? Steps(definition, before)
                         : Has(FieldsOf(definition, before), value)

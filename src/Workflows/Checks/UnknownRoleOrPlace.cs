@@ -27,7 +27,7 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
             {
                 if (!Places.IsKnown(members))
                     yield return NoPlace(drawing, node, $"{path}.members", members);
-                else if (node is null || drawing.Definition[node] is not NoticeStep)
+                else if (node is null || drawing.Definition[node].MailsTo.IsEmpty)
                     yield return Error(
                         node,
                         $"{path}.members",
@@ -40,7 +40,7 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
                 && (
                     who.Of is not (Places.Cell or Places.Grassroots)
                     || node is null
-                    || drawing.Definition[node] is not NoticeStep
+                    || drawing.Definition[node].MailsTo.IsEmpty
                 )
             )
                 yield return Error(

@@ -124,6 +124,48 @@ public abstract partial record HumanStep
     /// <summary>Why an outcome cannot be had by asking for it; null: the usual answer to whoever chooses what is computed.</summary>
     internal virtual Refusal? NotByChoice(StepContext context, string outcome) => null;
 
+    /// <summary>The rule with the grades among which a body votes here; null: nobody is graded.</summary>
+    public virtual string? RuleOfGrades => null;
+
+    /// <summary>Only so many of a group may get the best grade here.</summary>
+    public virtual bool HasQuota => false;
+
+    /// <summary>One count may hold for many cases.</summary>
+    public virtual bool VotesOnList => false;
+
+    /// <summary>A body elects people here.</summary>
+    public virtual bool Elects => false;
+
+    /// <summary>A body is convened and meets here.</summary>
+    public virtual bool IsMeeting => false;
+
+    /// <summary>Whether this part records that people came together on a planned day.</summary>
+    public virtual bool IsHeldIn(string? part) => false;
+
+    /// <summary>Whether the members may vote in this form, such as a show of hands.</summary>
+    internal virtual bool PermitsForm(string form) => false;
+
+    /// <summary>The form of voting that a sitting proposes; null: the step has no choice of forms.</summary>
+    internal virtual string? UsualForm => null;
+
+    /// <summary>Its result can be entered on the form of a sitting.</summary>
+    internal virtual bool FitsSittingForm => true;
+
+    /// <summary>Other units are asked a question, and their answers come back here.</summary>
+    public virtual bool AsksUnits => false;
+
+    /// <summary>The form that other units get without any question or instruction; null: there is no such form.</summary>
+    internal virtual ImmutableArray<Field>? FormWithoutQuestion => null;
+
+    /// <summary>Another system is asked, and its answer completes the step.</summary>
+    public virtual bool AsksSystem => false;
+
+    /// <summary>What the step comes to by the counts of the cases that it has opened; null: it goes on waiting.</summary>
+    internal virtual Settled? End(StepContext context, Campaigns.CampaignCounts counts) => null;
+
+    /// <summary>More time for those cases, in place of an incomplete end; null: they get none.</summary>
+    internal virtual MilestoneMoved? Extended(StepContext context, Campaigns.CampaignCounts counts) => null;
+
     /// <summary>The paper that is issued here with a number.</summary>
     public virtual IssuedDocument? Issues => null;
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Procedures.Definitions;
 using Procedures.Running;
 
 namespace Procedures.Steps;
@@ -8,6 +9,10 @@ public abstract record Node(string Id, Text Label)
 {
     /// <summary>The kind as pages and robots know it: "vote", "decision".</summary>
     public abstract string Kind { get; }
+
+    /// <summary>Elsa's activity type, as <see cref="StepKind.TypeName"/> has it: "graded-vote" is "Procedures.GradedVote".</summary>
+    public virtual string TypeName =>
+        "Procedures." + string.Concat(Kind.Split('-').Select(word => char.ToUpperInvariant(word[0]) + word[1..]));
 
     /// <summary>The ports from which lines may leave, in the order of the outcomes.</summary>
     public virtual ImmutableArray<string> Ports => ["Done"];
@@ -24,6 +29,22 @@ public abstract record Node(string Id, Text Label)
     /// <summary>What it opens for others; null: nothing.</summary>
     public virtual Campaigns.Campaign? Campaign => null;
 
+    /// <summary>It sends a mail or a message and goes on at once. Nothing that follows depends on it.</summary>
+    public virtual bool OnlySends => false;
+
+    /// <summary>Who gets its mail; empty: it sends none.</summary>
+    public virtual ImmutableArray<Who> MailsTo => [];
+
+    /// <summary>It changes the register without anybody's act.</summary>
+    public virtual bool ChangesRegister => false;
+
+    /// <summary>The day until which it holds its token; null: it waits for no day.</summary>
+    internal virtual Term? WaitsUntil => null;
+
+    /// <summary>Whether the cases that it has opened end now.</summary>
+    /// <param name="answered">true: the next step is done. False: its own work ends without being done</param>
+    internal virtual bool EndsItsCases(bool answered) => false;
+
     /// <summary>The ports by which tokens may leave together, every possible choice: each port alone.</summary>
     internal virtual IEnumerable<ImmutableArray<string>> Ways => Ports.Select(port => ImmutableArray.Create(port));
 
@@ -36,6 +57,8 @@ public abstract record Node(string Id, Text Label)
 public sealed record UnknownNode(string Id, Text Label, string Type) : Node(Id, Label)
 {
     public override string Kind => "unknown";
+
+    public override string TypeName => Type;
     public override ImmutableArray<string> Ports => [];
 
     internal override void Arrive(Run run, Token token, Returned? returned) =>

@@ -14,6 +14,10 @@ public sealed record NoticeStep(string Id, Text Label, ImmutableArray<Who> To, T
     public string? Each { get; init; }
 
     public override string Kind => "notice";
+
+    public override bool OnlySends => true;
+
+    public override ImmutableArray<Who> MailsTo => To;
     public override IEnumerable<Use> Uses =>
         [
             .. Use.Value("each", Each),

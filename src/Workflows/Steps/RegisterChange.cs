@@ -8,6 +8,8 @@ namespace Procedures.Steps;
 public sealed record RegisterChange(string Id, Text Label, ImmutableArray<Effect> Effects) : Node(Id, Label)
 {
     public override string Kind => "register-change";
+
+    public override bool ChangesRegister => true;
     public override IEnumerable<Use> Uses => Use.Effects("effects", Effects);
 
     internal override void Arrive(Run run, Token token, Returned? returned)

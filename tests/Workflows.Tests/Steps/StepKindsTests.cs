@@ -23,6 +23,7 @@ public sealed class StepKindsTests
             out _
         );
         definition!["a"].ShouldNotBeOfType<UnknownNode>();
+        definition["a"].TypeName.ShouldBe(type);
         (definition["a"] is HumanStep).ShouldBe(kind.IsHuman);
     }
 

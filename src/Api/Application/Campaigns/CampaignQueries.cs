@@ -87,7 +87,7 @@ public sealed class CampaignQueries(
 
     private bool IsRoutineQuestion(CampaignHead head) =>
         referenceData.Current.Definitions.Find(head.Version) is { Start.OpensByItself: true } drawing
-        && drawing.Nodes.GetValueOrDefault(head.Step) is Consultation;
+        && drawing.Nodes.GetValueOrDefault(head.Step) is HumanStep { AsksUnits: true };
 
     private async Task<Page<CampaignListView>> PageAsync(
         Viewer viewer,

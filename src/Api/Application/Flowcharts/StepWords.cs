@@ -36,8 +36,8 @@ internal static class StepWords
                 " · ",
                 new[] { Who(step.Who, context), Time(step, context) }.Where(part => part.Length > 0)
             ),
-            SendStep => context.Say("gửi hệ thống khác", "to another system"),
-            NoticeStep notice => context.Say("gửi ", "to ") + Who(notice.To, context),
+            { OnlySends: true } and ISendingStep => context.Say("gửi hệ thống khác", "to another system"),
+            { OnlySends: true } notice => context.Say("gửi ", "to ") + Who(notice.MailsTo, context),
             _ => "",
         };
 

@@ -99,10 +99,10 @@ public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryR
             .Written.Where(visit => !visit.Value.Lapsed)
             .OrderBy(visit => visit.Value.Number)
             .Select(visit => drawing.Nodes.GetValueOrDefault(visit.Key))
-            .OfType<GradedVote>();
+            .OfType<HumanStep>();
         if (
-            ballots.LastOrDefault(ballot => ballot.Quota is not null) is not { } last
-            || !vietnamese.Rules.TryAt(last.Grades, paper.Date, out var rule)
+            ballots.LastOrDefault(ballot => ballot.HasQuota) is not { RuleOfGrades: { } ruleOfGrades } last
+            || !vietnamese.Rules.TryAt(ruleOfGrades, paper.Date, out var rule)
             || rule.Content is not GradesRule { Grades: var grades }
         )
             return [];

@@ -17,7 +17,10 @@ internal static class ListedGrades
     public static void AddTo(Dictionary<string, object?> row, CaseState state, Definition definition, string step)
     {
         var ballots = state
-            .Written.Where(visit => !visit.Value.Lapsed && definition.Nodes.GetValueOrDefault(visit.Key) is GradedVote)
+            .Written.Where(visit =>
+                !visit.Value.Lapsed
+                && definition.Nodes.GetValueOrDefault(visit.Key) is HumanStep { RuleOfGrades: not null }
+            )
             .OrderBy(visit => visit.Key == step)
             .ThenBy(visit => visit.Value.Number)
             .ToList();

@@ -31,13 +31,12 @@ internal static partial class ResultPhrases
         Func<string, string> citeRule
     )
     {
-        if (step is not (GradedVote or Election))
+        if (step is not HumanStep ballot || ballot is { RuleOfGrades: null, Elects: false })
             return;
         if (fields.GetValueOrDefault("threshold") is string threshold)
             fields["threshold"] = citeRule(threshold);
         if (fields.GetValueOrDefault("words") is string recorded)
-            fields["words"] = (step is Election ? OfElection(record) : OfGrades(record, outcome))
-                ?? recorded.TrimEnd('.');
+            fields["words"] = (ballot.Elects ? OfElection(record) : OfGrades(record, outcome)) ?? recorded.TrimEnd('.');
     }
 
     /// <summary>"Kết nạp: ít nhất 2/3 …" becomes "ít nhất 2/3 …".</summary>

@@ -65,7 +65,8 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
 
     /// <summary>The first column of each list of members in an intake.</summary>
     private static IEnumerable<(string Step, string List, string Column)> MemberColumns(Definition definition) =>
-        from step in definition.Nodes.Values.OfType<Intake>()
+        from step in definition.Nodes.Values.OfType<HumanStep>()
+        where step.Opens
         from list in step.Fields
         where list is { Private: false, Fields: [{ Type: FieldType.Member, Private: false }, ..] }
         select (step.Id, list.Id, list.Fields[0].Id);

@@ -82,7 +82,9 @@ public sealed class MyCellQueries(
         {
             var steps = views.Definition(meeting).Nodes;
             if (
-                meeting.Visits.FirstOrDefault(step => steps.GetValueOrDefault(step.Key) is Meeting).Value
+                meeting
+                    .Visits.FirstOrDefault(step => steps.GetValueOrDefault(step.Key) is HumanStep { IsMeeting: true })
+                    .Value
                 is not { } visit
             )
                 continue;
@@ -107,7 +109,10 @@ public sealed class MyCellQueries(
     private ComingMeeting? Coming(CaseState meeting, Viewer viewer)
     {
         var definition = views.Definition(meeting);
-        if (meeting.WorkItems.Values.FirstOrDefault(item => definition[item.Step] is Meeting) is not { Step: var step })
+        if (
+            meeting.WorkItems.Values.FirstOrDefault(item => definition[item.Step] is HumanStep { IsMeeting: true })
+            is not { Step: var step }
+        )
             return null;
         var invitation = meeting
             .Parts?.GetValueOrDefault(step)

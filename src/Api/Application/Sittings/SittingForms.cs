@@ -81,7 +81,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
             var view = new ItemFormView(line, entry is null ? UsualWay(vote, fitsBlock) : ItemRows.WayOf(entry))
             {
                 FitsBlock = fitsBlock,
-                IsGraded = vote.Step is GradedVote,
+                IsGraded = vote.Step.RuleOfGrades is not null,
                 Concerned = members.FirstOrDefault(member => member.Person == vote.Case.Subject.Person)?.Name,
             };
             items.Add(

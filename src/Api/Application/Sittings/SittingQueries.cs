@@ -104,7 +104,7 @@ public sealed class SittingQueries(
                 {
                     Bodies = [.. bodiesOf[found.Seat]],
                     Note = NoteOf(found.Vote, context),
-                    IsProposed = found.Vote.Step is not GradedVote { IsList: true },
+                    IsProposed = !found.Vote.Step.VotesOnList,
                 }
             ),
         ];

@@ -107,7 +107,7 @@ internal static class Consequences
         ends.Sends |= node is ISendingStep;
         switch (node)
         {
-            case HumanStep or WaitStep:
+            case { Holds: true }:
                 ends.Steps.Add(context.Say(node.Label));
                 return;
             case FinishNode:
@@ -119,7 +119,7 @@ internal static class Consequences
             case FlowJoin:
                 ends.Joins = true;
                 break;
-            case RegisterChange:
+            case { ChangesRegister: true }:
                 ends.Register = true;
                 break;
         }

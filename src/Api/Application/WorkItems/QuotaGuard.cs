@@ -54,8 +54,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
     }
 
     private bool IsCounted(CaseState @case, WorkItem item) =>
-        item is { Pending: null, Together: not null }
-        && views.Definition(@case).Step(item.Step) is GradedVote { Quota: not null };
+        item is { Pending: null, Together: not null } && views.Definition(@case).Step(item.Step).HasQuota;
 
     private Task<Counted[]> CountedAsync(IReadOnlyList<(CaseState Case, Command Command)> commands) =>
         CountedAsync([

@@ -84,13 +84,14 @@ internal sealed class DemoStories(
         if (story.Waits == (item.Step, item.Part))
             return false;
         var step = views.Definition(state).Step(item.Step);
-        var isHeld = step is Hearing || (step is Meeting && item.Part != Meeting.Convene);
+        var isHeld = step.IsHeldIn(item.Part);
         if (isHeld && before > story.Meets)
             return false;
         return item.OpenedOn < clock.Today
             || state.Visits.IsEmpty
             || item.Pending is not null
-            || step is Election or GradedVote;
+            || step.Elects
+            || step.RuleOfGrades is not null;
     }
 
     /// <summary>The day of the meeting, and on an agenda every vote that waits for the committee.</summary>

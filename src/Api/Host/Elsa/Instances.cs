@@ -181,24 +181,7 @@ internal sealed class Instance
     private string TypeOf(string step) =>
         step.Length == 0
             ? ElsaFormat.Flowchart
-            : definition.Nodes.GetValueOrDefault(step) switch
-            {
-                SendStep => "Procedures.Send",
-                AskSystemStep => "Procedures.AskSystem",
-                HumanStep { Kind: var kind } => "Procedures." + char.ToUpperInvariant(kind[0]) + kind[1..],
-                StartNode => "Elsa.Start",
-                EndNode => "Elsa.End",
-                FinishNode => "Elsa.Finish",
-                FlowDecision => "Elsa.FlowDecision",
-                FlowSwitch => "Elsa.FlowSwitch",
-                FlowFork => "Elsa.FlowFork",
-                FlowJoin => "Elsa.FlowJoin",
-                WaitStep => "Procedures.Wait",
-                NoticeStep => "Procedures.Notice",
-                RegisterChange => "Procedures.RegisterChange",
-                UnknownNode unknown => unknown.Type,
-                _ => ElsaFormat.NotFound,
-            };
+            : definition.Nodes.GetValueOrDefault(step)?.TypeName ?? ElsaFormat.NotFound;
 
     private string NameOf(string step) => definition.Nodes.GetValueOrDefault(step)?.Label.Vi ?? step;
 

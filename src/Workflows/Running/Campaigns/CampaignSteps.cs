@@ -50,7 +50,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     {
         if (
             State.WorkItems.Values.FirstOrDefault(item => item.Step == counted.Step) is not { } item
-            || Definition[item.Step] is not SubCases step
+            || Definition[item.Step] is not HumanStep step
         )
             return Accept(Nothing);
         var context = new StepContext(Run, step, item);
@@ -89,8 +89,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     {
         if (
             token.From is { } before
-            && Definition.Nodes.GetValueOrDefault(before) is SubCases asking
-            && asking.EndsItsCases(answered: true)
+            && Definition.Nodes.GetValueOrDefault(before)?.EndsItsCases(answered: true) == true
         )
             Emit(new AskingEnded(before, Answered: true));
     }

@@ -129,7 +129,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         var ofNodes = passed
             .Select(Definition.Nodes.GetValueOrDefault)
             .OfType<Node>()
-            .Where(node => node is not (NoticeStep or ISendingStep))
+            .Where(node => node is not ({ OnlySends: true } or ISendingStep))
             .SelectMany(Mentions.Of)
             .Where(mention =>
                 HasCarriedRows(mention)

@@ -110,7 +110,10 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
                 Emit(new DeadlineChanged(Run.Counting.Schedule(deadline with { Passed = true }), "reached", null));
             return;
         }
-        if (deadline.WorkItem is { } asking && Definition.Nodes.GetValueOrDefault(deadline.Of) is AskSystemStep step)
+        if (
+            deadline.WorkItem is { } asking
+            && Definition.Nodes.GetValueOrDefault(deadline.Of) is HumanStep { AsksSystem: true } step
+        )
         {
             Run.Systems.EndWithoutAnswer(State.WorkItems[asking], step);
             return;

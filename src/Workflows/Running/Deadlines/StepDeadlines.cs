@@ -302,8 +302,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             : Definition.Nodes.GetValueOrDefault(deadline.Of) switch
             {
                 HumanStep step => step.Deadline?.Due,
-                WaitStep wait => wait.Until,
-                _ => null,
+                var node => node?.WaitsUntil,
             };
 
     /// <summary>Whether the term, or a term that it stands on, reads a path with this head.</summary>

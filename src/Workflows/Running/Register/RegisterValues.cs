@@ -202,10 +202,10 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         ];
 
     /// <summary>The rows of an earlier case for which cases were opened that are not done.</summary>
-    private Value Left(CaseState before, SubCases step, string? column)
+    private Value Left(CaseState before, Node step, string? column)
     {
         var (left, missing) = (ImmutableArray.CreateBuilder<Value>(), new List<FactKey>());
-        foreach (var (index, opens) in step.Opened.Opens.Index())
+        foreach (var (index, opens) in step.Campaign!.Opens.Index())
             if (
                 opens.For is RowsAt { Path: var path }
                 && path.Split('.', 2) is [var at, var rows]
@@ -240,7 +240,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
             return Value.Empty;
         if (
             field.Split('.', 2) is [SubCases.Left, .. var column]
-            && Definition.Nodes.GetValueOrDefault(step) is SubCases opened
+            && Definition.Nodes.GetValueOrDefault(step) is { Campaign: not null } opened
         )
             return before.Class > State.Class ? Value.Empty : Left(before, opened, column.FirstOrDefault());
         if (before.Visits.GetValueOrDefault(step) is not { } visit || before.Class > State.Class)
@@ -256,7 +256,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         bool HasReachedStep(CaseState @case) =>
             @case.IsClosed
             || @case.Visits.ContainsKey(step)
-            || Definition.Nodes.GetValueOrDefault(step) is SubCases
+            || Definition.Nodes.GetValueOrDefault(step)?.Campaign is not null
                 && @case.WorkItems.Values.Any(item => item.Step == step);
     }
 

@@ -14,7 +14,7 @@ public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
 
     /// <summary>A sitting's own form has no room for the names of a poll, so a poll joins only as a restricted item.</summary>
     public static bool MayJoin(CaseState @case, HumanStep step) =>
-        IsAt(step) && (step is not Poll || IsRestricted(@case, step));
+        IsAt(step) && (step.FitsSittingForm || IsRestricted(@case, step));
 
     /// <summary>Whether only a circle may know of the vote, or of its outcome.</summary>
     public static bool IsRestricted(CaseState @case, HumanStep step) =>
@@ -25,7 +25,7 @@ public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
 
     /// <summary>Whether members may show their hands, or answer by name.</summary>
     public static bool MayBeOpen(CaseState @case, HumanStep step, string form) =>
-        step is Vote vote && IsAt(vote) && vote.Permits(form) && !IsRestricted(@case, step);
+        IsAt(step) && step.PermitsForm(form) && !IsRestricted(@case, step);
 
     /// <summary>The body that was competent when the work opened; null where the competence table does not name the body.</summary>
     public static Seat? SeatWhenOpened(WorkItem item, HumanStep step) =>

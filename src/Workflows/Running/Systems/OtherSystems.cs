@@ -39,7 +39,7 @@ internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
     {
         if (
             State.WorkItems.GetValueOrDefault(answer.WorkItem) is not { } item
-            || Definition[item.Step] is not AskSystemStep step
+            || Definition[item.Step] is not HumanStep { AsksSystem: true } step
             || AnswerDue(item) < Today
         )
             return Decision.Refuse(AnswerFromSystem.NotAwaited);
@@ -51,7 +51,7 @@ internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
         );
     }
 
-    internal void EndWithoutAnswer(WorkItem item, AskSystemStep step)
+    internal void EndWithoutAnswer(WorkItem item, HumanStep step)
     {
         // the handler is not late when another system stays silent
         Run.Deadlines.EndFor(item, null, null);

@@ -184,11 +184,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                 Emit(new TokenPlaced(token with { Node = place }));
         }
         // work that moves to a step which asks another system begins anew, so that the system is asked
-        else if (
-            item is not null
-            && Definition[place] is HumanStep step
-            && (step is not AskSystemStep || place == item.Step)
-        )
+        else if (item is not null && Definition[place] is HumanStep step && (!step.AsksSystem || place == item.Step))
         {
             if (place != token.Node)
                 Emit(new TokenPlaced(token with { Node = place }));
@@ -203,10 +199,10 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
             Run.Move(token, place, token.From);
         }
         else if (
-            Definition[place] is WaitStep wait
+            Definition[place].WaitsUntil is { } until
             && State.Deadlines.Values.FirstOrDefault(deadline => deadline.IsWait && deadline.Token == token.Id)
                 is { } waiting
-            && wait.Until.Of(Values()).Day is { } day
+            && until.Of(Values()).Day is { } day
             && day != waiting.Due
         )
         {

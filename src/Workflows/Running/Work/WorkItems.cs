@@ -58,7 +58,7 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
 
     internal void Close(WorkItem item, string reason)
     {
-        if (Definition.Nodes.GetValueOrDefault(item.Step) is SubCases asking && asking.EndsItsCases(answered: false))
+        if (Definition.Nodes.GetValueOrDefault(item.Step)?.EndsItsCases(answered: false) == true)
             Emit(new AskingEnded(item.Step, Answered: false));
         if (Definition.Nodes.GetValueOrDefault(item.Step) is HumanStep step)
             foreach (var @event in step.Abandon(new StepContext(Run, step, item), reason))

@@ -20,6 +20,11 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
 
     public override string Kind => "consultation";
 
+    public override bool AsksUnits => true;
+
+    internal override ImmutableArray<Field>? FormWithoutQuestion =>
+        Asked is { Question: null, Instructions: null } ? Form : null;
+
     /// <summary>How long there is to answer, by how much that is extended once when too few have, and how many are enough; the last two may be missing.</summary>
     public required string AnswerWithin { get; init; }
     public string? Extension { get; init; }

@@ -7,6 +7,7 @@ namespace Procedures.Steps;
 public sealed record EndNode(string Id, Text Label) : Node(Id, Label)
 {
     public override string Kind => "end";
+    public override string TypeName => "Elsa.End";
     public override ImmutableArray<string> Ports => [];
 
     internal override void Arrive(Run run, Token token, Returned? returned) => run.Emit(new TokenConsumed(token.Id));

@@ -10,6 +10,7 @@ public sealed record FinishNode(string Id, Text Label, string Result) : Node(Id,
     public const string Withdrawn = "withdrawn";
 
     public override string Kind => "finish";
+    public override string TypeName => "Elsa.Finish";
     public override ImmutableArray<string> Ports => [];
 
     // a withdrawal of which others are told ends here

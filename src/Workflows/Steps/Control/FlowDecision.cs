@@ -8,6 +8,7 @@ namespace Procedures.Steps;
 public sealed record FlowDecision(string Id, Text Label, Condition Condition) : Node(Id, Label)
 {
     public override string Kind => "decision";
+    public override string TypeName => "Elsa.FlowDecision";
     public override ImmutableArray<string> Ports => ["True", "False"];
     public override IEnumerable<Use> Uses => Use.Condition("condition", Condition);
 

@@ -7,6 +7,7 @@ namespace Procedures.Steps;
 public sealed record FlowFork(string Id, Text Label, ImmutableArray<string> Branches) : Node(Id, Label)
 {
     public override string Kind => "fork";
+    public override string TypeName => "Elsa.FlowFork";
     public override ImmutableArray<string> Ports => Branches;
     internal override IEnumerable<ImmutableArray<string>> Ways => [Branches];
 

@@ -7,6 +7,7 @@ namespace Procedures.Steps;
 public sealed record FlowJoin(string Id, Text Label, JoinMode Mode) : Node(Id, Label)
 {
     public override string Kind => "join";
+    public override string TypeName => "Elsa.FlowJoin";
 
     /// <summary>The token stays until the branches that are waited for have come.</summary>
     internal override void Arrive(Run run, Token token, Returned? returned) { }

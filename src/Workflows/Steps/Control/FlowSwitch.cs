@@ -9,6 +9,7 @@ public sealed record FlowSwitch(string Id, Text Label, ImmutableArray<SwitchCase
     : Node(Id, Label)
 {
     public override string Kind => "switch";
+    public override string TypeName => "Elsa.FlowSwitch";
     public const string Default = "Default";
 
     /// <summary>More cases than these are not tried in every combination.</summary>

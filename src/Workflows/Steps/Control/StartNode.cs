@@ -4,6 +4,7 @@ namespace Procedures.Steps;
 public sealed record StartNode(string Id, Text Label) : Node(Id, Label)
 {
     public override string Kind => "start";
+    public override string TypeName => "Elsa.Start";
 }
 
 internal static class StartKind

@@ -112,7 +112,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         Launch.Of(Id, Label, Opened, @case, facts, values, today);
 
     /// <summary>What it comes to now that its cases were counted; null: it goes on.</summary>
-    internal virtual Settled? End(StepContext context, CampaignCounts counts)
+    internal override Settled? End(StepContext context, CampaignCounts counts)
     {
         var enough = Opened.Waits switch
         {
@@ -135,13 +135,6 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                 Record = Settled.Recorded(counts),
             };
     }
-
-    /// <summary>Its last day has come, and it has not enough yet: it gets another one. Null: it does not.</summary>
-    internal virtual MilestoneMoved? Extended(StepContext context, CampaignCounts counts) => null;
-
-    /// <summary>Its cases do not outlive what they are asked for.</summary>
-    /// <param name="answered">the next step is done; else the case that opened them has ended meanwhile</param>
-    internal virtual bool EndsItsCases(bool answered) => false;
 
     internal override Settled? Settle(StepContext context, JsonElement data, Errors errors) =>
         context.Part?.Id == Adjusting ? Adjust(context, data, errors) : LaunchNow(context, errors);

@@ -12,6 +12,8 @@ public sealed record WaitStep(string Id, Text Label, Term Until) : Node(Id, Labe
 
     public override ImmutableArray<string> Ports => [Due];
     public override bool Holds => true;
+
+    internal override Term WaitsUntil => Until;
     public override IEnumerable<Use> Uses => Use.Term("until", Until);
 
     internal override void Arrive(Run run, Token token, Returned? returned) => run.Timers.Await(token, this);

@@ -23,6 +23,8 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
 
     public override string Kind => "election";
 
+    public override bool Elects => true;
+
     /// <summary>The meeting whose day, roll and quorum hold.</summary>
     public required string Meeting { get; init; }
 

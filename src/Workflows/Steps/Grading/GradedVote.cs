@@ -23,6 +23,12 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         NoMeeting = Steps.Outcome.NoMeeting;
 
     public override string Kind => "graded-vote";
+
+    public override string RuleOfGrades => Grades;
+
+    public override bool HasQuota => Quota is not null;
+
+    public override bool VotesOnList => IsList;
     public required VotingBody Body { get; init; }
 
     /// <summary>Rule of content grades.</summary>

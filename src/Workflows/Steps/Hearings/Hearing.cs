@@ -19,6 +19,8 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 
     public override string Kind => "hearing";
 
+    public override bool IsHeldIn(string? part) => true;
+
     /// <summary>The place from which who hears comes; of <see cref="Places.Decider"/> and <see cref="Places.Proposer"/> the body that the competence table names.</summary>
     public required string Of { get; init; }
 

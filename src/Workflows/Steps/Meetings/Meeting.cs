@@ -21,6 +21,11 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         NotHeld = "not-held";
 
     public override string Kind => "meeting";
+
+    public override bool IsMeeting => true;
+
+    public override bool IsHeldIn(string? part) => part != Convene;
+
     public required VotingBody Body { get; init; }
 
     /// <summary>Path to the repeat whose members meet (delegates, learners), in place of a body.</summary>

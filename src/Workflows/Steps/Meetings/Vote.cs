@@ -31,6 +31,11 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
 
     public bool Permits(string form) => Forms.IsEmpty || Forms.Contains(form);
 
+    internal override bool PermitsForm(string form) => Permits(form);
+
+    internal override string UsualForm =>
+        Permits(VoteSheetFields.MemberCard) ? VoteSheetFields.MemberCard : VoteSheetFields.SecretBallot;
+
     internal override VotingBody Voters => Body;
 
     internal override ImmutableArray<Field> Sheet(StepContext context) =>

@@ -36,6 +36,8 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     internal override Seat? Seat(StepContext context) => Body is null ? null : context.Seat(Body);
 
     public override string Kind => "poll";
+
+    internal override bool FitsSittingForm => false;
     public override bool IsConfirmed => true;
     public override bool StandsAlone => true;
     public override Text? Act => new("Ký và chuyển kết quả lấy phiếu", "Sign and send the result of the poll");

@@ -52,8 +52,8 @@ internal sealed class ItemSheet(StepContext context, int number, bool isBefore =
             form[Form] = MemberCard;
             form[For] = form[Present]!.DeepClone();
         }
-        if (context.Step is Vote vote)
-            form[Form] ??= vote.Permits(MemberCard) ? MemberCard : SecretBallot;
+        if (context.Step.UsualForm is { } usual)
+            form[Form] ??= usual;
         if (form[Form]?.ToString() == WrittenOpinion)
             errors.Add(
                 Form,

@@ -14,6 +14,8 @@ public sealed record AskSystemStep(string Id, Text Label, Sending Sending) : Hum
 
     public override string Kind => "ask-system";
 
+    public override bool AsksSystem => true;
+
     public override IEnumerable<Use> Uses => Sending.Uses;
 
     public override bool StandsAlone => true;

@@ -7,6 +7,8 @@ public sealed record SendStep(string Id, Text Label, Sending Sending) : Node(Id,
 {
     public override string Kind => "send";
 
+    public override bool OnlySends => true;
+
     public override IEnumerable<Use> Uses => Sending.Uses;
 
     internal override void Arrive(Run run, Token token, Returned? returned) => run.Systems.Send(token, this);

@@ -112,12 +112,16 @@ internal sealed class ContentViews(
 
     /// <summary>The steps that the drawing marks as key, or in which it marks a field: what was typed there is what the decision rests on. A drawing that marks none means all of them.</summary>
     private IEnumerable<RecordedStep> KeySteps(string at) =>
-        Marks(at) is var marked && marked.Any(step => step.Last.Node is not Consultation) ? marked : StepsBefore(at);
+        Marks(at) is var marked && marked.Any(step => step.Last.Node is not HumanStep { AsksUnits: true })
+            ? marked
+            : StepsBefore(at);
 
     private IEnumerable<RecordedStep> Marks(string at) =>
         StepsBefore(at)
             .Where(step =>
-                step.Last.Node is Consultation || step.Last.Node!.Key || step.Last.Fields.Any(asked => asked.Key)
+                step.Last.Node is HumanStep { AsksUnits: true }
+                || step.Last.Node!.Key
+                || step.Last.Fields.Any(asked => asked.Key)
             );
 
     private IEnumerable<RecordedStep> StepsBefore(string at) =>

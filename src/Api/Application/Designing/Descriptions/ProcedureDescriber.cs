@@ -66,10 +66,10 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
         {
             Who = node switch
             {
-                AskSystemStep asking => $"Hệ thống khác trả lời; theo dõi: {Who(asking.Who)}",
+                HumanStep { AsksSystem: true } asking => $"Hệ thống khác trả lời; theo dõi: {Who(asking.Who)}",
                 HumanStep { Who.IsEmpty: false } human => Who(human.Who),
-                SendStep => "Tự động gửi sang hệ thống khác",
-                NoticeStep notice => $"Hệ thống gửi {Who(notice.To)}",
+                ISendingStep => "Tự động gửi sang hệ thống khác",
+                { OnlySends: true } notice => $"Hệ thống gửi {Who(notice.MailsTo)}",
                 FlowDecision or FlowSwitch => "Hệ thống tự xét",
                 FlowFork => "Các nhánh làm cùng lúc",
                 FinishNode or EndNode => "",
