@@ -76,7 +76,7 @@ public sealed partial class ScenarioRun
         }
         var answer = (decision as Accepted)?.Answer;
         if (expected.Outcome is { } outcome && decision is not Refused)
-            Same(
+            compare.Same(
                 new(["outcome"], "the outcome", "Kết quả của bước") { NameOf = id => Names.Outcome(step, id) },
                 outcome,
                 answer?.Outcome
@@ -92,13 +92,13 @@ public sealed partial class ScenarioRun
         if (expected.Opened is { } procedure && opened.All(@case => @case.State.Procedure != procedure))
             Fail($"no case of {procedure} was opened", "Hệ thống không tự mở hồ sơ như kịch bản ghi.", new(["opened"]));
         if (expected.LateEntry is { } late)
-            Same(
+            compare.Same(
                 new(["lateEntry"], "a late entry that was not late", "Nhập sau mà không bị tính trễ"),
                 late,
                 IsLateEntry()
             );
         if (expected.Moves is { } moves)
-            SameSet(
+            compare.SameSet(
                 new(["moves"], "what the calendar moves", "Các hạn đổi theo lịch làm việc")
                 {
                     IsConverted = true,
@@ -122,7 +122,7 @@ public sealed partial class ScenarioRun
     private void CheckWork(ScenarioExpectation expected)
     {
         if (expected.WaitsAt is { } waits)
-            SameSet(
+            compare.SameSet(
                 new(["waitsAt"], "the case waits at", "Bước đang chờ") { NameOf = Names.Step },
                 waits,
                 Current
@@ -139,7 +139,7 @@ public sealed partial class ScenarioRun
         foreach (
             var (step, outcomes) in expected.Offers ?? ImmutableSortedDictionary<string, ImmutableArray<string>>.Empty
         )
-            SameSet(
+            compare.SameSet(
                 new(["offers", step], $"{step} offers", $"Kết quả chọn được ở {Names.Step(step)}")
                 {
                     NameOf = id => Names.Outcome(step, id),
@@ -149,7 +149,7 @@ public sealed partial class ScenarioRun
             );
         foreach (var (step, fields) in expected.Form ?? ImmutableSortedDictionary<string, JsonElement>.Empty)
         foreach (var field in fields.EnumerateObject())
-            Same(
+            compare.Same(
                 new(
                     ["form", step, field.Name],
                     $"{step}.{field.Name}",
@@ -163,26 +163,26 @@ public sealed partial class ScenarioRun
                 OfferOf(step, null) is { } offer ? Value.At(offer.Prefill, field.Name).Print() : NoForm
             );
         foreach (var (step, parts) in expected.Warns ?? ImmutableSortedDictionary<string, ImmutableArray<string>>.Empty)
-            SameSet(
+            compare.SameSet(
                 new(["warns", step], $"the warnings of {step}", $"Lưu ý ở {Names.Step(step)}"),
                 parts,
                 OfferOf(step, null)?.Warnings.Select(warning => parts.FirstOrDefault(warning.Vi.Contains, warning.Vi))
                     ?? []
             );
         foreach (var (step, times) in expected.Visits ?? ImmutableSortedDictionary<string, int>.Empty)
-            Same(
+            compare.Same(
                 new(["visits", step], $"visits of {step}", $"Số lần qua {Names.Step(step)}"),
                 times,
                 Current.State.Visits.GetValueOrDefault(step)?.Count ?? 0
             );
         if (expected.State is { } state)
-            Same(
+            compare.Same(
                 new(["state"], "the state", "Trạng thái hồ sơ") { NameOf = ScenarioNames.State },
                 state,
                 JsonNamingPolicy.KebabCaseLower.ConvertName(Current.State.Status.ToString())
             );
         if (expected.Result is { } result)
-            Same(
+            compare.Same(
                 new(["result"], "the result", "Kết quả hồ sơ") { NameOf = Names.Result },
                 result,
                 Current.State.Outcome
@@ -237,9 +237,13 @@ public sealed partial class ScenarioRun
                 continue;
             }
             if (deadline.Due is { } due)
-                Same(new(["deadline", at, "due"], $"the deadline of {deadline.Of}", $"Hạn của {name}"), due, found.Due);
+                compare.Same(
+                    new(["deadline", at, "due"], $"the deadline of {deadline.Of}", $"Hạn của {name}"),
+                    due,
+                    found.Due
+                );
             if (deadline.Statutory is { } statutory)
-                Same(
+                compare.Same(
                     new(
                         ["deadline", at, "statutory"],
                         $"statutory, of {deadline.Of},",
@@ -249,7 +253,7 @@ public sealed partial class ScenarioRun
                     found.Statutory
                 );
             if (deadline.Start is { } start)
-                Same(
+                compare.Same(
                     new(["deadline", at, "start"], $"the start of {deadline.Of}", $"Ngày bắt đầu tính hạn của {name}"),
                     start,
                     found.Start
@@ -275,7 +279,7 @@ public sealed partial class ScenarioRun
         {
             var lateDays = Current.Events.OfType<DeadlineEnded>().LastOrDefault(ended => ended.Of == late.Of)?.LateDays;
             ImmutableArray<object> path = lateDays is null ? ["late"] : ["late", "workingDays"];
-            Same(
+            compare.Same(
                 new(path, $"working days late of {late.Of}", $"Số ngày làm việc trễ của {Names.Step(late.Of)}"),
                 late.WorkingDays,
                 lateDays
@@ -300,7 +304,7 @@ public sealed partial class ScenarioRun
                 );
         }
         foreach (var (step, days) in expected.WorkingDaysAt ?? ImmutableSortedDictionary<string, int>.Empty)
-            Same(
+            compare.Same(
                 new(["workingDaysAt", step], $"working days at {step}", $"Số ngày làm việc ở {Names.Step(step)}"),
                 days,
                 Current.State.Visits.GetValueOrDefault(step) is { OpenedOn: { } from } visit
@@ -351,20 +355,20 @@ public sealed partial class ScenarioRun
                 continue;
             }
             if (paper.Number is { } given)
-                Same(
+                compare.Same(
                     new(["document", at, "number"], $"the number of {paper.Code}", $"Số của {Names.Paper(paper.Code)}"),
                     given,
                     found.Number
                 );
             if (paper.Date is { } date)
-                Same(
+                compare.Same(
                     new(["document", at, "date"], $"the date of {paper.Code}", $"Ngày của {Names.Paper(paper.Code)}"),
                     date,
                     found.Date
                 );
         }
         foreach (var (code, state) in expected.Dossier ?? ImmutableSortedDictionary<string, string>.Empty)
-            Same(
+            compare.Same(
                 new(["dossier", code], $"the line {code}", $"Tình trạng giấy tờ {Names.Paper(code)}")
                 {
                     NameOf = id => DossierState.NameOf(id).Vi,
@@ -382,7 +386,7 @@ public sealed partial class ScenarioRun
                 ? Province.Register.Member(person, Province.Today, Province.Now)
                 : null;
             foreach (var property in register.EnumerateObject())
-                Same(
+                compare.Same(
                     new(
                         ["register", property.Name],
                         $"the register's {property.Name}",
@@ -413,13 +417,13 @@ public sealed partial class ScenarioRun
             if (noted is null)
                 continue;
             if (record.From is { } from)
-                Same(
+                compare.Same(
                     new(["records", at, "from"], $"the first day of {record.Record}", $"Ngày bắt đầu của {name}"),
                     from,
                     noted.From
                 );
             if (record.To is { } to)
-                Same(
+                compare.Same(
                     new(["records", at, "to"], $"the last day of {record.Record}", $"Ngày cuối của {name}"),
                     to,
                     noted.To
@@ -427,7 +431,7 @@ public sealed partial class ScenarioRun
             if (record.Values is not { } values)
                 continue;
             foreach (var value in values.EnumerateObject())
-                Same(
+                compare.Same(
                     new(
                         ["records", at, "values", value.Name],
                         $"{record.Record}.{value.Name}",
@@ -442,7 +446,7 @@ public sealed partial class ScenarioRun
                 );
         }
         if (expected.Headcount is { } members)
-            Same(
+            compare.Same(
                 new(["headcount"], "the headcount", "Số đảng viên của chi bộ"),
                 members,
                 Province.Register.Roll(ground.Cell, Province.Today, Province.Now).Count(member => !member.TemporaryHere)
@@ -450,13 +454,13 @@ public sealed partial class ScenarioRun
         if (expected.Base is { } @base)
         {
             var found = Province.See(Current, run => run.Bodies.CellBase(@base.On, null));
-            Same(
+            compare.Same(
                 new(["base", "size"], $"the base on {@base.On:yyyy-MM-dd}", "Số người được tính khi biểu quyết"),
                 @base.Size,
                 found.Size
             );
             if (@base.Counts is { } counts)
-                Same(
+                compare.Same(
                     new(["base", "counts"], "the subject counts", "Người trong hồ sơ được tính khi biểu quyết"),
                     counts,
                     found.Counted.Any(member => member.Member == Current.State.Subject.Person)
@@ -467,25 +471,25 @@ public sealed partial class ScenarioRun
         var table = Province.See(Current, run => run.Competence.On(competence.On)) is { IsByGrade: true } byGrade
             ? byGrade
             : Province.CompetentIn(scenario.Procedure, Home, competence.On);
-        Same(
+        compare.Same(
             new(["competence", "case"], "the case of the competence table", "Dòng của bảng thẩm quyền"),
             competence.Case,
             table.Case
         );
         if (competence.Proposer is { } proposer)
-            Same(
+            compare.Same(
                 new(["competence", "proposer"], "the proposer", "Tổ chức đề nghị") { IsConverted = true },
                 proposer.ValueKind == JsonValueKind.Null ? null : Place(proposer.GetString()!),
                 table.Proposer
             );
         if (competence.Decider is { } decider)
-            Same(
+            compare.Same(
                 new(["competence", "decider"], "the decider", "Tổ chức quyết định") { IsConverted = true },
                 Place(decider),
                 table.Decider
             );
         if (competence.Body is { } body)
-            Same(
+            compare.Same(
                 new(["competence", "body"], "the body", "Tập thể quyết định")
                 {
                     NameOf = id => Province.Organisations.Bodies.NameOf(id),
@@ -494,7 +498,7 @@ public sealed partial class ScenarioRun
                 table.DeciderBody
             );
         if (competence.Needed is { } needed)
-            Same(
+            compare.Same(
                 new(["competence", "needed"], "votes needed", "Số phiếu cần có"),
                 needed,
                 Province

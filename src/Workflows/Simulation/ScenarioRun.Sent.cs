@@ -25,7 +25,11 @@ public sealed partial class ScenarioRun
                 {
                     IsConverted = true,
                 };
-                Same(topic, Value.From(value).ToJson()?.ToString(), Value.At(sent.Values, id).ToJson()?.ToString());
+                compare.Same(
+                    topic,
+                    Value.From(value).ToJson()?.ToString(),
+                    Value.At(sent.Values, id).ToJson()?.ToString()
+                );
             }
         }
     }

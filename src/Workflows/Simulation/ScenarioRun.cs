@@ -16,6 +16,7 @@ public sealed partial class ScenarioRun
     private readonly Scenario scenario;
     private readonly ScenarioGround ground;
     private readonly ScenarioSubject subject;
+    private readonly ScenarioComparison compare;
     private readonly List<ScenarioFailure> failures = [];
     private readonly List<SimulatedCase> opened = [];
     private readonly List<ScenarioMoment> moments = [];
@@ -53,6 +54,7 @@ public sealed partial class ScenarioRun
         {
             ChecksReplay = checksReplay,
         };
+        compare = new(Province, Fail);
         var isOnlyForProvince = procedure?.Start.For is [OrganisationTypes.Province];
         var named = subject.Organisation ?? (isOnlyForProvince ? Places.Province : null);
         about = named is { } place

@@ -256,12 +256,16 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
             Microsoft.Extensions.Logging.Abstractions.NullLogger<Rerouting>.Instance
         );
         var acts = new RegisterCommands(
-            store.Get<RegisterEditStore>(),
-            store.Get<OpenCaseStore>(),
+            new MovePreview(
+                store.Get<RegisterEditStore>(),
+                store.Get<OpenCaseStore>(),
+                store.Looks,
+                store.Get<ReferenceDataCache>(),
+                store.Get<CaseClock>()
+            ),
             store.Store,
             store.Get<ReferenceDataCache>(),
             store.Get<CaseClock>(),
-            store.Looks,
             rerouting,
             new CampaignFollowing(
                 store.Get<OpenCaseStore>(),

@@ -2,7 +2,6 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Rules;
@@ -18,7 +17,6 @@ public sealed class ImportReader(
     ImportStore imports,
     FileStore files,
     ReferenceDataCache referenceData,
-    DefinitionStore definitions,
     PersonNumbers numbers,
     OrganisationPreview organisations,
     CaseClock clock,
@@ -143,7 +141,8 @@ public sealed class ImportReader(
             await imports.FinishAsync(import, ImportStates.Read, scope, asOf, found, told, seen, cancel);
     }
 
-    public RegisterPeople People() => new(database, procedure => definitions.Latest(procedure)?.Name.Vi ?? procedure);
+    public RegisterPeople People() =>
+        new(database, procedure => referenceData.Current.Definitions.Latest(procedure)?.Name.Vi ?? procedure);
 
     /// <summary>Of a file that is refused nothing is kept but the reason. One without a header row stays for a day, so that the row can be chosen.</summary>
     private async Task RefuseAsync(Import import, ImportHead head, CancellationToken cancel)

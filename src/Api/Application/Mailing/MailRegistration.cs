@@ -23,6 +23,8 @@ public static class MailRegistration
         services.AddSingleton<OutboxQueries>();
         services.AddSingleton<OutboxCommands>();
         services.AddSingleton<ITakenList, OutboxList>();
+        services.AddSingleton<OutboxMessages>();
+        services.AddSingleton<OutboxBatches>();
         services.AddSingleton<OutboxSender>();
         services.AddSingleton<OutboxPreview>();
         services.AddOptions<GatewayOptions>().Bind(configuration.GetSection(GatewayOptions.Section)).ValidateOnStart();

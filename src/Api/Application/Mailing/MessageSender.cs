@@ -15,6 +15,8 @@ public sealed class MessageSender(
     ILogger<MessageSender> log
 )
 {
+    public bool IsConfigured => gateway.IsConfigured;
+
     /// <summary>All hosts leave the gateway alone until then.</summary>
     private const string PausedUntil = "gateway-paused-until";
 

@@ -2,13 +2,9 @@ using System.Collections.Immutable;
 using Microsoft.Extensions.Options;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Mail.Smtp;
-using Procedures.Api.Application.Meetings;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
-using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.Timers;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Mailing;
@@ -34,33 +30,21 @@ public sealed class OutboxSender(
     IDatabase database,
     Outbox outbox,
     MailServerStore server,
-    DueWorkStore cases,
-    DigestStore digests,
-    MorningStore mornings,
-    CaseClock clock,
-    ReferenceDataCache referenceData,
-    MailWriter writer,
-    MailAddresses addresses,
+    OutboxBatches batches,
     IMailTransport transport,
     IOptions<SmtpOptions> options,
     TimeProvider time,
-    IServiceProvider services,
-    ILoggerFactory loggers
+    ILogger<OutboxSender> log
 ) : IDisposable
 {
     private const int MostTries = 60;
     private const string InDoubt = "Máy chủ thư không trả lời: không rõ thư đã đến hay chưa";
     private const string WaitsForServer = "Chờ máy chủ thư nhận thư trở lại";
-    private static readonly TimeSpan TheNextMorning = TimeSpan.FromHours(1);
 
     // a batch is given back long before another host may take it
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
-    // people without a known language read Vietnamese
-    private const Language Spoken = Language.Vietnamese;
-
     private readonly SmtpOptions smtp = options.Value;
-    private readonly ILogger<OutboxSender> log = loggers.CreateLogger<OutboxSender>();
     private readonly SemaphoreSlim oneRound = new(1);
 
     private Instant Now => Instant.From(time.GetUtcNow());
@@ -130,7 +114,7 @@ public sealed class OutboxSender(
         CancellationToken cancel
     )
     {
-        var (ready, run) = await PrepareAsync(mails);
+        var (ready, run) = await batches.PrepareAsync(mails);
         if (ready.Count == 0)
             return run;
 
@@ -167,101 +151,6 @@ public sealed class OutboxSender(
                 run += new OutboxRun(0, 0, Waiting: unsent.Length, 0);
         }
         return run;
-    }
-
-    /// <summary>Writes what is to be sent. It goes through even when the host is told to stop: mails in hand are given back only by who sends them.</summary>
-    private async Task<(List<(OutboxMail Mail, MailMessage Message)> Ready, OutboxRun Run)> PrepareAsync(
-        ImmutableArray<OutboxMail> mails
-    )
-    {
-        await referenceData.RefreshAsync();
-        var run = OutboxRun.Nothing;
-        var ready = new List<(OutboxMail, MailMessage)>(mails.Length);
-        // a morning's mail is true on its day; the next one takes its place
-        foreach (var late in mails.Where(IsPast))
-            await outbox.RetryAsync(
-                late.Id,
-                addresses.MessageIdOf(late),
-                "Chờ thư sáng hôm sau",
-                Now + TheNextMorning,
-                counts: false
-            );
-        await foreach (var (mail, message, fault) in WriteAsync([.. mails.Where(mail => !IsPast(mail))]))
-        {
-            if (message is not null)
-                ready.Add((mail, message));
-            else if (fault is null)
-                await outbox.OutdatedAsync(mail.Id);
-            else
-            {
-                await outbox.BouncedAsync(mail.Id, fault);
-                run += new OutboxRun(0, 0, 0, 1);
-            }
-        }
-        return (ready, run);
-    }
-
-    private bool IsPast(OutboxMail mail) =>
-        mail.Kind is MailKinds.Morning or MailKinds.Brief or MailKinds.Restricted && mail.QueuedAt.Day < clock.Today;
-
-    /// <summary>Without fault and message: nothing that it says is true any more.</summary>
-    private async IAsyncEnumerable<(OutboxMail Mail, MailMessage? Message, string? Fault)> WriteAsync(
-        ImmutableArray<OutboxMail> mails
-    )
-    {
-        var sources = await cases.SourcesAsync(mails);
-        var heads = await digests.HeadsAsync(MailWriter.CasesOf(mails));
-        var open = await mornings.StillOpenAsync(MailWriter.TasksOf(mails));
-        await using var scope = services.CreateAsyncScope();
-        await using var renderer = new MailRenderer(scope.ServiceProvider, loggers);
-        foreach (var mail in mails)
-        {
-            MailMessage? message = null;
-            string? fault = null;
-            try
-            {
-                (message, fault) = await WriteAsync(mail, sources[mail.Id], heads, open, renderer);
-            }
-#pragma warning disable CA1031 // one mail that cannot be written must not hold up the others; the outbox page shows what is wrong with it
-            catch (Exception e) when (e is not OperationCanceledException)
-#pragma warning restore CA1031
-            {
-                log.LogError(e, "Mail {Key} could not be written.", mail.Key);
-                fault = $"Không lập được thư: {e.Message}";
-            }
-            yield return (mail, message, fault);
-        }
-    }
-
-    private async Task<(MailMessage? Message, string? Fault)> WriteAsync(
-        OutboxMail mail,
-        MailSource source,
-        IReadOnlyDictionary<CaseId, CaseSummary> heads,
-        HashSet<(PersonId, CaseId, int)> open,
-        MailRenderer renderer
-    )
-    {
-        if (!Mailbox.IsAddress(mail.Address))
-            return (null, $"“{mail.Address}” không phải là địa chỉ thư điện tử.");
-        if (writer.Write(mail, source, heads, Spoken, open) is not { } content)
-            return (null, mail.Kind == MailKinds.Morning ? null : "Hồ sơ của thư này không còn.");
-        return (
-            new MailMessage
-            {
-                MessageId = addresses.MessageIdOf(mail),
-                References = mail.Case is { } thread && !mail.Class.IsNeedToKnow() ? [addresses.ThreadOf(thread)] : [],
-                Date = mail.QueuedAt,
-                From = smtp.Sender,
-                To = [new Mailbox(mail.Address!, mail.Name)],
-                Subject = content.Subject,
-                TextBody = content.ToPlainText(),
-                HtmlBody = await renderer.HtmlAsync(content),
-                Calendar = content.Calendar is { } meeting
-                    ? MeetingCalendar.Of(meeting, smtp.Sender, new Mailbox(mail.Address!, mail.Name))
-                    : null,
-            },
-            null
-        );
     }
 
     /// <summary>Keeps the mail at which the server stopped, however long the fault lasts.</summary>

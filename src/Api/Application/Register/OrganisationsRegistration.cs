@@ -12,6 +12,7 @@ internal static class OrganisationsRegistration
         services.AddSingleton<ITakenList, OrganisationList>();
         services.AddSingleton<MemberSanctions>();
         services.AddSingleton<CampaignFollowing>();
+        services.AddSingleton<MovePreview>();
         services.AddSingleton<RegisterCommands>();
         services.AddSingleton<ProposalCommands>();
         return services;

@@ -42,21 +42,16 @@ public sealed record RegisterActResult(
 /// follow are one commit; then the work follows.
 /// </summary>
 public sealed class RegisterCommands(
-    RegisterEditStore edits,
-    OpenCaseStore openCases,
+    MovePreview moves,
     IDatabase database,
     ReferenceDataCache referenceData,
     CaseClock clock,
-    CaseDryRun dryRuns,
     Rerouting rerouting,
     CampaignFollowing following,
     CaseRunner runner,
     TwoPersonRule rule
 )
 {
-    // above so many open cases nobody waits for the exact number of those whose people change
-    private const int MostTried = 200;
-
     /// <summary>What would come of it: the refusal, or what changes and whom it touches. Changes nothing.</summary>
     /// <param name="proposes">he would only propose it to those who may do it</param>
     public async Task<RegisterActResult> PreviewAsync(Viewer by, RegisterAct act, bool proposes = false)
@@ -70,7 +65,7 @@ public sealed class RegisterCommands(
             return result;
         return result with
         {
-            Touches = [.. result.Touches, .. await TouchedAsync(((OrganisationAct)act).Organisation, after)],
+            Touches = [.. result.Touches, .. await moves.OfAsync(((OrganisationAct)act).Organisation, after)],
         };
     }
 
@@ -507,57 +502,6 @@ public sealed class RegisterCommands(
                 .. RoutingChange.Between(before, clock.Today, after, clock.Today).Select(ReroutingStore.Adding),
             ];
 
-    /// <summary>"312 đảng viên, 7 hồ sơ đang mở chuyển theo; 2 việc đổi người nhận."</summary>
-    private async Task<IEnumerable<Text>> TouchedAsync(OrganisationId moved, OrganisationDirectory after)
-    {
-        var current = referenceData.Current;
-        var path = current.Directory.PathAt(moved, clock.Today);
-        var members = await edits.CountMembersAsync(path);
-        var cases = await openCases.WithinAsync(path);
-        if (members + cases.Count == 0)
-            return [];
-        var told = new Text(
-            $"{Written(members)} đảng viên, {Written(cases.Count)} hồ sơ đang mở chuyển theo",
-            $"{Written(members)} members and {Written(cases.Count)} open cases go along"
-        );
-        if (cases.Count > MostTried)
-            return
-            [
-                new(told.Vi + "; việc đổi người nhận theo tổ chức mới.", told.En + "; work finds its people anew."),
-            ];
-        var rerouted = 0;
-        foreach (var state in (await openCases.StatesAsync(cases)).Values)
-            if (
-                current.Definitions.Find(state.DefinitionVersion) is { } definition
-                && await dryRuns.TryAsync(
-                    state,
-                    new RerouteWork("–") { By = Actor.Clock },
-                    current with
-                    {
-                        Directory = after,
-                    },
-                    definition
-                )
-                    is Accepted accepted
-            )
-                rerouted += accepted
-                    .Events.OfType<WorkItemAssigned>()
-                    .Count(assignment =>
-                        !assignment
-                            .Assignees.Select(who => who.Person)
-                            .SequenceEqual(state.WorkItems[assignment.WorkItem].Assignees.Select(who => who.Person))
-                    );
-        return
-        [
-            rerouted == 0
-                ? new(told.Vi + ".", told.En + ".")
-                : new(
-                    $"{told.Vi}; {Written(rerouted)} việc đổi người nhận.",
-                    $"{told.En}; {Written(rerouted)} work items go to other people."
-                ),
-        ];
-    }
-
     /// <summary>What follows from the dates given: the end of probation, and the right to vote of a full member.</summary>
     private MemberRecord Complete(MemberRecord record, ReferenceData current)
     {
@@ -584,8 +528,6 @@ public sealed class RegisterCommands(
         PersonId person,
         Instant now
     ) => [.. await new FactLoader(session.ReadAsync, now).HistoryAsync(person)];
-
-    private static string Written(int number) => Procedures.Api.Application.Shared.Written.Number(number);
 
     private static readonly Refusal HasRecords = new(
         "has-records",

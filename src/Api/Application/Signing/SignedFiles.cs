@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Signing;
 
 /// <summary>Hands out a paper's PDF for signing, checks what comes back, and keeps it. The program itself never signs.</summary>
 public sealed class SignedFiles(
-    PaperStatusQueries status,
+    NumberedPapers numbered,
     SignedFileStore files,
     SigningRoots roots,
     SigningRemarks remarks,
@@ -38,7 +38,7 @@ public sealed class SignedFiles(
     {
         if (
             !roots.AreConfigured
-            || await status.FindAsync(viewer, id, paper) is not { TakesSignatures: true, FilesKey: { } key } found
+            || await numbered.FindAsync(viewer, id, paper) is not { TakesSignatures: true, FilesKey: { } key } found
         )
             return null;
         var content = await files.ContentAsync(key, SignedFileStore.Original)
@@ -49,7 +49,7 @@ public sealed class SignedFiles(
     /// <summary>Null: the paper has no such signed file for the viewer.</summary>
     public async Task<PaperPdf?> SignedAsync(Viewer viewer, CaseId id, string paper, string file) =>
         file != SignedFileStore.Original
-        && await status.FindAsync(viewer, id, paper) is { FilesKey: { } key } found
+        && await numbered.FindAsync(viewer, id, paper) is { FilesKey: { } key } found
         && await files.ContentAsync(key, file) is { } content
             ? new($"{found.Printed.FileName} đã ký số", content)
             : null;
@@ -58,7 +58,7 @@ public sealed class SignedFiles(
     /// <param name="upload">the caller limits it to about <see cref="MaxBytes"/></param>
     public async Task<Refusal?> UploadAsync(Viewer viewer, CaseId id, string paper, Stream upload)
     {
-        if (await status.FindAsync(viewer, id, paper) is not { } found)
+        if (await numbered.FindAsync(viewer, id, paper) is not { } found)
             return Refusals.NotFound;
         if (found is not { TakesSignatures: true, FilesKey: { } key })
             return TakesNone;

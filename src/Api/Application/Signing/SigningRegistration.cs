@@ -19,6 +19,7 @@ internal static class SigningRegistration
             .AddSingleton<ApprovalCommands>()
             .AddSingleton<SubmitCommands>()
             .AddSingleton<SigningRoots>()
+            .AddSingleton<NumberedPapers>()
             .AddSingleton<PaperStatusQueries>()
             .AddSingleton<SignedFiles>();
 }

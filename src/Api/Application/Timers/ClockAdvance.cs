@@ -1,8 +1,5 @@
 using Procedures.Api.Application.Mailing;
-using Procedures.Api.Application.Occasions;
-using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 
@@ -13,10 +10,7 @@ internal sealed class ClockAdvance(
     IDatabase database,
     CaseClock clock,
     SettingStore settings,
-    DueDeadlineStore deadlines,
-    Rerouting rerouting,
-    DailyOpenings openings,
-    MorningMails mornings,
+    ClockStops stops,
     DueWork work,
     IEnumerable<IPassingDays> others,
     OutboxSender outbox
@@ -42,7 +36,7 @@ internal sealed class ClockAdvance(
             {
                 // what began before the clock moves belongs to the day that it leaves
                 await LetPassAsync(cancel);
-                while (await NextAsync(to, cancel) is { } next)
+                while (await stops.NextAsync(to, cancel) is { } next)
                 {
                     await MoveAsync(next, cancel);
                     run += await work.RunDueAsync(clock.Now, to.Day, cancel);
@@ -70,23 +64,6 @@ internal sealed class ClockAdvance(
         {
             oneAtATime.Release();
         }
-    }
-
-    private async Task<Instant?> NextAsync(Instant to, CancellationToken cancel)
-    {
-        var stops = new List<Instant>
-        {
-            await rerouting.NextAsync(cancel) ?? clock.Now,
-            await openings.NextAsync(cancel) ?? clock.Now,
-            await mornings.NextAsync(cancel) ?? clock.Now,
-        };
-        foreach (var other in others)
-            if (await other.NextAsync(clock.Now, cancel) is { } stop)
-                stops.Add(stop);
-        var daily = stops.Min();
-        if (daily > to)
-            return await deadlines.NextAsync(to, cancel);
-        return await deadlines.NextAsync(daily, cancel) ?? daily;
     }
 
     private async Task LetPassAsync(CancellationToken cancel)

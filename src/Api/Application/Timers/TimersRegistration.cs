@@ -21,6 +21,7 @@ public static class TimersRegistration
         services.AddSingleton<DailyAnchor>();
         services.AddSingleton<NightlyCount>();
         services.AddSingleton<DueWork>();
+        services.AddSingleton<ClockStops>();
         services.AddSingleton<IClockAdvance, ClockAdvance>();
         services.AddSingleton<IWorkRouter>(it => it.GetRequiredService<Rerouting>());
         return services;

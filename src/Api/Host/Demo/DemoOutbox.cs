@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Mail.Gateway;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Systems;
@@ -14,7 +13,6 @@ internal sealed class DemoOutbox(
     IMailTransport transport,
     OutboxSender sender,
     MessageSender messages,
-    GatewayClient gateway,
     WebhookSender webhooks,
     Connections connections,
     ILogger<DemoOutbox> log
@@ -24,7 +22,7 @@ internal sealed class DemoOutbox(
 
     protected override async Task WorkAsync(CancellationToken stopping)
     {
-        var sendsMail = transport.IsConfigured || gateway.IsConfigured;
+        var sendsMail = transport.IsConfigured || messages.IsConfigured;
         if (!clock.IsMovable || !(sendsMail || connections.ById.Count > 0))
             return;
         using var timer = new PeriodicTimer(Tick);

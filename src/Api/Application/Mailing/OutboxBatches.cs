@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using Microsoft.Extensions.Options;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Definitions;
+
+namespace Procedures.Api.Application.Mailing;
+
+/// <summary>Prepares a claimed batch for sending, and settles the mails in it that will not be sent.</summary>
+public sealed class OutboxBatches(
+    Outbox outbox,
+    OutboxMessages messages,
+    ReferenceDataCache referenceData,
+    MailAddresses addresses,
+    CaseClock clock,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan TheNextMorning = TimeSpan.FromHours(1);
+
+    /// <summary>Writes what is to be sent. It goes through even when the host is told to stop: mails in hand are given back only by who sends them.</summary>
+    internal async Task<(List<(OutboxMail Mail, MailMessage Message)> Ready, OutboxRun Run)> PrepareAsync(
+        ImmutableArray<OutboxMail> mails
+    )
+    {
+        await referenceData.RefreshAsync();
+        var run = OutboxRun.Nothing;
+        var ready = new List<(OutboxMail, MailMessage)>(mails.Length);
+        // a morning's mail is true on its day; the next one takes its place
+        foreach (var late in mails.Where(IsPast))
+            await outbox.RetryAsync(
+                late.Id,
+                addresses.MessageIdOf(late),
+                "Chờ thư sáng hôm sau",
+                Instant.From(time.GetUtcNow()) + TheNextMorning,
+                counts: false
+            );
+        await foreach (var (mail, message, fault) in messages.WriteAsync([.. mails.Where(mail => !IsPast(mail))]))
+        {
+            if (message is not null)
+                ready.Add((mail, message));
+            else if (fault is null)
+                await outbox.OutdatedAsync(mail.Id);
+            else
+            {
+                await outbox.BouncedAsync(mail.Id, fault);
+                run += new OutboxRun(0, 0, 0, 1);
+            }
+        }
+        return (ready, run);
+    }
+
+    private bool IsPast(OutboxMail mail) =>
+        mail.Kind is MailKinds.Morning or MailKinds.Brief or MailKinds.Restricted && mail.QueuedAt.Day < clock.Today;
+}

@@ -1,0 +1,80 @@
+using System.Collections.Immutable;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Deadlines;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Register;
+
+/// <summary>Says what goes along when an organisation moves.</summary>
+public sealed class MovePreview(
+    RegisterEditStore edits,
+    OpenCaseStore openCases,
+    CaseDryRun dryRuns,
+    ReferenceDataCache referenceData,
+    CaseClock clock
+)
+{
+    /// <summary>Above this many cases, the preview does not try which work changes hands.</summary>
+    private const int MostTried = 200;
+
+    /// <summary>"312 đảng viên, 7 hồ sơ đang mở chuyển theo; 2 việc đổi người nhận."</summary>
+    public async Task<IEnumerable<Text>> OfAsync(OrganisationId moved, OrganisationDirectory after)
+    {
+        var current = referenceData.Current;
+        var path = current.Directory.PathAt(moved, clock.Today);
+        var members = await edits.CountMembersAsync(path);
+        var cases = await openCases.WithinAsync(path);
+        if (members + cases.Count == 0)
+            return [];
+        var goAlong = new Text(
+            $"{Written.Number(members)} đảng viên, {Written.Number(cases.Count)} hồ sơ đang mở chuyển theo",
+            $"{Written.Number(members)} members and {Written.Number(cases.Count)} open cases go along"
+        );
+        if (cases.Count > MostTried)
+            return
+            [
+                new(
+                    goAlong.Vi + "; việc đổi người nhận theo tổ chức mới.",
+                    goAlong.En + "; work finds its people anew."
+                ),
+            ];
+        var rerouted = 0;
+        foreach (var state in (await openCases.StatesAsync(cases)).Values)
+            if (
+                current.Definitions.Find(state.DefinitionVersion) is { } definition
+                && await dryRuns.TryAsync(
+                    state,
+                    new RerouteWork("–") { By = Actor.Clock },
+                    current with
+                    {
+                        Directory = after,
+                    },
+                    definition
+                )
+                    is Accepted accepted
+            )
+                rerouted += accepted
+                    .Events.OfType<WorkItemAssigned>()
+                    .Count(assignment =>
+                        !assignment
+                            .Assignees.Select(who => who.Person)
+                            .SequenceEqual(state.WorkItems[assignment.WorkItem].Assignees.Select(who => who.Person))
+                    );
+        return
+        [
+            rerouted == 0
+                ? new(goAlong.Vi + ".", goAlong.En + ".")
+                : new(
+                    $"{goAlong.Vi}; {Written.Number(rerouted)} việc đổi người nhận.",
+                    $"{goAlong.En}; {Written.Number(rerouted)} work items go to other people."
+                ),
+        ];
+    }
+}
