@@ -34,7 +34,7 @@ internal static class PostRules
                 $"{OrganisationTypes.NameOf(type)} không có chức danh {directory.Roles.NameOf(post.Role).ToLowerInvariant()}.",
                 $"There is no {directory.Roles.NameOf(post.Role, true).ToLowerInvariant()} at a {OrganisationTypes.NameOf(type, true).ToLowerInvariant()}."
             );
-        if (MemberStates.HasEnded(state) && MemberStates.ToldAs(state, SanctionsTold.Nothing) is var told)
+        if (MemberStates.HasLeft(state) && MemberStates.ToldAs(state, SanctionsTold.Nothing) is var told)
             return new(
                 "not-a-member",
                 $"{MemberStates.NameOf(told)}: không giao chức danh được.",
