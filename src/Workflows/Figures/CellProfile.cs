@@ -10,7 +10,7 @@ public readonly record struct Village(bool HeadIsMember, bool HeadIsSecretary)
     /// <summary>"Thôn 1"</summary>
     public string? Name { get; init; }
 
-    /// <summary>Who heads it; null: nobody has written it down.</summary>
+    /// <summary>The head of the village; null if not entered.</summary>
     public string? Head { get; init; }
 
     public bool IsCountedIn(string figure) =>
@@ -22,7 +22,7 @@ public readonly record struct Village(bool HeadIsMember, bool HeadIsSecretary)
         };
 }
 
-/// <summary>What a cell has said of itself once: whether it is one of a village, and who heads its villages.</summary>
+/// <summary>The profile that a cell entered: whether it is a village cell, and who heads its villages.</summary>
 public sealed record CellProfile(string? Kind, ImmutableArray<Village> Villages)
 {
     /// <summary>Kind of a cell where people live, not where they work.</summary>
@@ -66,7 +66,7 @@ public sealed record CellProfile(string? Kind, ImmutableArray<Village> Villages)
                 : []
         );
 
-    /// <summary>Whether it is a cell of a village or a street group: as it says of itself, else as it is called.</summary>
+    /// <summary>Checks whether a cell belongs to a village or a street group. Uses the cell's profile, or else its name.</summary>
     public static bool IsResidential(CellProfile? profile, string name)
     {
         if (profile?.Kind is { } kind)

@@ -2,7 +2,10 @@ using Procedures.Organisations;
 
 namespace Procedures.Figures;
 
-/// <summary>What the register says of somebody from a day to a day, as far as figures ask. Flat and small: a whole province fits into memory and is gone through in milliseconds.</summary>
+/// <summary>
+/// The register's data about a person over a range of days, as far as figures need it. It is flat and small, so a whole province fits into
+/// memory and can be scanned in milliseconds.
+/// </summary>
 /// <param name="To">the last day; <see cref="DateOnly.MaxValue"/>: it still holds</param>
 public readonly record struct CountedMember(
     PersonId Person,
@@ -22,10 +25,10 @@ public readonly record struct CountedMember(
     public bool Exempt { get; init; }
     public bool TemporaryHere { get; init; }
 
-    /// <summary>He was a member once before, and that had ended.</summary>
+    /// <summary>True if the person had an earlier membership that ended.</summary>
     public bool Readmitted { get; init; }
 
-    /// <summary>Whether he is one of the members: of his one cell, not of where he is active for a time.</summary>
+    /// <summary>Whether the person counts as a member. A member counts in their own cell, not where they are temporarily active.</summary>
     public bool Counts => MemberStates.IsMember(State) && !TemporaryHere;
 
     public bool Covers(DateOnly day) => From <= day && day <= To;
@@ -46,14 +49,14 @@ public readonly record struct CountedMember(
                         : 0
                 );
 
-    /// <summary>Somebody's history as it is known at a moment, day after day.</summary>
+    /// <summary>Returns a person's history as it is known at a moment, in the order of days.</summary>
     /// <param name="rows">in the order in which they were written</param>
     public static IEnumerable<CountedMember> Of(IReadOnlyList<MemberRow> rows, Instant at)
     {
         if (rows.Count == 1)
             return [Of(rows[0].Record, rows[0].ValidFrom, rows[0].ValidTo, false)];
         var found = new List<CountedMember>();
-        // when he joined the last time, and whether that has ended
+        // the date of the latest admission, and whether that membership has ended
         var (joined, hasEnded, again) = ((DateOnly?)null, false, false);
         foreach (var (record, from, to) in MemberHistory.Known(rows, at))
         {

@@ -3,7 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Figures;
 
-/// <summary>What a report counts. The board, the forms of the level above and what is locked all name it by its id.</summary>
+/// <summary>Something that a report counts. The board, the forms of the level above and locked figures all refer to it by id.</summary>
 /// <param name="Counts">what exactly is counted, in a few words</param>
 public sealed record Figure(string Id, Text Name, Text Counts)
 {
@@ -32,19 +32,19 @@ public sealed record Figure(string Id, Text Name, Text Counts)
         Growth = "growth",
         Kinds = "kinds.";
 
-    /// <summary>What happened in the days of the period; else what there is at their end.</summary>
+    /// <summary>True if the figure counts events during the period. False if it counts the state at the period's end.</summary>
     public bool IsFlow { get; init; }
 
-    /// <summary>No register and no case ever knows it: somebody writes it down, with where he has it from.</summary>
+    /// <summary>True if neither the register nor the cases can supply it. Somebody enters it by hand, with its source.</summary>
     public bool IsTyped { get; init; }
 
     /// <summary>There is a target for it each year.</summary>
     public bool HasTarget { get; init; }
 
-    /// <summary>Behind it stand people: who may not see them sees no list.</summary>
+    /// <summary>True if the figure counts people. A user who may not see those people gets no list.</summary>
     public bool IsOfPeople { get; init; }
 
-    /// <summary>What the lines of its list are called that it counts, and those that it could count and does not.</summary>
+    /// <summary>The label for the lines of its list that are counted. The next property labels those that could be counted but are not.</summary>
     public Text Counted { get; init; } = new("Đã có", "Counted");
     public Text Missing { get; init; } = new("Chưa có", "Not yet");
 
@@ -230,6 +230,6 @@ public sealed record Figure(string Id, Text Name, Text Counts)
 
     public static Figure? Find(string id) => All.FirstOrDefault(figure => figure.Id == id);
 
-    /// <summary>Cells by the kind of place: they add up to all cells.</summary>
+    /// <summary>True for the figures that count cells by kind of place. Together they add up to all cells.</summary>
     public bool IsOfKind => Id.StartsWith(Kinds, StringComparison.Ordinal);
 }

@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 
 namespace Procedures.Figures;
 
-/// <summary>A number that somebody wrote down: the register began too late for it, another office knows it, or it is a target.</summary>
+/// <summary>
+/// A number that was entered by hand, because the register began too late for it, another office supplies it, or it is a target.
+/// </summary>
 /// <param name="Kind"><see cref="Target"/> or <see cref="Typed"/></param>
 /// <param name="Figure">its id</param>
 /// <param name="Number">null: it was taken back</param>
@@ -12,7 +14,9 @@ public sealed record FigureEntry(string Kind, string Figure, FigurePeriod Period
     public const string Target = "target",
         Typed = "typed";
 
-    /// <summary>With how many members later years are compared: the earliest number that was written down for a whole year before a period.</summary>
+    /// <summary>
+    /// Returns the number of members with which later years are compared: the earliest one entered for a whole year before the period.
+    /// </summary>
     public static FigureEntry? BaseOf(FigurePeriod period, ImmutableArray<FigureEntry> standing) =>
         standing
             .Where(entry =>
@@ -22,7 +26,9 @@ public sealed record FigureEntry(string Kind, string Figure, FigurePeriod Period
             )
             .MinBy(entry => entry.Period.First);
 
-    /// <summary>Of entries in the order in which they were written: the last of each figure and period, without those that were taken back.</summary>
+    /// <summary>
+    /// Returns the last entry of each figure and period, without those that were taken back. The entries must be in the order of writing.
+    /// </summary>
     public static ImmutableArray<FigureEntry> Standing(IEnumerable<FigureEntry> entries)
     {
         var last = new Dictionary<(string, string, FigurePeriod), FigureEntry>();

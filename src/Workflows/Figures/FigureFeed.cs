@@ -7,8 +7,10 @@ namespace Procedures.Figures;
 
 /// <summary>Which figure the cases of a procedure feed: <c>"feeds"</c> in a drawing. See docs/reference/figure-definitions.md.</summary>
 /// <param name="Figure">one of <see cref="All"/></param>
-/// <param name="Counts">of proposals: the outcome of a step that answers one. Of tasks: the result of those that were finished in time.</param>
-/// <param name="LeavesOut">of proposals: the result of a case that is no proposal after all</param>
+/// <param name="Counts">
+/// for proposals: the outcome of a step that answers a proposal. For tasks: the result of a task that was finished in time.
+/// </param>
+/// <param name="LeavesOut">for proposals: the result of a case that turns out not to be a proposal</param>
 public sealed record FigureFeed(string Figure, string? Counts = null, string? LeavesOut = null)
 {
     public const string Admissions = "admissions";
@@ -35,7 +37,7 @@ public sealed record FigureFeed(string Figure, string? Counts = null, string? Le
 
     private static readonly Lazy<FrozenDictionary<string, FigureFeed>> Earlier = new(ReadEarlier);
 
-    /// <summary>What a procedure feeds. Its newest version says so.</summary>
+    /// <summary>Returns the figure that a procedure feeds, according to its newest version.</summary>
     /// <remarks>Drawings that were stored before "feeds" existed feed what earlier-feeds.json says, until one of their versions names a figure.</remarks>
     /// <param name="newestFirst">its published versions; older ones are read only where the newest names no figure</param>
     public static FigureFeed? Of(IEnumerable<Definition> newestFirst)

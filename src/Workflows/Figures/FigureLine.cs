@@ -3,14 +3,14 @@ using System.Collections.Immutable;
 namespace Procedures.Figures;
 
 /// <summary>A line of the board.</summary>
-/// <param name="Now">what counts: what was locked, else what is known today</param>
+/// <param name="Now">the number that applies: the locked one, or else today's</param>
 /// <param name="Before">the same period a year earlier</param>
 public sealed record FigureLine(Figure Figure, FigureNumber Now, FigureNumber Before)
 {
-    /// <summary>What is known today, where it was locked as something else.</summary>
+    /// <summary>Today's number, if the period is locked. It may differ from the locked one.</summary>
     public FigureNumber? Live { get; init; }
 
-    /// <summary>Where a number comes from that somebody wrote down.</summary>
+    /// <summary>The source of a number that was entered by hand.</summary>
     public string? Source { get; init; }
 
     /// <summary>Resolution that set the year's target.</summary>
@@ -44,8 +44,11 @@ public sealed record KnownFigures(
     IReadOnlyDictionary<string, FigureNumber>? Locked = null
 )
 {
-    /// <summary>What counts: the locked number, else one that was written down for exactly this period (nobody counts it, or the register began too late for it), else what is counted.</summary>
-    /// <param name="entries">those of the unit that stand</param>
+    /// <summary>
+    /// Returns the number that applies: the locked one, else one entered by hand for exactly this period, else the counted one. Numbers are
+    /// entered by hand when nothing counts them or the register began too late.
+    /// </summary>
+    /// <param name="entries">the unit's current entries</param>
     public (FigureNumber Number, string? Source) Of(string figure, ImmutableArray<FigureEntry> entries)
     {
         if (Locked?.TryGetValue(figure, out var locked) == true)
@@ -60,7 +63,7 @@ public sealed record KnownFigures(
     }
 
     /// <summary>The lines of the board.</summary>
-    /// <param name="before">of the same days a year earlier</param>
+    /// <param name="before">the figures of the same days a year earlier</param>
     public ImmutableArray<FigureLine> Lines(
         IEnumerable<Figure> figures,
         KnownFigures before,

@@ -4,23 +4,23 @@ using Procedures.Definitions;
 namespace Procedures.Figures;
 
 /// <summary>
-/// A number of a report. Nobody knows it, there is nothing to measure it by, and zero are three things: "chưa có", "–" and 0.
-/// Two numbers are compared by what they count, never by what is printed of them.
+/// A number in a report. Unknown, a share of nothing, and zero are three different values, printed as "chưa có", "–" and 0. Numbers are
+/// compared by their counts, never by their printed text.
 /// </summary>
-/// <param name="N">how many there are; null: nobody knows</param>
-/// <param name="Of">of how many; null: it is no part of anything</param>
+/// <param name="N">the count; null: unknown</param>
+/// <param name="Of">the total of which it is a part; null: it is not a share</param>
 public readonly record struct FigureNumber(
     [property: JsonPropertyName("n")] long? N,
     [property: JsonPropertyName("of")] long? Of = null
 )
 {
-    /// <summary>Nobody knows it.</summary>
+    /// <summary>An unknown number.</summary>
     public static readonly FigureNumber Unknown;
 
-    /// <summary>Stands beside a number of which only a part is known.</summary>
+    /// <summary>The label shown beside a number that is only partly known.</summary>
     public static readonly Text Partial = new("chưa đủ", "incomplete");
 
-    /// <summary>How often something happened in a period. Where the register began within the period, it cannot say that nothing happened.</summary>
+    /// <summary>Returns the number of events in a period. If the register began within the period, a count of zero is unknown.</summary>
     /// <param name="begins">the first day that the register knows; null: it knows none</param>
     public static FigureNumber OfEvents(long count, FigurePeriod period, DateOnly? begins) =>
         begins <= period.First || (begins <= period.Last && count > 0) ? new(count) : Unknown;
@@ -28,7 +28,7 @@ public readonly record struct FigureNumber(
     [JsonIgnore]
     public bool IsKnown => N is not null;
 
-    /// <summary>"92,95 %", cut off and never rounded; null where there is nothing to measure by.</summary>
+    /// <summary>"92,95 %", truncated and never rounded. Null if the number is unknown or has no total above zero.</summary>
     [JsonIgnore]
     public string? Percent => N is { } part && Of is { } whole and > 0 ? Procedures.Percent.InFull(part, whole) : null;
 
@@ -43,7 +43,7 @@ public readonly record struct FigureNumber(
             ({ } n, { } of) => new($"{Written(n)}/{Written(of)}"),
         };
 
-    /// <summary>Several together, each a part of something; of none nothing is known.</summary>
+    /// <summary>Adds up shares. The sum of an empty list is unknown.</summary>
     public static FigureNumber Sum(IEnumerable<FigureNumber> parts) =>
         parts.Aggregate(Unknown, (sum, part) => new((sum.N ?? 0) + part.N, (sum.Of ?? 0) + part.Of));
 
@@ -63,7 +63,9 @@ public readonly record struct FigureNumber(
             var less => new($"giảm {Written(-less.Value)}", $"{Written(-less.Value)} fewer"),
         };
 
-    /// <summary>"+70,01 %", "−50,00 %": how much it has grown since another, cut off; null where that one is nothing or not known.</summary>
+    /// <summary>
+    /// Returns the growth since another number, truncated: "+70,01 %", "−50,00 %". Null if the other number is zero or either is unknown.
+    /// </summary>
     public string? GrowthSince(FigureNumber before) =>
         N is { } now && before.N is { } then and > 0
             ? $"{(now < then ? "−" : "+")}{Procedures.Percent.InFull(Math.Abs(now - then), then)}"

@@ -3,7 +3,9 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Figures;
 
-/// <summary>The days over which something is counted, both included. What happened is counted by its day; what there is, as it stands at the end of the last day.</summary>
+/// <summary>
+/// The days over which something is counted, both included. Events are counted by their day. States are counted at the end of the last day.
+/// </summary>
 public readonly record struct FigurePeriod(DateOnly First, DateOnly Last)
 {
     public static FigurePeriod Year(int year) => new(new(year, 1, 1), new(year, 12, 31));
@@ -15,21 +17,21 @@ public readonly record struct FigurePeriod(DateOnly First, DateOnly Last)
     /// <summary>From the first of January to a day.</summary>
     public static FigurePeriod YearTo(DateOnly day) => new(new(day.Year, 1, 1), day);
 
-    /// <summary>Null where it would end before it begins, or before there were reports.</summary>
+    /// <summary>Creates a period. Returns null if it would end before it begins, or if its years are out of range.</summary>
     public static FigurePeriod? Of(DateOnly first, DateOnly last) =>
         first <= last && first.Year > 1900 && last.Year < 9999 ? new(first, last) : null;
 
-    /// <summary>The same days a year earlier; a month that is whole stays so, whatever February has.</summary>
+    /// <summary>The same days a year earlier. A whole month stays whole, whatever the length of February.</summary>
     [JsonIgnore]
     public FigurePeriod YearBefore => new(First.AddYears(-1), Last.AddDays(1).AddYears(-1).AddDays(-1));
 
-    /// <summary>Whose target it is measured against: there is one for each year, also for its halves.</summary>
+    /// <summary>The year whose target applies. A half-year uses the target of its year.</summary>
     [JsonIgnore]
     public FigurePeriod TargetYear => Year(Last.Year);
 
     public bool Covers(DateOnly day) => First <= day && day <= Last;
 
-    /// <summary>As much of it as has passed.</summary>
+    /// <summary>Returns the part of the period that has passed.</summary>
     public FigurePeriod Until(DateOnly today) => today < Last && today >= First ? this with { Last = today } : this;
 
     [JsonIgnore]

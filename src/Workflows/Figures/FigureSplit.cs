@@ -4,7 +4,7 @@ using Procedures.Organisations;
 namespace Procedures.Figures;
 
 /// <summary>A part of a unit with its own numbers.</summary>
-/// <param name="Id">the organisation's number, a kind or an area; empty: those of which nobody has said it</param>
+/// <param name="Id">the organisation's number, a kind or an area; empty: the cells for which it was not entered</param>
 /// <param name="Before">a year earlier; null: the register knows nothing of those days</param>
 public sealed record FigurePart(string Id, Text Name, int Cells, MemberCounts Now, MemberCounts? Before);
 
@@ -24,7 +24,7 @@ public static class FigureSplit
     )
     {
         var (tree, parts, cells) = (register.Tree, new Dictionary<string, int>(), new List<int>());
-        // a cell lies where it lay on the day of which something is counted
+        // a cell belongs to the part that it was in on the day being counted
         int PartFor(OrganisationId cell, DateOnly day)
         {
             if (PartOf(way, cell, unit, tree, day) is not { } id)
@@ -41,7 +41,7 @@ public static class FigureSplit
         )
             if (PartFor(organisation.Id, period.Last) is >= 0 and var at)
                 cells[at]++;
-        // parts that are no more by the last day still have what happened in them
+        // parts that no longer exist on the last day still keep their events
         foreach (var move in register.Members.In(period).Moves)
             PartFor(move.Cell, move.Day);
         int Known(OrganisationId cell, DateOnly day) =>

@@ -5,13 +5,13 @@ using Procedures.Organisations;
 
 namespace Procedures.Figures;
 
-/// <summary>Everybody whom the register has ever known, day after day: what was true on any day is read from it, and so is who came and who went.</summary>
+/// <summary>The history of everybody who was ever in the register. It gives the members on any day, and who joined and left.</summary>
 public sealed class MemberBook
 {
-    /// <summary>So many changed people are kept beside the others before all of it is laid anew.</summary>
+    /// <summary>Up to this many changed people are kept in a separate list before the whole book is rebuilt.</summary>
     private const int Beside = 2_000;
 
-    /// <summary>So many periods are remembered: a board asks for two of them, for one organisation after the other.</summary>
+    /// <summary>The number of cached periods. A board asks for two periods, for one organisation after another.</summary>
     private const int Remembered = 24;
 
     // stretches of one person lie together, in the order of their days
@@ -36,8 +36,8 @@ public sealed class MemberBook
     /// <param name="stretches">those of one person together, in the order of their days</param>
     public static MemberBook Of(IEnumerable<CountedMember> stretches) => new([.. stretches], [], []);
 
-    /// <summary>The same where some people's histories have changed.</summary>
-    /// <param name="people">whose</param>
+    /// <summary>Returns the book with new histories for some people.</summary>
+    /// <param name="people">the people whose histories changed</param>
     /// <param name="stretches">their whole histories now</param>
     public MemberBook With(IReadOnlyCollection<PersonId> people, IEnumerable<CountedMember> stretches)
     {
@@ -65,7 +65,9 @@ public sealed class MemberBook
         return periods[period] = PeriodMembers.Of(this, period);
     }
 
-    /// <summary>The first day on which the register knows the official members of any of these cells; null: of none. Of the days before nobody can say how many there were.</summary>
+    /// <summary>
+    /// Returns the first day on which the register has official members of any of these cells, or null. Earlier numbers are unknown.
+    /// </summary>
     public DateOnly? Begins(IEnumerable<OrganisationId> cells)
     {
         DateOnly? first = null;
@@ -75,7 +77,10 @@ public sealed class MemberBook
         return first;
     }
 
-    /// <summary>Who came and who went, in no order. Whom the first list of his cell brought did neither; who was on a later one has arrived, unless he was admitted in these days.</summary>
+    /// <summary>
+    /// Returns the moves of a period, in no order. People on their cell's first list do not count as arrivals. People who first appear on a
+    /// later list do, unless they were admitted in the period.
+    /// </summary>
     public ImmutableArray<MemberMove> Moves(FigurePeriod period)
     {
         var moves = ImmutableArray.CreateBuilder<MemberMove>();
@@ -84,13 +89,13 @@ public sealed class MemberBook
         return moves.ToImmutable();
     }
 
-    /// <summary>Whose admission was decided in these days, in the cell that counted him first.</summary>
+    /// <summary>Returns the people whose admission was decided in the period, each in the cell that counted them first.</summary>
     public IEnumerable<(CountedMember Who, DateOnly Day)> Decided(FigurePeriod period)
     {
         var last = default((PersonId, DateOnly));
         foreach (var one in Stretches())
         {
-            // between the decision and the ceremony he is still an applicant
+            // between the decision and the ceremony the person is still an applicant
             var awaitsCeremony = one.State == MemberStates.Applicant && one.To == DateOnly.MaxValue;
             if (
                 !(one.Counts || awaitsCeremony)
@@ -145,7 +150,7 @@ public sealed class MemberBook
         ImmutableArray<MemberMove>.Builder moves
     )
     {
-        // as whom he was counted the last time
+        // the last stretch in which the person was counted
         CountedMember? last = null;
         for (var at = 0; at < history.Length; at++)
         {
@@ -181,11 +186,11 @@ public sealed class MemberBook
         }
     }
 
-    /// <summary>Somebody is counted for the first time, or anew after he has joined once more.</summary>
+    /// <summary>Adds the move for a person who is counted for the first time, or again after a new admission.</summary>
     private void Came(CountedMember now, bool again, FigurePeriod period, ImmutableArray<MemberMove>.Builder moves)
     {
         var joined = now.Joined ?? new KnownDay(now.From);
-        // of a ceremony of which the year alone is known nobody can say in which half of it it was
+        // if only the year of the ceremony is known, it cannot be assigned to a half-year
         if (period.Covers(joined.First) && period.Covers(joined.Last))
             moves.Add(new(now, joined.First, MemberMoves.Admitted, null, now.Cell));
         else if (

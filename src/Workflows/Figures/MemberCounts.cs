@@ -19,8 +19,8 @@ public sealed record MemberCounts
     /// <summary>By month of the period, in its order.</summary>
     public int[] AdmittedByMonth { get; private init; } = [];
 
-    /// <summary>Counts each group by itself.</summary>
-    /// <param name="groupOf">to which a cell belongs on a day; negative: to none</param>
+    /// <summary>Counts each group separately.</summary>
+    /// <param name="groupOf">returns the group of a cell on a day; negative: no group</param>
     public static MemberCounts[] Of(
         MemberBook book,
         FigurePeriod period,

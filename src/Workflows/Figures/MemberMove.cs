@@ -4,8 +4,8 @@ using Procedures.Organisations;
 namespace Procedures.Figures;
 
 /// <summary>Somebody came, went, or went from one cell to another.</summary>
-/// <param name="Who">who came, as he is then; who went, as he was counted last</param>
-/// <param name="Day">of the ceremony for who was admitted, else that on which it took effect</param>
+/// <param name="Who">for an arrival, the member after it; for a departure, the member as last counted</param>
+/// <param name="Day">for an admission, the day of the ceremony; otherwise the day on which the move took effect</param>
 /// <param name="Kind">one of <see cref="MemberMoves"/></param>
 /// <param name="From">the cell that counted him; null: none did</param>
 /// <param name="To">the cell that counts him; null: none does</param>
@@ -35,7 +35,7 @@ public static class MemberMoves
     public const string Departed = "departed",
         OffList = "off-list";
 
-    // what ends a membership is called as the state that it leaves behind
+    // a move that ends a membership has the id of the resulting state
     public const string StruckOff = MemberStates.StruckOff,
         StruckOffProbationary = MemberStates.StruckOffProbationary,
         AdmissionCancelled = MemberStates.AdmissionCancelled,
@@ -46,7 +46,7 @@ public static class MemberMoves
     public static readonly ImmutableArray<string> In = [Admitted, Arrived, Restored],
         Out = [Deceased, Expelled, StruckOff, StruckOffProbationary, AdmissionCancelled, Left, Departed, OffList];
 
-    /// <summary>How somebody went whom the register calls this afterwards.</summary>
+    /// <summary>Returns the kind of departure, from the person's state after it.</summary>
     internal static string Going(CountedMember after) =>
         MemberStates.HasEnded(after.State) ? after.State
         : after.State == MemberStates.Elsewhere || after.TemporaryHere ? Departed

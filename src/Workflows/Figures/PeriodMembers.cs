@@ -6,10 +6,10 @@ namespace Procedures.Figures;
 /// <summary>The members that a cell counts on a day.</summary>
 public readonly record struct CellMembers(OrganisationId Cell, int Members, int Probationary, int Women);
 
-/// <summary>What a period's figures are counted from, for whatever organisation: everybody was looked at once.</summary>
-/// <param name="Cells">as they stand on its last day</param>
+/// <summary>The data from which a period's figures are counted for any organisation. All members are read only once.</summary>
+/// <param name="Cells">the cells' counts on the period's last day</param>
 /// <param name="Moves">who came and who went in it</param>
-/// <param name="Decided">where somebody's admission was decided in it</param>
+/// <param name="Decided">the cell and day of each admission that was decided in the period</param>
 public sealed record PeriodMembers(
     ImmutableArray<CellMembers> Cells,
     ImmutableArray<MemberMove> Moves,

@@ -3,15 +3,15 @@ using Procedures.Organisations;
 
 namespace Procedures.Figures;
 
-/// <summary>All figures that the register answers by itself, for any unit and any period.</summary>
-/// <param name="Profiles">what cells have said of themselves</param>
+/// <summary>All figures that come from the register alone, for any unit and any period.</summary>
+/// <param name="Profiles">the profiles that cells have entered</param>
 public sealed record RegisterFigures(
     MemberBook Members,
     OrganisationDirectory Tree,
     IReadOnlyDictionary<OrganisationId, CellProfile> Profiles
 )
 {
-    /// <summary>How many official members a cell has to have; 0: nobody says it.</summary>
+    /// <summary>The minimum number of official members in a cell; 0: no minimum is set.</summary>
     public int LeastOfficials { get; init; }
 
     /// <summary>How many seats the congress of an organisation has set for its committee.</summary>
@@ -20,17 +20,17 @@ public sealed record RegisterFigures(
     public Dictionary<string, FigureNumber> Of(OrganisationId unit, FigurePeriod period) =>
         Of(unit, period, CountsOf(unit, period));
 
-    /// <summary>What there is, and what has happened, to the members of a unit.</summary>
+    /// <summary>Counts the members of a unit and their changes in a period.</summary>
     public MemberCounts CountsOf(OrganisationId unit, FigurePeriod period) =>
         MemberCounts.Of(Members, period, 1, (cell, day) => IsWithin(cell, unit, day) ? 0 : -1)[0];
 
     /// <param name="counts">its members, who have been counted already</param>
     public Dictionary<string, FigureNumber> Of(OrganisationId unit, FigurePeriod period, MemberCounts counts)
     {
-        // before the register knew the organisation nobody can say what lay below it
+        // if the register has no such organisation on that day, what was below it is unknown
         var found =
             Tree.Find(unit)?.Exists(period.Last) == true ? TreeCounts.Of(unit, Tree, period.Last, Profiles) : [];
-        // of the days before the register began nobody can say how many there were
+        // the number of members before the register began is unknown
         var begins = Begins(unit, period);
         var isKnown = begins <= period.Last;
         found[Figure.Members] = isKnown ? new(counts.Members) : FigureNumber.Unknown;
@@ -94,7 +94,7 @@ public sealed record RegisterFigures(
                 .Select(organisation => organisation.Id),
         };
 
-    /// <summary>What cells have said of their villages.</summary>
+    /// <summary>Returns the villages from the cells' profiles.</summary>
     public IEnumerable<(OrganisationId Cell, Village Village)> Villages(OrganisationId unit, DateOnly day)
     {
         foreach (var cell in TreeCounts.Within(unit, Tree, day))
@@ -102,7 +102,10 @@ public sealed record RegisterFigures(
             yield return (cell.Id, village);
     }
 
-    /// <summary>Organisations in whose committee fewer sit than their congress has decided, and how many are missing. The unit's own is among them.</summary>
+    /// <summary>
+    /// Returns the organisations whose committee has fewer members than their congress decided, with the vacant seats. Includes the unit
+    /// itself.
+    /// </summary>
     public IEnumerable<(OrganisationId Organisation, int Seats, int Vacant)> Vacancies(
         OrganisationId unit,
         DateOnly day
@@ -113,7 +116,9 @@ public sealed record RegisterFigures(
                 yield return (one, seats, vacant);
     }
 
-    /// <summary>Cells that one more loss, or two, would leave without enough official members. Of one without anybody the register knows nothing.</summary>
+    /// <summary>
+    /// Returns the cells with at most one official member above the minimum. Cells without any members are unknown and are left out.
+    /// </summary>
     private IEnumerable<OrganisationId> SmallCells(OrganisationId unit, FigurePeriod period)
     {
         var within = TreeCounts

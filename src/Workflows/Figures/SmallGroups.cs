@@ -3,16 +3,18 @@ using System.Collections.Immutable;
 namespace Procedures.Figures;
 
 /// <summary>
-/// Keeps small groups of people out of a published table: a figure below the least one is not said, and neither are as many others as it takes that no subtraction gives it.
-/// Whoever knows the whole table, the sums and the words "fewer than" included, finds at least two numbers that each figure that is not said may be.
+/// Hides small groups of people in a published table. A figure below the minimum is hidden, with enough others that it cannot be found by
+/// subtraction. For a reader who knows the whole table, including the sums and the words "fewer than", each hidden figure has at least two
+/// possible values.
 /// </summary>
 /// <remarks>
-/// It may be another one when there is a ring of figures that are not said, going by rows and columns in turn, along which one more and one less change no sum and no word. So
-/// each small figure gets such a ring, the one that costs least to read.
+/// A hidden figure has a second possible value if it lies on a ring of hidden figures that alternates between rows and columns. Adding and
+/// subtracting one in turn along the ring must change no sum and no "fewer than" label. Each small figure gets the ring that hides the
+/// least information.
 /// </remarks>
 public sealed class SmallGroups
 {
-    // a sum is worth more than any number of figures, and among these the large ones more than the small
+    // hiding a sum costs more than hiding other figures, and hiding a large figure costs more than hiding a small one
     private const int Inner = 1_000,
         Sum = 1_000_000;
 
@@ -37,7 +39,7 @@ public sealed class SmallGroups
     }
 
     /// <param name="counted">rows of equal length, without sums</param>
-    /// <param name="least">the smallest figure that is said; nothing and what is not there may always be said</param>
+    /// <param name="least">the smallest figure that is shown; zero may always be shown</param>
     public static ToldFigures Tell(IReadOnlyList<IReadOnlyList<int>> counted, int least)
     {
         if (
@@ -52,7 +54,7 @@ public sealed class SmallGroups
 
     private bool IsSmall(int figure) => figure > 0 && figure < least;
 
-    /// <summary>False when the small figures cannot be kept while anything beside the total is said.</summary>
+    /// <summary>Hides a ring for each small figure. Returns false if that is impossible, so that only the total can be shown.</summary>
     private bool Protect()
     {
         for (var row = 0; row <= rows; row++)
@@ -106,7 +108,7 @@ public sealed class SmallGroups
     {
         if (!MayMove(row, column, step))
             return null;
-        // from the figure's column back to its row; columns are counted on after the rows
+        // finds a path from the figure's column back to its row; columns are numbered after the rows
         var start = rows + 1 + column;
         var (costs, before) = (
             Enumerable.Repeat(int.MaxValue, rows + columns + 2).ToArray(),
@@ -139,7 +141,10 @@ public sealed class SmallGroups
         return (costs[row], ring);
     }
 
-    /// <summary>Whether a figure may be one more or less without another word for it. A sum moves the other way: what its row or column has more, it has too.</summary>
+    /// <summary>
+    /// Checks whether a figure can be one more or less and keep its label. A sum takes the opposite step, because it must change with its
+    /// row or column.
+    /// </summary>
     private bool MayMove(int row, int column, int step)
     {
         var figure = figures[row][column];

@@ -65,7 +65,7 @@ public static class TreeCounts
             }
         }
         var cells = counts.GetValueOrDefault(Figure.Cells);
-        // nobody has said who heads any village: that is no zero
+        // without any village data the figure is unknown, not zero
         FigureNumber OfVillages(long count) => villages == 0 ? FigureNumber.Unknown : new(count, villages);
         var found = new Dictionary<string, FigureNumber>
         {
@@ -85,7 +85,7 @@ public static class TreeCounts
         return found;
     }
 
-    /// <summary>What kind of place a cell is formed at: as said of it, else of the nearest organisation above of which it is said.</summary>
+    /// <summary>Returns a cell's kind of place: its own, or else that of the nearest organisation above that has one.</summary>
     public static string KindOf(Organisation cell, OrganisationDirectory tree, DateOnly day)
     {
         for (

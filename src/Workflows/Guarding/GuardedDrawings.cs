@@ -69,7 +69,7 @@ public static class GuardedDrawings
                 if (NamesSecret(value) || (isGuarded && name != "deadline"))
                     Add($"{id}.{name}", value);
 
-            // the way that a case takes from here tells what was decided here
+            // the path that a case takes from here reveals what was decided here
             var branchesOnSecret = definition.Nodes.GetValueOrDefault(id) is not HumanStep && NamesSecret(activity);
             if (isGuarded || branchesOnSecret)
                 foreach (var line in definition.Lines.Where(line => line.From == id))

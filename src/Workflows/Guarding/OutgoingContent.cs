@@ -51,7 +51,7 @@ public static class OutgoingContent
             );
     }
 
-    /// <summary>Whether the value is of a kind that can be sent. Computed values are not: they may stand on anything.</summary>
+    /// <summary>Checks whether the value is of a kind that can be sent. Computed values are not, because they may depend on anything.</summary>
     internal static bool IsSendable(Definition definition, string path)
     {
         if (OpenPaths.Contains(path) || PaperAt(path) is not null)

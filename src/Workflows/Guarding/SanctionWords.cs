@@ -11,7 +11,7 @@ public static class SanctionWords
     internal const string Disciplined = "organisation.disciplined";
     private const string Terms = "terms.";
 
-    /// <summary>Why a grade is not open. It stands after "vì".</summary>
+    /// <summary>Why a grade is not open, worded to follow "vì".</summary>
     internal static readonly Text NeutralReason = new(
         "chưa đủ điều kiện theo quy định",
         "a condition of the rules is not met"

@@ -1,6 +1,6 @@
 namespace Procedures.Organisations;
 
-/// <summary>Who issues an organisation's papers: its committee, not the organisation.</summary>
+/// <summary>Names the issuer of an organisation's papers. The issuer is its committee, not the organisation itself.</summary>
 public static class CommitteeNames
 {
     private const string Organisation = "Đảng bộ ",
@@ -13,8 +13,11 @@ public static class CommitteeNames
             ? $"Đảng ủy {organisation[Organisation.Length..]}"
         : organisation;
 
-    /// <summary>Where its papers are dated: as the office has written it, else after the commune or office whose committee stands directly under the province.</summary>
-    /// <param name="knownAt">as it was called then, whatever was recorded since</param>
+    /// <summary>
+    /// Returns the place name for the date line of an organisation's papers. This is the place that the office entered, or else the name of
+    /// the commune or office whose committee is directly under the province.
+    /// </summary>
+    /// <param name="knownAt">the names of this moment are used, and later changes are ignored</param>
     public static string PlaceOf(OrganisationId unit, OrganisationDirectory tree, DateOnly on, Instant knownAt)
     {
         var direct = tree.Get(tree.AncestorsAt(unit, on).Prepend(unit).LastOrDefault(up => up != tree.Root, tree.Root))

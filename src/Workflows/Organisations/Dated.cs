@@ -15,8 +15,8 @@ public static class Dated
     public static ImmutableArray<Dated<T>> Since<T>(T value, DateOnly from) => [new(value, from)];
 
     /// <summary>
-    /// The row that covers the day. Before the first row the first one answers: imported organisations carry the history that is known,
-    /// and a paper older than that history still belongs to them. After the last row the last one answers.
+    /// Returns the row that covers the day. For a day before the first row, returns the first row: an imported organisation has only its
+    /// known history, and older papers still belong to it. For a day after the last row, returns the last row.
     /// </summary>
     public static Dated<T>? RowAt<T>(this ImmutableArray<Dated<T>> rows, DateOnly on)
     {

@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace Procedures.Organisations;
 
 /// <summary>
-/// A Party organisation. Parents, types and flags are effective-dated (last day included): the ladder was rebuilt twice in eighteen months and
-/// every question about it names a day. The root has one parent row with no value.
+/// A Party organisation. Parents, types and flags are effective-dated (last day included). The hierarchy was reorganised twice in eighteen
+/// months, so every query about it takes a day. The root has one parent row with no value.
 /// </summary>
 /// <param name="Code">Province . direct committee . grassroots . sectional or sub-grassroots (000 when none) . cell.</param>
 /// <param name="Area">urban, rural or mountain.</param>
@@ -23,28 +23,31 @@ public sealed record Organisation(
 {
     private const string FormerKind = "kind:";
 
-    /// <summary>Loại hình: one of <see cref="OrganisationKinds"/>, or null when nobody has said it. Those that it had before stand among its flags, with their days.</summary>
+    /// <summary>
+    /// Loại hình: one of <see cref="OrganisationKinds"/>, or null if not entered. Former kinds are stored among the flags, with their
+    /// dates.
+    /// </summary>
     public string? Kind { get; init; }
 
     /// <summary>The place that its papers name before the day: "Mẫu 201, ngày 05 tháng 02 năm 2026".</summary>
     public string? Place { get; init; }
 
-    /// <summary>What stands after the type in the numbers of its papers: ĐU, TU.</summary>
+    /// <summary>The symbol after the document type in the numbers of its papers: ĐU, TU.</summary>
     public string? Symbol { get; init; }
 
     /// <summary>The term of its committee; numbers of papers begin anew with it.</summary>
     public CommitteeTerm? Term { get; init; }
 
-    /// <summary>Which organisation goes on with its people, open cases and papers after <see cref="Dissolved"/>.</summary>
+    /// <summary>The organisation that takes over its people, open cases and papers after <see cref="Dissolved"/>.</summary>
     public OrganisationId? Successor { get; init; }
 
-    /// <summary>The code was made up when the organisation came in without one; any other may take its place.</summary>
+    /// <summary>True if the code was generated because the organisation came without one. Any other code may replace it.</summary>
     public bool ProvisionalCode { get; init; }
 
-    /// <summary>What its papers called it before, each until the moment it was changed.</summary>
+    /// <summary>Its former names, each with the moment at which it was changed.</summary>
     public ImmutableArray<FormerName> FormerNames { get; init; } = [];
 
-    /// <summary>The organisation under the name that the register had at a moment: a paper keeps the one it was signed under.</summary>
+    /// <summary>Returns the organisation with the name that it had at a moment. A paper keeps the name under which it was signed.</summary>
     public Organisation Named(Instant at) =>
         FormerNames.Where(name => at < name.Until).MinBy(name => name.Until) is { } then
             ? this with
@@ -55,7 +58,7 @@ public sealed record Organisation(
             }
             : this;
 
-    /// <summary>From which day on it has its kind.</summary>
+    /// <summary>The first day of its current kind.</summary>
     internal DateOnly KindSince => FormerKinds.Select(row => row.To!.Value.AddDays(1)).Append(Founded).Max();
 
     private IEnumerable<Dated<string>> FormerKinds => Flags.Where(IsFormerKind);
@@ -67,7 +70,7 @@ public sealed record Organisation(
             ? then.Value[FormerKind.Length..]
             : Kind;
 
-    /// <summary>The same, of another kind from a day on. The first that is ever said of it holds for all its days.</summary>
+    /// <summary>Returns the organisation with another kind from a day on. The first kind that is ever entered applies to all its days.</summary>
     public Organisation WithKind(string? kind, DateOnly from) =>
         this with
         {
@@ -78,7 +81,7 @@ public sealed record Organisation(
                     : Flags,
         };
 
-    /// <summary>What is marked of it on a day.</summary>
+    /// <summary>Returns its flags on a day.</summary>
     public IEnumerable<string> MarksAt(DateOnly on) =>
         Flags.Where(flag => flag.Covers(on) && !IsFormerKind(flag)).Select(flag => flag.Value);
 
@@ -90,7 +93,7 @@ public sealed record Organisation(
 /// <summary>The term of a committee: "2025–2030", from its first day.</summary>
 public sealed record CommitteeTerm(DateOnly From, string Name);
 
-/// <summary>Name and place of an organisation until the moment at which others were recorded.</summary>
+/// <summary>The name and place that an organisation had until new ones were recorded.</summary>
 public sealed record FormerName(Instant Until, string Name, string NameEn, string? Place = null);
 
 /// <summary>A person holding a post of an organisation, from a day to a day, both included.</summary>
@@ -110,14 +113,14 @@ public sealed record Position(
     /// <summary>Whether it is held on that day or will be later.</summary>
     public bool IsOpenAt(DateOnly day) => To is not { } end || end >= day && end >= From;
 
-    /// <summary>As it ends the day before; one that has not begun by then is taken back.</summary>
+    /// <summary>Returns the post ended on the day before. A post that has not begun by then is cancelled.</summary>
     public Position EndedBefore(DateOnly day) => this with { To = (day > From ? day : From).AddDays(-1) };
 
     public bool Covers(DateOnly on) => From <= on && (To is null || on <= To);
 }
 
 /// <summary>A person is away from the first to the last day, both included; the substitute, when named, gets the work of every post the person holds.</summary>
-/// <param name="SubstituteName">of a substitute who may hold no post himself</param>
+/// <param name="SubstituteName">the substitute's name, needed because a substitute may hold no post</param>
 public sealed record Absence(
     PersonId Person,
     DateOnly From,
@@ -142,7 +145,7 @@ public sealed record BodyMember(
     /// <summary>Whether somebody sits there on that day or will later.</summary>
     public bool IsOpenAt(DateOnly day) => To is not { } end || end >= day && end >= From;
 
-    /// <summary>As it ends the day before; one that has not begun by then is taken back.</summary>
+    /// <summary>Returns the seat ended on the day before. A seat that has not begun by then is cancelled.</summary>
     public BodyMember EndedBefore(DateOnly day) => this with { To = (day > From ? day : From).AddDays(-1) };
 
     public bool Covers(DateOnly on) => From <= on && (To is null || on <= To);
@@ -166,6 +169,6 @@ public sealed record Holder(
     public const string AsDeputy = "deputy";
     public const string OnBehalf = "on-behalf";
 
-    /// <summary>Lent to him, or given to him by name.</summary>
+    /// <summary>The work was lent to the person, or assigned to them by name.</summary>
     public const string Colleague = "colleague";
 }

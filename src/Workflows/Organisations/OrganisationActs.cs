@@ -7,7 +7,7 @@ namespace Procedures.Organisations;
 
 /// <summary>What is known when an act on an organisation is decided.</summary>
 /// <param name="Members">how many members belong to the organisation itself on the day of the act or later</param>
-/// <param name="People">how many others stand on its lists: sympathisers, applicants</param>
+/// <param name="People">how many other people are on its lists: sympathisers, applicants</param>
 /// <param name="OpenCases">how many cases are open in the organisation itself</param>
 public sealed record OrganisationFacts(
     OrganisationDirectory Directory,
@@ -22,7 +22,7 @@ public sealed record OrganisationFacts(
     public ImmutableArray<MemberRow> RowsOfHolders { get; init; } = [];
 }
 
-/// <summary>What an act on an organisation does: the refusal, or the organisations and posts as they are then.</summary>
+/// <summary>The result of an act on an organisation: a refusal, or the changed organisations and posts.</summary>
 /// <param name="PeopleGoTo">the cell to which everybody on the lists of the organisation goes</param>
 /// <param name="Detail">what changes, old → new</param>
 public sealed record OrganisationDecision(
@@ -36,7 +36,7 @@ public sealed record OrganisationDecision(
     internal static OrganisationDecision No(Refusal refusal) => new(refusal, [], [], null, new(""));
 }
 
-/// <summary>Decides what people do to the tree by hand. It stays a tree, nobody is left without a cell, and no code is used twice.</summary>
+/// <summary>Decides manual changes to the tree. It stays a tree, nobody is left without a cell, and no code is used twice.</summary>
 public static partial class OrganisationActs
 {
     /// <summary>An act with a past day must be possible on that day and on every later one.</summary>
@@ -191,7 +191,7 @@ public static partial class OrganisationActs
             Types = types,
             Flags = flags,
         };
-        // papers that are signed keep the name under which they were
+        // signed papers keep the name under which they were signed
         if (after.Name != organisation.Name || after.NameEn != organisation.NameEn || after.Place != organisation.Place)
             after = after with
             {
@@ -375,7 +375,7 @@ public static partial class OrganisationActs
         };
     }
 
-    /// <summary>Codes are typed with or without dots: 2, 3, 3, 3, 3 figures.</summary>
+    /// <summary>Adds the dots to a code that was typed without them. The groups have 2, 3, 3, 3 and 3 digits.</summary>
     private static string Dotted(string? code)
     {
         var bare = string.Concat((code ?? "").Where(letter => !char.IsWhiteSpace(letter)));
@@ -441,7 +441,7 @@ public static partial class OrganisationActs
             ProvisionalCode = organisation.ProvisionalCode && organisation.Code == profile.Code,
         };
 
-    /// <summary>A dated value becomes another from a day on; without a day the row of today was wrong.</summary>
+    /// <summary>Changes a dated value from a day on. Without a day, corrects the row that covers today.</summary>
     private static ImmutableArray<Dated<T>> Put<T>(
         ImmutableArray<Dated<T>> rows,
         T value,
@@ -473,7 +473,7 @@ public static partial class OrganisationActs
         DateOnly founded
     ) =>
         [
-            // a mark that was never right ends before it began
+            // a flag that was wrong from the start gets an end before its first day
             .. rows.Select(row =>
                 row.To is null && !wanted.Contains(row.Value)
                     ? row with

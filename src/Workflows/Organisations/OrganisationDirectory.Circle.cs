@@ -5,9 +5,9 @@ namespace Procedures.Organisations;
 public sealed partial class OrganisationDirectory
 {
     /// <summary>
-    /// As <see cref="Holders"/>, for work that only a circle may know: nobody enters it on behalf of others, and no substitute gets it.
-    /// Where neither the holders of the post nor the
-    /// role's chain at the organisation can act, the same post at the next organisation above does. Where everybody is away it waits with the nearest who may know of it.
+    /// As <see cref="Holders"/>, for work that only a circle may know. Nobody enters it on behalf of others, and no substitute gets it. If
+    /// neither the holders of the post nor the role's chain at the organisation can act, the same post at the next organisation above gets
+    /// the work. If everybody is away, the work waits with the nearest person who may know of it.
     /// </summary>
     public ImmutableArray<Holder> HoldersWithin(
         string role,

@@ -5,9 +5,10 @@ namespace Procedures.Organisations;
 public sealed partial class OrganisationDirectory
 {
     /// <summary>
-    /// The organisation that <c>of</c> means for a case on a day. <c>sectional</c> is null where there is none, and so is <c>decider</c> until the
-    /// competence table has answered; every other word gives an organisation. <c>above</c> is the next committee above the body that acted (the
-    /// case's own organisation when none is named), sectional and sub-grassroots committees left out; above the province stands the province.
+    /// Returns the organisation that <c>of</c> means for a case on a day. <c>sectional</c> is null where there is none, and <c>decider</c>
+    /// is null until the competence table has named one. <c>above</c> is the next committee above the body that acted (or above the case's
+    /// own organisation if none is given), skipping sectional and sub-grassroots committees. For the province, <c>above</c> is the province
+    /// itself.
     /// </summary>
     public OrganisationId? Place(
         string of,
@@ -24,16 +25,17 @@ public sealed partial class OrganisationDirectory
             "above" => Above(actingBody ?? caseOrganisation, on),
             "decider" => decider,
             "province" => Root,
-            // only the case knows them
+            // these places can be resolved only from the case's own data
             Places.Former or Places.Handler => null,
             _ when Places.IsPath(of) => null,
             _ => throw new ArgumentException($"'{of}' names no place of a case."),
         };
 
     /// <summary>
-    /// Who gets the work of a post on a day: its holders who are there; else the substitutes they named; else the role's chain at the same
-    /// organisation; else the organisation officer (of inspection posts: their own, and the secretary) of the grassroots organisation, then of each
-    /// committee above, then of the province, on behalf. People in <paramref name="excluding"/> (the person concerned) never get it. Empty only when the province itself has no
+    /// Returns who gets the work of a post on a day. It tries, in order: the holders who are present; the substitutes that they named; the
+    /// role's chain at the same organisation; and, on behalf, the organisation officer of the grassroots organisation, of each committee
+    /// above, and of the province. For inspection posts, the inspection officers and the secretary replace the organisation officer. People
+    /// in <paramref name="excluding"/> (the person concerned) never get the work. The result is empty only if the province itself has no
     /// organisation officer or head outside that set.
     /// </summary>
     public ImmutableArray<Holder> Holders(
@@ -150,7 +152,10 @@ public sealed partial class OrganisationDirectory
         : Roles.IsDeputyOf(held, asked) ? Holder.AsDeputy
         : Holder.OnBehalf;
 
-    /// <summary>Who acts for an absent person; null when nobody does. A substitute who is away too passes the work on along his own absence, each person asked once.</summary>
+    /// <summary>
+    /// Returns who acts for an absent person, or null. If the substitute is away too, the work goes to that person's substitute, and so on.
+    /// Each person is tried once.
+    /// </summary>
     public PersonId? SubstituteOf(PersonId person, DateOnly on, IReadOnlySet<PersonId>? excluding = null)
     {
         var asked = new HashSet<PersonId> { person };

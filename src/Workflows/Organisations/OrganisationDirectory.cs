@@ -5,8 +5,8 @@ using System.Text;
 namespace Procedures.Organisations;
 
 /// <summary>
-/// The whole tree of a province with its posts, absences and bodies, immutable and answering for any day. It is built once from rows and
-/// replaced as a whole when its version moves; members of the register are not in it.
+/// The whole tree of a province with its posts, absences and bodies. It is immutable and can be queried for any day. It is built once from
+/// rows and replaced as a whole when its version changes. It does not contain the members of the register.
 /// </summary>
 public sealed partial class OrganisationDirectory
 {
@@ -20,7 +20,9 @@ public sealed partial class OrganisationDirectory
     private readonly Lazy<ILookup<PersonId, BodyMember>> seatsOfPerson;
     private readonly Recent<(OrganisationId, DateOnly), string> paths;
 
-    /// <summary>Refuses two organisations with one id, a parent that does not exist, a tree with several roots or a circle on any day a parent changes.</summary>
+    /// <summary>
+    /// Refuses two organisations with one id, a parent that does not exist, several roots, and a cycle on any day when a parent changes.
+    /// </summary>
     /// <param name="known">the kinds of posts and bodies; null: those that the program ships with</param>
     public OrganisationDirectory(
         long version,
@@ -62,7 +64,7 @@ public sealed partial class OrganisationDirectory
         RefuseCircles(all);
     }
 
-    /// <summary>Moves whenever any row behind the directory changes; facts that were read carry it.</summary>
+    /// <summary>Changes whenever any row behind the directory changes. Facts that were read from the directory carry this version.</summary>
     public long Version { get; }
 
     /// <summary>The province.</summary>
@@ -92,14 +94,15 @@ public sealed partial class OrganisationDirectory
     public string TypeAt(OrganisationId id, DateOnly on) => Get(id).Types.RowAt(on)?.Value ?? OrganisationTypes.Cell;
 
     /// <summary>
-    /// What holds of an organisation on a day. That a committee has no standing committee shows from who was elected; the mark says it only where nobody has noted who sits in the committee.
+    /// Checks whether an organisation has a flag on a day. Whether it has no standing committee is derived from its seats. The stored flag
+    /// is used for that only if no members of the committee were entered.
     /// </summary>
     public bool HasFlag(OrganisationId id, string flag, DateOnly on) =>
         flag == OrganisationFlags.NoStandingCommittee && Sits(id, Bodies.FullCommittee, on)
             ? !Sits(id, Bodies.StandingCommittee, on)
             : Find(id)?.HasFlag(flag, on) ?? false;
 
-    /// <summary>Which body acts where one is named: without a standing committee the full committee does.</summary>
+    /// <summary>Returns the body that acts for the named one. Where there is no standing committee, the full committee acts for it.</summary>
     public string ActingBody(OrganisationId id, string body, DateOnly on) =>
         body == Bodies.StandingCommittee && HasFlag(id, OrganisationFlags.NoStandingCommittee, on)
             ? Bodies.FullCommittee
@@ -116,7 +119,7 @@ public sealed partial class OrganisationDirectory
         return above;
     }
 
-    /// <summary>The way from the province down to the organisation itself: <c>/1/12/345/</c>. What is below has it as a prefix.</summary>
+    /// <summary>Returns the path from the province down to the organisation: <c>/1/12/345/</c>. It is a prefix of all paths below.</summary>
     public string PathAt(OrganisationId id, DateOnly on) => paths.Of((id, on));
 
     private string FindPath((OrganisationId Id, DateOnly On) asked)
@@ -127,13 +130,15 @@ public sealed partial class OrganisationDirectory
         return path.ToString();
     }
 
-    /// <summary>Where the ways of an organisation and of all below begin: its own way; for the province, below which everything hangs, <see cref="Everywhere"/>.</summary>
+    /// <summary>
+    /// Returns the prefix of the paths of an organisation and all below it: its own path, or <see cref="Everywhere"/> for the province.
+    /// </summary>
     public string ReachAt(OrganisationId id, DateOnly on) => id == Root ? Everywhere : PathAt(id, on);
 
-    /// <summary>The beginning of every way.</summary>
+    /// <summary>The prefix of every path.</summary>
     public const string Everywhere = "/";
 
-    /// <summary>What hangs directly below on that day, by id; dissolved organisations left out.</summary>
+    /// <summary>Returns the direct children on that day, ordered by id, without dissolved organisations.</summary>
     public IEnumerable<OrganisationId> ChildrenAt(OrganisationId id, DateOnly on) =>
         everChildren.TryGetValue(id, out var children)
             ? children.Where(c => ParentAt(c, on) == id && (Get(c).Dissolved is not { } end || on <= end))
@@ -151,7 +156,7 @@ public sealed partial class OrganisationDirectory
         }
     }
 
-    /// <summary>The same, with the organisations that were dissolved by then.</summary>
+    /// <summary>Returns the organisation and everything below it on that day, including organisations that were dissolved by then.</summary>
     public IEnumerable<OrganisationId> EverWithinAt(OrganisationId id, DateOnly on)
     {
         var children = everChildren.GetValueOrDefault(id, []).Where(child => ParentAt(child, on) == id);
@@ -182,7 +187,7 @@ public sealed partial class OrganisationDirectory
     private bool Sits(OrganisationId organisation, string body, DateOnly on) =>
         bodies.TryGetValue((organisation, body), out var members) && members.Any(m => m.Covers(on));
 
-    /// <summary>A person whom the directory knows by a post or a seat.</summary>
+    /// <summary>Returns the name of a person whom the directory knows from a post or a seat.</summary>
     public string? NameOf(PersonId person) => names.GetValueOrDefault(person);
 
     /// <summary>The posts a person holds on that day.</summary>
@@ -229,15 +234,15 @@ public sealed partial class OrganisationDirectory
     /// <summary>Every seat in a body that is known.</summary>
     public IEnumerable<BodyMember> AllSeats => bodies.Values.SelectMany(sitting => sitting);
 
-    /// <summary>The same tree where there are other kinds of posts and bodies.</summary>
+    /// <summary>Returns the same tree with other kinds of posts and bodies.</summary>
     public OrganisationDirectory Knowing(PostBook known) =>
         known == Known ? this : new(Version, organisations.Values, AllPosts, AllAbsences, AllSeats, known);
 
-    /// <summary>The same tree with other posts or absences: what it will be when a change has been written.</summary>
+    /// <summary>Returns the same tree with other posts or absences, as it will be after a change is stored.</summary>
     public OrganisationDirectory With(IEnumerable<Position>? posts = null, IEnumerable<Absence>? absences = null) =>
         new(Version, organisations.Values, posts ?? AllPosts, absences ?? AllAbsences, AllSeats, Known);
 
-    /// <summary>The same with these organisations and posts in place of those with their ids.</summary>
+    /// <summary>Returns the same tree in which these organisations and posts replace those with the same ids.</summary>
     public OrganisationDirectory Replacing(
         IReadOnlyCollection<Organisation> changed,
         IReadOnlyCollection<Position> posts
@@ -257,7 +262,7 @@ public sealed partial class OrganisationDirectory
         );
     }
 
-    /// <summary>The same after a change.</summary>
+    /// <summary>Returns the tree after a change.</summary>
     public OrganisationDirectory With(TreeChange change)
     {
         var seats = change.Seats.Select(SeatKey).ToHashSet();
@@ -278,7 +283,7 @@ public sealed partial class OrganisationDirectory
     private static (OrganisationId, string, PersonId, DateOnly) SeatKey(BodyMember seat) =>
         (seat.Organisation, seat.Body, seat.Person, seat.From);
 
-    /// <summary>Which organisation goes on with the work of one that has ended by a day; null while it exists, and where nobody does.</summary>
+    /// <summary>Returns the successor of an organisation that has ended by a day. Null if it still exists or has no successor.</summary>
     public OrganisationId? SuccessorAt(OrganisationId id, DateOnly on)
     {
         OrganisationId? successor = null;

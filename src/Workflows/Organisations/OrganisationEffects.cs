@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Organisations;
 
-/// <summary>A change of the tree that is decided as it is by hand.</summary>
+/// <summary>A change of the tree that a case makes. It is decided by the same rules as a manual change.</summary>
 public abstract record OrganisationEffect : TreeEffect
 {
     private protected OrganisationEffect() { }
@@ -40,7 +40,7 @@ public sealed record OrganisationFounded(
         );
 }
 
-/// <summary>It becomes another from a day on: name, type, area, marks, or what it hangs below. What is not named stays.</summary>
+/// <summary>Changes an organisation's name, type, area, flags or parent from a day on. Values that are not given stay the same.</summary>
 public sealed record OrganisationChanged(
     [property: JsonRequired] DateOnly From,
     string? Name = null,
@@ -96,7 +96,10 @@ public sealed record OrganisationChanged(
         };
 }
 
-/// <summary>It exists no more from a day on. Its members have gone before; its posts end, its open cases and papers go to the successor.</summary>
+/// <summary>
+/// Dissolves an organisation from a day on. Its members must have left before. Its posts end, and its open cases and papers go to the
+/// successor.
+/// </summary>
 public sealed record OrganisationDissolved([property: JsonRequired] DateOnly From, OrganisationId? Successor = null)
     : OrganisationEffect
 {

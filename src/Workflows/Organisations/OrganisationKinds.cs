@@ -19,7 +19,7 @@ public static class OrganisationKinds
         Abroad = "abroad",
         Other = "other";
 
-    /// <summary>What stands for those of which nobody has said it.</summary>
+    /// <summary>The id used for organisations whose kind was not entered.</summary>
     public const string Unsaid = "unsaid";
 
     /// <summary>In the order of the forms.</summary>

@@ -3,8 +3,8 @@ using System.Globalization;
 
 namespace Procedures.Organisations;
 
-/// <summary>What is said of an organisation on a day, apart from its place in the tree.</summary>
-/// <param name="Flags">of <see cref="OrganisationFlags"/>, in their order, with commas between</param>
+/// <summary>The properties of an organisation on a day, apart from its place in the tree.</summary>
+/// <param name="Flags">values of <see cref="OrganisationFlags"/>, in their order, separated by commas</param>
 public sealed record OrganisationProfile(
     string Name,
     string NameEn,

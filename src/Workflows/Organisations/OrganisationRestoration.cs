@@ -2,7 +2,7 @@ using Procedures.Running;
 
 namespace Procedures.Organisations;
 
-/// <summary>Undoes a merger or a dissolution: the organisation, what hung below it and its posts go on without a gap.</summary>
+/// <summary>Undoes a merger or a dissolution. The organisation, its children and its posts continue without a gap.</summary>
 internal static class OrganisationRestoration
 {
     public static OrganisationDecision Decide(RestoreOrganisation restore, Organisation ended, OrganisationFacts facts)

@@ -3,8 +3,8 @@ using System.Collections.Frozen;
 namespace Procedures.Organisations;
 
 /// <summary>
-/// What an organisation is on a day. The ladder of 1-7-2025 (commune committees directly above the grassroots organisations) gave way on
-/// 26-7-2026 to one where the commune is the grassroots committee; so a type is always asked for with a date.
+/// The types of organisation. From 1-7-2025, commune committees were directly above the grassroots organisations. From 26-7-2026, the
+/// commune is the grassroots committee. A type is therefore always queried with a date.
 /// </summary>
 public static class OrganisationTypes
 {
@@ -60,7 +60,9 @@ public static class OrganisationTypes
     /// <summary>The grassroots level itself: a grassroots committee, or a cell that is its own grassroots organisation.</summary>
     public static bool IsGrassroots(string type) => type is GrassrootsCommittee or GrassrootsCell;
 
-    /// <summary>Between cell and grassroots committee: it appraises, it is left out when the next committee above is meant.</summary>
+    /// <summary>
+    /// A level between cell and grassroots committee. It appraises cases, and is skipped when looking for the next committee above.
+    /// </summary>
     public static bool IsSectional(string type) => type is SectionalCommittee or SubGrassrootsCommittee;
 }
 
@@ -104,7 +106,7 @@ public static class OrganisationFlags
                 : name.Vi
             : flag;
 
-    /// <summary>What an organisation is that has no such mark.</summary>
+    /// <summary>Returns the wording for an organisation that does not have the flag.</summary>
     public static string NameWithout(string flag, bool english = false) =>
         Without.TryGetValue(flag, out var name)
             ? english

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Procedures.Organisations;
 
-/// <summary>Where a post is looked for, seen from the case: the word <c>of</c> of a procedure.</summary>
+/// <summary>The organisations in which a post is looked up, relative to the case: the values of <c>of</c> in a procedure.</summary>
 public static class Places
 {
     public const string Cell = "cell",
@@ -15,7 +15,7 @@ public static class Places
         Former = "former",
         Handler = "handler";
 
-    /// <summary>The words with their names, from below.</summary>
+    /// <summary>The places with their names, lowest first.</summary>
     public static readonly ImmutableArray<(string Id, Text Name)> All =
     [
         (Cell, new("Chi bộ của hồ sơ", "The case's cell")),
@@ -31,6 +31,8 @@ public static class Places
 
     public static bool IsKnown(string place) => All.Any(each => each.Id == place);
 
-    /// <summary>In place of a word: the path to an organisation that the case names, "request.toCell".</summary>
+    /// <summary>
+    /// Checks whether the value is a path to an organisation in the case's data, such as "request.toCell", and not a fixed place.
+    /// </summary>
     public static bool IsPath(string of) => of.Contains('.', StringComparison.Ordinal);
 }

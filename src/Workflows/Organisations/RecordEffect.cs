@@ -3,15 +3,15 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Organisations;
 
-/// <summary>A change of what is noted beside a person's or an organisation's own row. Nothing is deleted: a newer row stands in the place of an older one.</summary>
+/// <summary>A change of the records of a person or an organisation. Nothing is deleted: a newer row replaces an older one.</summary>
 public abstract record RecordEffect : RegisterEffect
 {
     private protected RecordEffect() { }
 
-    /// <summary>Of which organisation; null: it is noted of a person.</summary>
+    /// <summary>The organisation that the record is about; null if it is about a person.</summary>
     public OrganisationId? Organisation { get; init; }
 
-    /// <summary>The row in whose place this one stands.</summary>
+    /// <summary>The row that this one replaces.</summary>
     public long? Replaced { get; init; }
 
     [JsonIgnore]
@@ -20,11 +20,11 @@ public abstract record RecordEffect : RegisterEffect
     private protected static readonly JsonElement Nothing = JsonSerializer.SerializeToElement(new { });
 }
 
-/// <summary>A row more: a congress, a rating, an absence.</summary>
+/// <summary>Adds a record, such as a congress, a rating or an absence.</summary>
 /// <param name="Record">its kind, of <see cref="RecordKinds"/></param>
 /// <param name="Until">the last day on which it counts</param>
-/// <param name="Replaces">it takes the place of the latest of its kind</param>
-/// <param name="Which">the number of the row whose place it takes</param>
+/// <param name="Replaces">it replaces the latest record of its kind</param>
+/// <param name="Which">the number of the row that it replaces</param>
 public sealed record Recorded(
     [property: JsonRequired] string Record,
     [property: JsonRequired] DateOnly From,
@@ -38,8 +38,8 @@ public sealed record Recorded(
     public override RegisterRecord Row => new(0, Record, From, Until, Values ?? Nothing);
 }
 
-/// <summary>The latest row of a kind, or the one that is named, says something else from now on, or counts no more.</summary>
-/// <param name="Values">those that are others now; all others stay</param>
+/// <summary>Changes the latest record of a kind, or the given record. The record gets new values or stops counting.</summary>
+/// <param name="Values">the values that change; all others are kept</param>
 /// <param name="Which">the number of the row</param>
 /// <param name="State">one of <see cref="RegisterRecord.States"/></param>
 public sealed record RecordChanged(

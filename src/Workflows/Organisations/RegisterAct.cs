@@ -3,15 +3,15 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Organisations;
 
-/// <summary>A paper on which a change of the register stands.</summary>
+/// <summary>The paper on which a change of the register is based.</summary>
 public sealed record PaperMark(string Number, DateOnly? Date = null)
 {
     public override string ToString() => Date is { } day ? $"{Number}, {day:dd/MM/yyyy}" : Number;
 }
 
 /// <summary>
-/// Something that people do to the register by hand. It may be written down as it is: a proposal waits as one. <see cref="Name"/> is what the protocol
-/// calls it, for good.
+/// A manual change of the register. It can be serialised, and a waiting proposal is stored in this form. <see cref="Name"/> is its
+/// permanent name in the audit log.
 /// </summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
 [JsonDerivedType(typeof(AddMember), "member-added")]
@@ -33,7 +33,7 @@ public abstract record RegisterAct
     [JsonIgnore]
     public abstract string Name { get; }
 
-    /// <summary>The day from which it holds; null: it was wrong all along.</summary>
+    /// <summary>The day from which the change applies; null for a correction of all days.</summary>
     [JsonIgnore]
     public abstract DateOnly? Since { get; }
 
@@ -47,9 +47,9 @@ public abstract record RegisterAct
 /// <summary>An act on a person of the register.</summary>
 public abstract record MemberAct(PersonId Person) : RegisterAct;
 
-/// <summary>Somebody is written into the register: he came from elsewhere, or was missing.</summary>
-/// <param name="From">since when he belongs to the cell</param>
-/// <param name="Another">there is a person of this name and date of birth, and it is another one</param>
+/// <summary>Adds a person who came from elsewhere or was missing from the register.</summary>
+/// <param name="From">the first day on which the person belongs to the cell</param>
+/// <param name="Another">the user confirms that an existing person with this name and date of birth is somebody else</param>
 public sealed record AddMember(MemberRecord Record, DateOnly From, bool Another = false) : MemberAct(Record.Id)
 {
     [JsonIgnore]
@@ -59,8 +59,8 @@ public sealed record AddMember(MemberRecord Record, DateOnly From, bool Another 
     public override DateOnly? Since => From;
 }
 
-/// <summary>Values of a record become others from a day on, or (without a day) were wrong all along, for a reason.</summary>
-/// <param name="Seen">the record as it stood before who edits</param>
+/// <summary>Changes values of a record from a day on. Without a day, it corrects them for all days and needs a reason.</summary>
+/// <param name="Seen">the record as the editing user saw it</param>
 public sealed record EditMember(
     MemberRecord Seen,
     MemberRecord Wanted,
@@ -109,7 +109,7 @@ public sealed record RecogniseMember(PersonId Person, DateOnly From, PaperMark? 
     public override PaperMark? On => Paper;
 }
 
-/// <summary>He died, or membership ended by a decision on paper.</summary>
+/// <summary>The member died, or the membership ended by a decision on paper.</summary>
 /// <param name="State">one of the states in which membership has ended</param>
 public sealed record EndMember(PersonId Person, string State, DateOnly From, PaperMark? Paper = null)
     : MemberAct(Person)
@@ -145,7 +145,7 @@ public sealed record FoundOrganisation(
     public override PaperMark? On => Paper;
 }
 
-/// <summary>Values of an organisation become others from a day on, or (without a day) were wrong all along, for a reason.</summary>
+/// <summary>Changes values of an organisation from a day on. Without a day, it is a correction and needs a reason.</summary>
 public sealed record EditOrganisation(
     OrganisationId Organisation,
     OrganisationProfile Seen,
@@ -168,7 +168,7 @@ public sealed record EditOrganisation(
     public override string? Why => Reason;
 }
 
-/// <summary>It hangs below another one from a day on.</summary>
+/// <summary>Gives an organisation another parent from a day on.</summary>
 public sealed record MoveOrganisation(
     OrganisationId Organisation,
     OrganisationId Parent,
@@ -188,7 +188,7 @@ public sealed record MoveOrganisation(
 
 /// <summary>Merged into another, or dissolved.</summary>
 /// <param name="LastDay">the last day on which it exists</param>
-/// <param name="Into">merged: its members, what hangs below it, open cases and later papers go there</param>
+/// <param name="Into">for a merger: the organisation that gets its members, children, open cases and later papers</param>
 /// <param name="Keep">posts whose holders keep them at <paramref name="Into"/>; all others end</param>
 public sealed record EndOrganisation(
     OrganisationId Organisation,

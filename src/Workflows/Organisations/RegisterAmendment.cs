@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Organisations;
 
-/// <summary>What of a person's history may be given another day, or undone.</summary>
+/// <summary>The events in a person's history that can be given another day or undone.</summary>
 public enum MemberEvent
 {
     /// <summary>His death, or another end of his membership.</summary>

@@ -3,8 +3,9 @@ using System.Text.Json.Serialization;
 namespace Procedures.Organisations;
 
 /// <summary>
-/// A change that a case makes to the register: to somebody's own row (<see cref="MemberEffect"/>), to posts, seats and organisations (<see cref="TreeEffect"/>), or to what is
-/// noted beside them (<see cref="RecordEffect"/>). Written into the case's event as it is, so its names on disk never change.
+/// A change that a case makes to the register: to a person's own row (<see cref="MemberEffect"/>), to posts, seats and organisations
+/// (<see cref="TreeEffect"/>), or to their records (<see cref="RecordEffect"/>). It is serialised into the case's event, so its stored
+/// names must never change.
 /// </summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
 [JsonDerivedType(typeof(PersonBecameApplicant), "person-became-applicant")]
@@ -35,7 +36,7 @@ public abstract record RegisterEffect
 {
     private protected RegisterEffect() { }
 
-    /// <summary>The day from which the register says so. Kinds without a date of their own take it as <c>from</c>.</summary>
+    /// <summary>The day from which the change applies. Effects without a date property of their own read it from <c>from</c>.</summary>
     [JsonIgnore]
     public abstract DateOnly From { get; init; }
 
@@ -65,14 +66,14 @@ public abstract record MemberEffect : RegisterEffect
         MayApply(record) is { } reason ? throw new InvalidOperationException(reason) : Changed(record);
 
     /// <summary>
-    /// The record of a later stretch of days with the change carried into it. A stretch that has since left the state for good (an end of
-    /// membership typed before a recognition dated earlier) keeps what it says.
+    /// Applies the change to the record of a later stretch of days. A stretch whose state no longer allows the change stays as it is, for
+    /// example when an end of membership was entered before an earlier-dated recognition.
     /// </summary>
-    /// <param name="before">what the day of the change said until now</param>
+    /// <param name="before">the record that the day of the change had before the change</param>
     internal MemberRecord CarryInto(MemberRecord record, MemberRecord before) =>
         MayApply(record) is null && Reaches(record, before) ? Changed(record) : record;
 
-    /// <summary>Whether a later stretch of days still says what the change is about: who has moved on since is not fetched back by a move typed late.</summary>
+    /// <summary>Checks whether the change also applies to a later stretch. A move that is entered late does not undo a later move.</summary>
     private protected virtual bool Reaches(MemberRecord later, MemberRecord before) => true;
 
     private protected abstract MemberRecord Changed(MemberRecord record);
@@ -109,7 +110,9 @@ public sealed record PersonBecameApplicant(
         };
 }
 
-/// <summary>The admission ended without one: refused, stopped or withdrawn. The person stays on the list of sympathisers, or is taken off it.</summary>
+/// <summary>
+/// The case ended without admission: refused, stopped or withdrawn. The person stays on the list of sympathisers, or is taken off it.
+/// </summary>
 /// <param name="NextList"><c>keep</c> (also when nothing is said) or <c>remove</c>.</param>
 public sealed record ReturnedToSympathiser([property: JsonRequired] DateOnly From, string? NextList = null)
     : MemberEffect

@@ -3,9 +3,9 @@ using System.Text.Json;
 
 namespace Procedures.Organisations;
 
-/// <summary>Something that the register notes of a person or an organisation beside his own row: a rating, a sanction, a congress.</summary>
-/// <param name="Id">the row's number; 0 of one that is being written</param>
-/// <param name="To">the last day on which it counts; null: for good</param>
+/// <summary>A record about a person or an organisation, besides its main row: a rating, a sanction, a congress.</summary>
+/// <param name="Id">the row's number; 0 for a row that is not stored yet</param>
+/// <param name="To">the last day on which it counts; null: no end</param>
 /// <param name="Data">what a record of its kind holds, by the names of <see cref="RecordKinds"/></param>
 /// <param name="State">null: it counts; under-review, annulled, returned</param>
 public sealed record RegisterRecord(
@@ -22,20 +22,23 @@ public sealed record RegisterRecord(
         Returned = "returned";
     public static readonly ImmutableArray<string> States = [UnderReview, Annulled, Returned];
 
-    /// <summary>What is under review counts until somebody says otherwise.</summary>
+    /// <summary>Whether the record counts. A record under review still counts.</summary>
     public bool Counts => State is null or UnderReview;
 }
 
 /// <summary>A kind of record and the values that it may hold.</summary>
 public sealed record RecordKind(string Id, Text Name, ImmutableArray<(string Id, string Type, Text Name)> Values)
 {
-    /// <summary>It is noted of organisations; of people where nothing is said.</summary>
+    /// <summary>True if the records are about organisations. By default they are about people.</summary>
     public bool OfOrganisations { get; init; }
 
-    /// <summary>Values that tell one row from the next: a new rating of 2026 takes the place of that of 2026, not of the latest one. Empty: the latest row is meant.</summary>
+    /// <summary>
+    /// The values that identify a row: a new rating for 2026 replaces the rating for 2026, not the latest one. If empty, the latest row is
+    /// replaced.
+    /// </summary>
     public ImmutableArray<string> Keys { get; init; } = [];
 
-    /// <summary>The value that is given to nobody twice.</summary>
+    /// <summary>The value that must be unique, such as a card number.</summary>
     public string? Unique { get; init; }
 }
 

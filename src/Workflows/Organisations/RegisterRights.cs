@@ -1,6 +1,9 @@
 namespace Procedures.Organisations;
 
-/// <summary>Who may edit the register by hand. Provincial organisation officers everywhere; organisation officers the members of their organisation and below, and the cells below it.</summary>
+/// <summary>
+/// Who may edit the register by hand. Provincial organisation officers may edit everything. Organisation officers may edit the members of
+/// their organisation and below, and the cells below it.
+/// </summary>
 public static class RegisterRights
 {
     public static bool MayEditMembersOf(
@@ -22,8 +25,8 @@ public static class RegisterRights
                     )
             );
 
-    /// <param name="type">what it is, or is to be</param>
-    /// <param name="at">the organisation, or above which a new one is to hang</param>
+    /// <param name="type">the organisation's current or intended type</param>
+    /// <param name="at">the organisation, or the parent of a new one</param>
     public static bool MayEdit(
         string type,
         OrganisationId at,
@@ -41,8 +44,11 @@ public static class RegisterRights
                     && directory.IsWithin(at, post.Organisation, today)
             );
 
-    /// <summary>Those to whom a proposal about a cell goes: the organisation officers nearest above; without any, those of the province, else the administrators.</summary>
-    /// <param name="concerned">whom it is about: nobody decides about himself</param>
+    /// <summary>
+    /// Returns who gets a proposal about a cell: the nearest organisation officers above, else those of the province, else the
+    /// administrators.
+    /// </summary>
+    /// <param name="concerned">the person whom the proposal is about; nobody decides about themselves</param>
     public static IReadOnlySet<PersonId> AnswersFor(
         OrganisationId cell,
         PersonId concerned,
@@ -73,7 +79,7 @@ public static class RegisterRights
             : Holding(post => post.Role == Roles.Administrator);
     }
 
-    /// <summary>Whether he may propose a correction to those who may make it.</summary>
+    /// <summary>Checks whether a person may propose a correction to those who may make it.</summary>
     public static bool MayPropose(OrganisationId cell, PersonId by, OrganisationDirectory directory, DateOnly today) =>
         directory
             .PostsOf(by, today)

@@ -3,10 +3,12 @@ using System.Globalization;
 
 namespace Procedures.Organisations;
 
-/// <summary>Something on account of which open work may have to find its people again, with the reason in words.</summary>
-/// <param name="Kind">Where that work is to be looked for.</param>
+/// <summary>A change after which open work may have to be re-routed, with the reason in words.</summary>
+/// <param name="Kind">Determines where to look for the affected work.</param>
 /// <param name="Organisation">Whose posts or place changed; null for <see cref="RoutingChangeKind.Presence"/>.</param>
-/// <param name="People">Who had the work before: the holders of the organisation's posts and their substitutes, or the person himself and his.</param>
+/// <param name="People">
+/// The people who had the work before: the holders of the organisation's posts, or the person concerned, and their substitutes.
+/// </param>
 public sealed record RoutingChange(
     RoutingChangeKind Kind,
     OrganisationId? Organisation,
@@ -15,8 +17,8 @@ public sealed record RoutingChange(
 )
 {
     /// <summary>
-    /// What of the routing differs between two days, or two versions of the directory: posts that changed hands, absences that began or ended,
-    /// organisations that hang elsewhere or are of another type. Of organisations that changed one below the other the highest is named alone.
+    /// Compares the routing on two days or in two versions of the directory. Finds posts that changed hands, absences that began or ended,
+    /// and organisations with a new parent or type. If changed organisations are below one another, only the highest is returned.
     /// </summary>
     public static ImmutableArray<RoutingChange> Between(
         OrganisationDirectory before,
@@ -193,7 +195,7 @@ internal sealed class RoutingComparison(
                 );
     }
 
-    /// <summary>How a person is away now and was not, is back, or has another substitute; null when nothing changed.</summary>
+    /// <summary>Describes how a person's presence changed: away, back, or with another substitute. Null if nothing changed.</summary>
     private Text? PresenceWords(PersonId person)
     {
         var (was, now) = (before.IsAbsent(person, on), after.AbsenceOf(person, then));

@@ -5,7 +5,7 @@ namespace Procedures.Organisations;
 /// <summary>Checks an act with a past day against the tree of that day and of every later day.</summary>
 internal static class TreeCheck
 {
-    /// <summary>What would be impossible on some day; null: nothing. A day that was no better before is no reason to refuse.</summary>
+    /// <summary>Returns what would be impossible on some day, or null. A day that already had a problem before is no reason to refuse.</summary>
     public static Text? FaultOf(OrganisationDirectory directory, ImmutableArray<Organisation> changed)
     {
         var changedById = changed.ToDictionary(organisation => organisation.Id);

@@ -3,8 +3,8 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Organisations;
 
-/// <summary>What a change of posts, seats or organisations looks at.</summary>
-/// <param name="SeatsOf">how many seats its congress has decided</param>
+/// <summary>The data that a change of posts, seats or organisations reads.</summary>
+/// <param name="SeatsOf">returns the number of seats that an organisation's congress decided</param>
 /// <param name="MembersOf">how many members belong to the organisation itself on a day</param>
 public sealed record TreeLook(
     OrganisationDirectory Directory,
@@ -14,13 +14,13 @@ public sealed record TreeLook(
     Func<OrganisationId, DateOnly, int> MembersOf
 )
 {
-    /// <summary>The tree alone: for what was decided already.</summary>
+    /// <summary>Creates a context with only the tree, for changes that are already decided.</summary>
     public static TreeLook Of(OrganisationDirectory directory, Instant now) =>
         new(directory, now.Day, now, _ => null, (_, _) => 0);
 }
 
 /// <summary>Organisations, posts and seats as they are after a change.</summary>
-/// <param name="PeopleGoTo">the cell to which everybody goes who is left on the lists of an organisation that ends</param>
+/// <param name="PeopleGoTo">the cell that gets everybody who is still on the lists of an organisation that ends</param>
 public sealed record TreeChange(
     ImmutableArray<Organisation> Organisations,
     ImmutableArray<Position> Posts,
@@ -39,10 +39,10 @@ public abstract record TreeEffect : RegisterEffect
 
     public OrganisationId? Organisation { get; init; }
 
-    /// <summary>Why it cannot be; null when it can.</summary>
+    /// <summary>Returns why the change is impossible, or null if it is possible.</summary>
     public abstract Text? Refusal(TreeLook look);
 
-    /// <summary>What it makes of the tree. Refuses nothing: that was asked before.</summary>
+    /// <summary>Returns the resulting change of the tree. It refuses nothing, because the checks were made before.</summary>
     public abstract TreeChange Change(TreeLook look);
 
     private protected OrganisationId Place =>
@@ -50,7 +50,7 @@ public abstract record TreeEffect : RegisterEffect
 }
 
 /// <summary>Somebody gets a post, or a seat in a body. The former holder of a post ends the day before.</summary>
-/// <param name="Beyond">a seat more than its congress decided, which the level above alone may give</param>
+/// <param name="Beyond">allows a seat beyond the number that the congress decided; only the level above may give it</param>
 public sealed record PostGiven(
     [property: JsonRequired] DateOnly From,
     string? Role = null,
@@ -124,9 +124,12 @@ public sealed record PostGiven(
     }
 }
 
-/// <summary>A post or a seat ends the day before; without a post or body all that he holds there.</summary>
-/// <param name="Everywhere">in whatever organisation; an administrator stays one until somebody takes it over</param>
-/// <param name="Outside">with <paramref name="Everywhere"/> only where this cell does not belong: who goes there leaves the committees behind him</param>
+/// <summary>Ends a post or a seat on the day before. If no post or body is given, ends all that the person holds there.</summary>
+/// <param name="Everywhere">in all organisations; an administrator's post stays until somebody takes it over</param>
+/// <param name="Outside">
+/// with <paramref name="Everywhere"/>: only in organisations that do not contain this cell, so that a person who moves to the cell leaves
+/// the former committees
+/// </param>
 public sealed record PostEnded(
     [property: JsonRequired] DateOnly From,
     string? Role = null,
@@ -184,7 +187,9 @@ public sealed record PostEnded(
 /// <summary>Somebody on a roster.</summary>
 public sealed record Elected(PersonId Member, string Name = "");
 
-/// <summary>The whole roster of a body from a day on: who is not on it ends the day before, who stays keeps his first day.</summary>
+/// <summary>
+/// Sets the whole roster of a body from a day on. The seats of people not on it end the day before. People who stay keep their first day.
+/// </summary>
 public sealed record SeatsSet(
     [property: JsonRequired] string Body,
     [property: JsonRequired] DateOnly From,
@@ -214,8 +219,8 @@ public sealed record SeatsSet(
         );
     }
 
-    /// <summary>Who sat there before those who sit there now were elected.</summary>
-    /// <param name="electedOn">the day of the last congress: who was elected again has kept his first day. Null: nobody has noted it</param>
+    /// <summary>Returns the roster from before the last election.</summary>
+    /// <param name="electedOn">the day of the last congress, needed because re-elected members keep their first day; null: not recorded</param>
     internal static ImmutableArray<Elected> RosterBefore(
         OrganisationDirectory directory,
         OrganisationId organisation,

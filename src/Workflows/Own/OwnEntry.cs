@@ -4,25 +4,25 @@ using Procedures.Rules;
 namespace Procedures.Own;
 
 /// <summary>
-/// What an office entered over something that comes with the program, from a day. Entries are only ever added: of two that begin on one day the later one
-/// counts, and the one before it stays in the history.
+/// An override: what an office entered in place of shipped content, from a given day. Entries are only added. If two begin on the same day,
+/// the later one applies and the earlier one stays in the history.
 /// </summary>
-/// <param name="Number">running, in the order in which they were entered</param>
+/// <param name="Number">the sequence number, in the order of entry</param>
 /// <param name="Kind">the id of an <see cref="OwnKind"/></param>
-/// <param name="Key">which of its kind: the id of a rule, a matter, a role, the name of a template</param>
+/// <param name="Key">the item within its kind: the id of a rule, a matter, a role, the name of a template</param>
 /// <param name="From">first day it holds</param>
 /// <param name="To">last day, after which the entry before it holds again; null: until the next one begins</param>
-/// <param name="Content">what it says, as its kind writes it; null: from that day on what comes with the program holds again</param>
+/// <param name="Content">the content in the format of its kind; null: the shipped content applies again from that day</param>
 public sealed record OwnEntry(int Number, string Kind, string Key, DateOnly From, DateOnly? To, JsonElement? Content)
 {
-    /// <summary>The document that it stands on; null: none yet.</summary>
+    /// <summary>Its legal basis; null if there is none yet.</summary>
     public LegalBasis? Basis { get; init; }
     public Confidence State { get; init; } = Confidence.Assumed;
 
-    /// <summary>Why it was entered, in the words of who did.</summary>
+    /// <summary>The reason that the user gave for the entry.</summary>
     public string Reason { get; init; } = "";
 
-    /// <summary>What came with the program for this key when it was entered. After an upgrade that differs, somebody looks at both.</summary>
+    /// <summary>The shipped content for this key at the time of entry. If an upgrade changes that content, somebody reviews both.</summary>
     public JsonElement? Over { get; init; }
     public string ByName { get; init; } = "";
     public Instant At { get; init; }

@@ -8,8 +8,8 @@ using Procedures.Rules;
 namespace Procedures.Own;
 
 /// <summary>
-/// What an office hands on as one file: a province to its communes, a test installation to the real one. The same place takes the files that came with the program and were
-/// changed by hand.
+/// Exports and imports an office's overrides as one file, for example from a province to its communes, or from a test installation to the
+/// real one. It also imports shipped files that were edited by hand.
 /// </summary>
 public static class OwnFile
 {
@@ -53,8 +53,8 @@ public static class OwnFile
         return JsonSerializer.Serialize(new Pack(Format, office, today, [.. entries]), Json);
     }
 
-    /// <summary>What a file would bring; what stands here as it is there is marked as known.</summary>
-    /// <exception cref="FormatException">It is no file of rules.</exception>
+    /// <summary>Returns the entries that a file would add. Those that already exist unchanged are marked as known.</summary>
+    /// <exception cref="FormatException">The file is not a rule file.</exception>
     public static ImmutableArray<OwnProposal> Read(string name, string text, OwnLook look)
     {
         if (ReadPack(name, text) is { } pack)
@@ -98,7 +98,7 @@ public static class OwnFile
             Reason = entry.Reason,
         };
 
-    /// <summary>What was changed in a file that came with the program: the stretches that are not as delivered.</summary>
+    /// <summary>Returns the stretches of a shipped file that were edited by hand.</summary>
     private static IEnumerable<OwnProposal> ByHand(
         OwnKind kind,
         string key,
@@ -130,7 +130,9 @@ public static class OwnFile
         }
     }
 
-    /// <summary>A template's file holds its text alone; what it is called stays as delivered.</summary>
+    /// <summary>
+    /// Fills in missing properties from the shipped content. A template's file holds only its text, so its name stays as shipped.
+    /// </summary>
     private static JsonElement Completed(JsonElement written, JsonElement delivered)
     {
         if (written.ValueKind != JsonValueKind.Object || delivered.ValueKind != JsonValueKind.Object)
@@ -178,19 +180,19 @@ public static class OwnFile
         a is { } element && b is { } other ? JsonElement.DeepEquals(element, other) : a is null && b is null;
 }
 
-/// <summary>Something that a file would enter.</summary>
+/// <summary>An entry that importing a file would add.</summary>
 public sealed record OwnProposal(string Kind, string Key, DateOnly From, DateOnly? To, JsonElement? Content)
 {
     public LegalBasis? Basis { get; init; }
     public Confidence State { get; init; } = Confidence.Assumed;
     public string Reason { get; init; } = "";
 
-    /// <summary>Why it cannot be taken.</summary>
+    /// <summary>Why it cannot be imported.</summary>
     public Text? Fault { get; init; }
 
-    /// <summary>It stands here already, as it is.</summary>
+    /// <summary>True if the same entry already exists here.</summary>
     public bool IsKnown { get; init; }
 
-    /// <summary>What was entered here for the same day and says something else.</summary>
+    /// <summary>The existing entry that has the same first day but differs.</summary>
     public OwnEntry? Replaces { get; init; }
 }

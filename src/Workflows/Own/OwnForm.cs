@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Own;
 
-/// <summary>Reads the form of a thing as the forms of steps are read: types, what is asked for, what depends on another field.</summary>
+/// <summary>Reads the form of an override like the form of a step: types, required fields and dependencies between fields.</summary>
 public static class OwnForm
 {
     public static FormResult Read(ImmutableArray<Field> fields, JsonElement typed, DateOnly today) =>
@@ -18,7 +18,7 @@ public static class OwnForm
             Nothing.Here
         );
 
-    /// <summary>Whether the form as it is filled asks for a field.</summary>
+    /// <summary>Checks whether a field is shown, given the current input.</summary>
     public static bool Shows(Field field, ImmutableArray<Field> fields, JsonElement? typed) =>
         field.ShownWhen?.Holds(
             new FormValues(new TaskStep("own", new("")) { Fields = fields }, null, Nothing.Here)
@@ -29,7 +29,7 @@ public static class OwnForm
             }
         ) != false;
 
-    /// <summary>There is no case, and nobody of the register to choose.</summary>
+    /// <summary>An empty context: these forms have no case and no people or organisations to choose.</summary>
     private sealed class Nothing : IValues, IFormDirectory
     {
         public static readonly Nothing Here = new();

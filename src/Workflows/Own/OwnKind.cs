@@ -7,55 +7,61 @@ using Procedures.Steps;
 namespace Procedures.Own;
 
 /// <summary>
-/// A kind of content that comes with the program and that an office may write over: rule values, competence, posts, templates, mails. A kind says what there is, what it says in
-/// words, and what its form asks; the table, the protocol, the pages, the preview, the file to hand on and the list after an upgrade are the same for all.
+/// A kind of shipped content that an office may override: rule values, competence, posts, templates, mails. A kind lists its items,
+/// describes them in words and defines their form. The table, the audit log, the pages, the preview, the export file and the list after an
+/// upgrade are shared by all kinds.
 /// </summary>
 public abstract class OwnKind
 {
-    /// <summary>What the table, the file and addresses call it: "rule".</summary>
+    /// <summary>The kind's id in the table, the export file and URLs: "rule".</summary>
     public abstract string Id { get; }
 
     /// <summary>The name of the list: "Giá trị quy định".</summary>
     public abstract Text Name { get; }
 
-    /// <summary>What a new thing of this kind is called on its button: "Thêm chức danh"; null: an office enters only over what there is.</summary>
+    /// <summary>The label of the button that adds an item: "Thêm chức danh". Null if an office can only override existing items.</summary>
     public virtual Text? New => null;
 
-    /// <summary>What a new thing may be, where its form depends on that; the id chosen stands in place of the key until there is one. Empty: there is one form, and the key is "".</summary>
+    /// <summary>
+    /// The variants of a new item, if its form depends on one. The chosen id serves as the key until the item has one. If empty, there is
+    /// one form and the key is "".
+    /// </summary>
     public virtual ImmutableArray<FieldOption> Variants => [];
 
-    /// <summary>Whether it holds from a day, with the document that it stands on; a mail's text has none.</summary>
+    /// <summary>Whether an item has a first day and a legal basis. A mail's text has no basis.</summary>
     public virtual bool HasBasis => true;
 
-    /// <summary>What comes with the program, by key; the stretches of each by first day.</summary>
+    /// <summary>Returns the shipped items by key, each with its stretches ordered by first day.</summary>
     public abstract IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files);
 
-    /// <summary>What a thing is called in the list.</summary>
+    /// <summary>Returns an item's name for the list.</summary>
     public abstract Text NameOf(string key, JsonElement content);
 
-    /// <summary>What it says, as somebody would say it.</summary>
+    /// <summary>Describes an item's content in words.</summary>
     public abstract Text Words(string key, JsonElement content, OwnLook look);
 
-    /// <summary>The same in two or three words, for the list; null: its sentence is all there is.</summary>
+    /// <summary>Describes an item in two or three words, for the list. Null if it has no short form.</summary>
     public virtual Text? Short(string key, JsonElement content) => null;
 
-    /// <summary>A long text, which two of its versions are compared by, line by line; null: its words say all.</summary>
+    /// <summary>Returns a long text by which two versions are compared line by line. Null if the description is enough.</summary>
     public virtual string? LongText(JsonElement content) => null;
 
     /// <summary>What is not certain about it.</summary>
     public virtual string? NoteOf(JsonElement content) => null;
 
-    /// <summary>Whether its page shows the rows of its form beside its sentence, which names none of them.</summary>
+    /// <summary>Whether an item's page shows the rows of its form beside its sentence, because the sentence does not list them.</summary>
     public virtual bool TellsRows => false;
 
-    /// <summary>The form by which it is entered. Fields of every type that steps have, rows and conditions too.</summary>
-    /// <param name="now">what holds on the day from which it shall be changed; null: it is new</param>
+    /// <summary>Returns the fields of an item's form. They may use all field types of steps, including rows and conditions.</summary>
+    /// <param name="now">the content on the first day of the change; null: the item is new</param>
     public abstract ImmutableArray<Field> Form(string key, JsonElement? now, OwnLook look);
 
     /// <summary>What the form shows at first.</summary>
     public abstract JsonObject Fill(string key, JsonElement now, OwnLook look);
 
-    /// <summary>What was typed as content. Everything has its type and is there where the form asks for it; what does not go together is an error at its field.</summary>
+    /// <summary>
+    /// Converts the form's input to content. Types and required fields are already checked. Inconsistent input gives an error at its field.
+    /// </summary>
     public abstract OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look);
 
     /// <summary>The key of a new thing, from what was typed.</summary>
@@ -67,10 +73,10 @@ public abstract class OwnKind
     /// <summary>Where a drawing uses it.</summary>
     public abstract IEnumerable<UsedAt> UsedIn(Drawing drawing, string key);
 
-    /// <summary>The rule by which deadlines are counted that run already; null: no deadline follows from it.</summary>
+    /// <summary>Returns the id of the rule that running deadlines may be counted by. Null if no deadline depends on the item.</summary>
     public virtual string? CountsBy(string key) => null;
 
-    /// <summary>What becomes different for the cases of an organisation; null: nothing, or the same for all.</summary>
+    /// <summary>Describes what changes for the cases of an organisation. Null if nothing changes, or if the change is the same for all.</summary>
     /// <param name="before">as it is now</param>
     /// <param name="after">as it would be</param>
     public virtual Text? ChangeFor(
@@ -81,7 +87,10 @@ public abstract class OwnKind
         OwnLook after
     ) => null;
 
-    /// <summary>What an office wrote by hand into a file that came with the program, by key; null: it is no file of this kind. What is as delivered is left out by who asks.</summary>
+    /// <summary>
+    /// Reads a shipped file that an office edited by hand, by key. Null if the file is not of this kind. The caller leaves out unchanged
+    /// content.
+    /// </summary>
     public virtual IReadOnlyDictionary<string, ImmutableArray<Stretch>>? ReadFile(string name, string text) => null;
 }
 

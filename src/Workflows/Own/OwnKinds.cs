@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Procedures.Own;
 
-/// <summary>Every kind of content that an office may write over; one line each.</summary>
+/// <summary>Every kind of content that an office may override, one line each.</summary>
 public static class OwnKinds
 {
     public static readonly ImmutableArray<OwnKind> All =

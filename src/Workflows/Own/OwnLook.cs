@@ -4,11 +4,11 @@ using Procedures.Rules;
 
 namespace Procedures.Own;
 
-/// <summary>What a kind looks at to show or to read one of its things.</summary>
+/// <summary>The data that a kind needs to show or read one of its items.</summary>
 /// <param name="Shipped">what comes with the program</param>
-/// <param name="Layer">what the office entered over it</param>
-/// <param name="Rules">both together</param>
-/// <param name="Competence">both together</param>
+/// <param name="Layer">the office's overrides</param>
+/// <param name="Rules">the shipped rules with the overrides</param>
+/// <param name="Competence">the shipped table with the overrides</param>
 public sealed record OwnLook(
     Shipped Shipped,
     OwnLayer Layer,
@@ -17,10 +17,10 @@ public sealed record OwnLook(
     DateOnly Today
 )
 {
-    /// <summary>The organisations with their people; null: nobody asks about them.</summary>
+    /// <summary>The organisations with their people; null if they are not needed.</summary>
     public OrganisationDirectory? Directory { get; init; }
 
-    /// <summary>Posts and bodies, both together.</summary>
+    /// <summary>The posts and bodies, with the overrides.</summary>
     public PostBook Known => Directory?.Known ?? PostBook.Shipped;
 
     /// <summary>The procedures as they are drawn now.</summary>

@@ -5,9 +5,9 @@ using Procedures.Rules;
 
 namespace Procedures.Own;
 
-/// <summary>One thing that an office may write over: what comes with the program, and what was entered over it.</summary>
-/// <param name="Shipped">by first day; empty: it is the office's own</param>
-/// <param name="Standing">by first day</param>
+/// <summary>One item that an office may override, with its shipped content and its overrides.</summary>
+/// <param name="Shipped">the shipped stretches by first day; empty if the office created the item</param>
+/// <param name="Standing">the current overrides by first day</param>
 public sealed record OwnThing(
     OwnKind Kind,
     string Key,
@@ -15,21 +15,23 @@ public sealed record OwnThing(
     ImmutableArray<OwnEntry> Standing
 )
 {
-    /// <summary>What holds when, oldest first.</summary>
+    /// <summary>The stretches that result from the shipped content and the overrides, oldest first.</summary>
     public ImmutableArray<Stretch> Laid { get; } = Stretch.Lay(Shipped, Standing);
 
-    /// <summary>What it says on a day; null: nothing.</summary>
+    /// <summary>Returns the stretch that applies on a day, or null.</summary>
     public Stretch? On(DateOnly day) => Laid.FirstOrDefault(stretch => stretch.Covers(day));
 
-    /// <summary>What a list shows of it: what holds, else what comes next, else what was last.</summary>
+    /// <summary>Returns the stretch to show in a list: the current one, else the next one, else the last one.</summary>
     public Stretch Shown(DateOnly today) =>
         On(today) ?? Laid.FirstOrDefault(stretch => stretch.From > today) ?? Laid[^1];
 
-    /// <summary>The day on which what would begin on a day gives way to what stands there already; null: nothing begins later.</summary>
+    /// <summary>
+    /// Returns the first day of the next stretch after a day. A new entry from that day would end there. Null if no stretch begins later.
+    /// </summary>
     public DateOnly? NextAfter(DateOnly from) =>
         Laid.Select(stretch => stretch.From).FirstOrDefault(begins => begins > from);
 
-    /// <summary>The entry of the office that counts today or will; null: there is none.</summary>
+    /// <summary>Returns the office's entry that applies today or later, or null.</summary>
     public OwnEntry? Own(DateOnly today) =>
         Standing
             .Where(entry =>
@@ -38,13 +40,13 @@ public sealed record OwnThing(
             )
             .MaxBy(entry => entry.Number);
 
-    /// <summary>What comes with the program, as an entry remembers it.</summary>
+    /// <summary>The shipped content in the form in which an entry stores it.</summary>
     public JsonElement? ShippedAsJson =>
         Shipped.IsEmpty
             ? null
             : JsonSerializer.SerializeToElement(new JsonArray([.. Shipped.Select(stretch => Written(stretch))]));
 
-    /// <summary>Since the office entered its own, the program brought something else.</summary>
+    /// <summary>Checks whether the shipped content has changed since the office entered its override.</summary>
     public bool ChangedByBoth(DateOnly today) => Own(today) is { } entry && !Same(entry.Over, ShippedAsJson);
 
     /// <summary>What came with the program when an entry was made.</summary>

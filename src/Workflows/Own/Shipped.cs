@@ -6,7 +6,7 @@ using Procedures.Rules;
 
 namespace Procedures.Own;
 
-/// <summary>The files that come with the program and may be written over: rules, competence, posts, templates of papers and mails.</summary>
+/// <summary>The shipped files that an office may override: rules, competence, posts, templates of papers and mails.</summary>
 /// <param name="Files">their texts by their path in the folder of the procedures: "rules/votes.json", "templates/ballot.html"</param>
 public sealed class Shipped(IReadOnlyDictionary<string, string> Files)
 {

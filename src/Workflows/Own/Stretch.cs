@@ -4,8 +4,8 @@ using Procedures.Rules;
 
 namespace Procedures.Own;
 
-/// <summary>What a thing says from a day to a day, whoever wrote it.</summary>
-/// <param name="From">null: for as long as anybody knows</param>
+/// <summary>The content of an item over a range of days, either shipped or entered by the office.</summary>
+/// <param name="From">first day; null: no known start</param>
 /// <param name="To">last day; null: until something else begins</param>
 public sealed record Stretch(DateOnly? From, DateOnly? To, JsonElement Content)
 {
@@ -15,17 +15,17 @@ public sealed record Stretch(DateOnly? From, DateOnly? To, JsonElement Content)
     /// <summary>What is not certain about it.</summary>
     public string? Note { get; init; }
 
-    /// <summary>The entry that says it; null: it comes with the program.</summary>
+    /// <summary>The override that it comes from; null if it is shipped.</summary>
     public OwnEntry? Entry { get; init; }
 
     public bool Covers(DateOnly day) => !(day < From) && !(day > To);
 
-    /// <summary>What holds when, the office's own over what comes with the program, oldest first. Days on which nothing holds are left out.</summary>
-    /// <param name="shipped">by first day; an open end gives way to the next</param>
-    /// <param name="own">as they stand, by first day</param>
+    /// <summary>Lays the overrides over the shipped content and returns the stretches, oldest first. Days without content are left out.</summary>
+    /// <param name="shipped">ordered by first day; a stretch without a last day ends when the next begins</param>
+    /// <param name="own">the current overrides, ordered by first day</param>
     public static ImmutableArray<Stretch> Lay(ImmutableArray<Stretch> shipped, ImmutableArray<OwnEntry> own)
     {
-        // everything begins on one of these days, or the day after something ended; between two of them nothing changes
+        // the days on which something begins and the days after something ends; nothing changes between two of them
         var days = shipped
             .SelectMany(stretch => new[] { stretch.From ?? DateOnly.MinValue, After(stretch.To) })
             .Concat(own.SelectMany(entry => new[] { entry.From, After(entry.To) }))

@@ -2,9 +2,9 @@ using System.Collections.Immutable;
 
 namespace Procedures.Ratings;
 
-/// <summary>So many ratings of one kind with one grade in one place.</summary>
+/// <summary>The number of ratings of one kind with one grade in one place.</summary>
 /// <param name="Object">member, leader, collective or organisation</param>
-/// <param name="Grade">or why somebody is not rated</param>
+/// <param name="Grade">the grade, or the reason why somebody is not rated</param>
 public sealed record RatingCount(OrganisationId Place, string Object, string Grade, int Count, int UnderReview);
 
 /// <summary>Ratings of a year beside those of the year before, in one row of a table.</summary>
@@ -23,15 +23,15 @@ public sealed record RatingRow(
         0
     );
 
-    /// <summary>Those who have a grade, of those named.</summary>
+    /// <summary>Returns how many have one of the given grades.</summary>
     public static int Rated(ImmutableSortedDictionary<string, int> counts, IEnumerable<string> grades) =>
         grades.Sum(grade => counts.GetValueOrDefault(grade));
 }
 
-/// <summary>Adds ratings up by what a table is to compare.</summary>
+/// <summary>Adds up ratings into the rows of a table.</summary>
 public static class RatingTable
 {
-    /// <param name="keyOf">null: it stands in no row</param>
+    /// <param name="keyOf">returns the row for an organisation; null: it belongs to no row</param>
     public static ImmutableArray<RatingRow> Of(
         IEnumerable<RatingCount> year,
         IEnumerable<RatingCount> before,

@@ -4,29 +4,29 @@ namespace Procedures.Ratings;
 /// <param name="Grade">null: not rated, for a reason</param>
 public sealed record RatedYear(int Year, string? Grade, bool IsUnderReview = false);
 
-/// <summary>How somebody stands with an award for years running.</summary>
+/// <summary>Whether a member qualifies for an award for consecutive excellent years.</summary>
 public enum AwardStanding
 {
-    /// <summary>A grade below the best, or a year that an earlier award has used, comes before there are enough.</summary>
+    /// <summary>There are not enough years: a lower grade, or a year used for an earlier award, ends the run.</summary>
     No,
     Due,
 
-    /// <summary>One of the ratings is being looked at again: until then nobody proposes him.</summary>
+    /// <summary>One of the ratings is under review. The member is not proposed until the review ends.</summary>
     Waits,
 
-    /// <summary>He may be due: the register has no rating of a year in between.</summary>
+    /// <summary>The member may qualify, but the register has no rating for one year in between.</summary>
     Incomplete,
 }
 
-/// <param name="Years">excellent ones up to the year, without a gap, that no award has used</param>
+/// <param name="Years">the consecutive excellent years up to the given year that no award has used</param>
 /// <param name="Missing">the year that the register does not have</param>
 public sealed record YearsRunning(AwardStanding Standing, int Years, int? Missing = null)
 {
     public const string Best = "excellent";
 
     /// <summary>Counts back from a year. A year without a row is a gap until somebody adds it, not an exemption.</summary>
-    /// <param name="lastAward">the last year of those for which he has had such an award</param>
-    /// <param name="needed">so many years running</param>
+    /// <param name="lastAward">the last year that an earlier award of this kind covered</param>
+    /// <param name="needed">the required number of consecutive years</param>
     public static YearsRunning Of(IEnumerable<RatedYear> ratings, int? lastAward, int year, int needed)
     {
         var years = ratings.GroupBy(rated => rated.Year).ToDictionary(same => same.Key, same => same.Last());
@@ -38,7 +38,7 @@ public sealed record YearsRunning(AwardStanding Standing, int Years, int? Missin
                     : AwardStanding.Due,
                 run
             );
-        // one more row would do, if it is as good as the others
+        // checks whether one missing excellent rating would complete the run
         var gap = year - run;
         return
             !years.ContainsKey(gap)

@@ -41,8 +41,8 @@ public sealed record KeptRecord(RegisterRecord Record, MemberRecord? Member, Org
     public bool IsInForce(DateOnly on) => Record.From <= on && !HasEnded(on);
 
     /// <summary>
-    /// The record ends on the day before the first ending record that comes after it.
-    /// Nothing of this is stored, so an annulled sanction gives the record back, and no row tells the reason.
+    /// Ends the record on the day before the first ending record that follows it. The end is not stored, so annulling a sanction restores
+    /// the record, and no row reveals the reason.
     /// </summary>
     public static RegisterRecord EndedBy(RegisterRecord record, IEnumerable<RegisterRecord> ending)
     {

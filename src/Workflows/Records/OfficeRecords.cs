@@ -3,7 +3,7 @@ using Procedures.Rules;
 
 namespace Procedures.Records;
 
-/// <summary>Finds the kinds of records that stand among the rule values.</summary>
+/// <summary>Finds the kinds of records that are defined as rule values.</summary>
 public static class OfficeRecords
 {
     private const string Prefix = "record.";

@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 
 namespace Procedures.Records;
 
-/// <summary>What a figure comes to, with what stands behind the number.</summary>
-/// <param name="Whole">of a share: the number that it is taken of</param>
+/// <summary>The result of a figure, with the details behind the number.</summary>
+/// <param name="Whole">for a share: the total</param>
 public sealed record RecordCount(decimal Number, decimal? Whole = null)
 {
     /// <summary>The records that were counted.</summary>

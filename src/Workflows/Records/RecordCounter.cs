@@ -37,7 +37,7 @@ public sealed class RecordCounter(
         var begun = records.Where(kept => isMeant(kept) && period.Covers(kept.Record.From));
         var inForce = records.Where(kept => isMeant(kept) && kept.IsInForce(Day));
         var last = KeptRecord.WithoutFollower(records, kind).Where(kept => isMeant(kept) && !kept.IsOfFormerMember);
-        // an office may name any count rule, also one that leads out of the calendar
+        // an office may choose any count rule, so the amount is limited to keep the dates valid
         var amount = Math.Min(CountOf(figure.Rule), Day.Year - 1);
         return figure.Measure switch
         {
@@ -116,7 +116,7 @@ public sealed class RecordCounter(
         };
     }
 
-    /// <summary>A record counts once for an organisation and a day. What one holder does beyond his due helps no other.</summary>
+    /// <summary>A record counts once per organisation and day. One holder's extra records do not make up for another's missing ones.</summary>
     private RecordCount Due(RecordFigure figure, IEnumerable<KeptRecord> records)
     {
         var ofHolder = records.ToLookup(kept => kept[figure.Field ?? ""].Whole);

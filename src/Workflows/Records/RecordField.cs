@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace Procedures.Records;
 
 /// <summary>A value in each record of an office's kind. An unknown type and a reserved id are refused.</summary>
-/// <param name="Options">of a choice: the rule that lists its options</param>
+/// <param name="Options">for a choice: the rule that lists its options</param>
 /// <param name="Key">a record follows or replaces only one that has the same value here</param>
 public sealed record RecordField(string Id, string Type, string Vi, string En, string? Options = null, bool Key = false)
 {

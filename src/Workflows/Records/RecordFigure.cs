@@ -24,7 +24,7 @@ public sealed record RecordFigure(string Vi, string En, RecordMeasure Measure)
     /// <summary>The rule with the age, the months ahead, or the number of records that are due in a year.</summary>
     public string? Rule { get; init; }
 
-    /// <summary>The same for members of the provincial committee.</summary>
+    /// <summary>The rule that applies instead to members of the provincial committee.</summary>
     public string? ProvinceRule { get; init; }
 
     /// <summary>The post whose holders owe records.</summary>

@@ -4,7 +4,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Rules;
 
-/// <summary>Conditions stand in rule files as they do in drawings.</summary>
+/// <summary>Reads and writes conditions in rule files, in the same format as in drawings.</summary>
 internal sealed class ConditionAsData : JsonConverter<Condition>
 {
     public override Condition Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)

@@ -6,13 +6,13 @@ using Procedures.Rules.Forms;
 
 namespace Procedures.Rules;
 
-/// <summary>By what points are given.</summary>
+/// <summary>The criteria by which points are given.</summary>
 public sealed record CriteriaRule(ImmutableArray<Criterion> Criteria, ImmutableArray<CriteriaGroup> Groups = default)
     : RuleContent
 {
     public ImmutableArray<Criterion> Criteria { get; init; } = Distinct(Criteria, criterion => criterion.Id);
 
-    /// <summary>The words of the groups; one without words is called by its id.</summary>
+    /// <summary>The names of the groups. A group without a name is shown by its id.</summary>
     public ImmutableArray<CriteriaGroup> Groups { get; init; } = Groups.IsDefault ? [] : Groups;
 
     internal override RuleForm Form => RuleForms.Criteria;
@@ -43,10 +43,10 @@ public sealed record CriteriaGroup(string Id, string Vi, string En)
 
 /// <summary>One criterion.</summary>
 /// <param name="Max">the most points</param>
-/// <param name="Step">points are given in steps of this size; 0: as exactly as anybody likes</param>
-/// <param name="Of">of a computed one: path of the value that it follows from</param>
+/// <param name="Step">points are given in steps of this size; 0: any precision</param>
+/// <param name="Of">for a computed criterion: the path of the value from which it is computed</param>
 /// <param name="Worth">what that value is worth; none: it is a share of <paramref name="Max"/></param>
-/// <param name="When">asked for only while it holds; else the others are scaled up to the whole</param>
+/// <param name="When">the criterion applies only if this holds; otherwise the other criteria are scaled up to the full total</param>
 public sealed record Criterion(
     string Id,
     string Vi,
@@ -81,12 +81,15 @@ public enum CriterionKind
     [JsonStringEnumMemberName("met")]
     Met,
 
-    /// <summary>Nobody types it.</summary>
+    /// <summary>Computed from a value of the case, not entered by hand.</summary>
     [JsonStringEnumMemberName("computed")]
     Computed,
 }
 
-/// <summary>What a value is worth, written <c>[from or option, per cent]</c>: a number counts from there upwards, an answer as it is.</summary>
+/// <summary>
+/// The share of the points that a value earns, written <c>[from or option, per cent]</c>. A number is a lower bound, and an option must
+/// match exactly.
+/// </summary>
 [JsonConverter(typeof(AsPair))]
 public sealed record Worth(Value Of, decimal PerCent)
 {

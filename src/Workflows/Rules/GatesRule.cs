@@ -17,7 +17,7 @@ public sealed record GatesRule(ImmutableArray<Gate> Gates) : RuleContent
 
 /// <summary>Grades that are not open unless something holds.</summary>
 /// <param name="Unless">reads <c>terms.*</c>, which the procedure defines</param>
-/// <param name="Vi">why, to stand after "vì"; may name values in braces</param>
+/// <param name="Vi">the reason, worded to follow "vì"; may name values in braces</param>
 public sealed record Gate(
     string Id,
     ImmutableArray<string> Blocks,

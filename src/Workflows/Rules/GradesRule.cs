@@ -4,9 +4,9 @@ using Procedures.Rules.Forms;
 
 namespace Procedures.Rules;
 
-/// <summary>What a body may give in one ballot, in the order in which votes are added up: best first, or heaviest first.</summary>
-/// <param name="Vi">how a result is called in a sentence: "xếp loại"; null: it is named alone</param>
-/// <param name="OneVi">what one of them is called: "hình thức"; null: "mức"</param>
+/// <summary>The grades of one ballot, in the order in which votes are added up: best first, or most severe first.</summary>
+/// <param name="Vi">the word before a result in a sentence: "xếp loại"; null: the grade is named alone</param>
+/// <param name="OneVi">the word for one grade: "hình thức"; null: "mức"</param>
 public sealed record GradesRule(
     ImmutableArray<Grade> Grades,
     string? Vi = null,
@@ -30,7 +30,7 @@ public sealed record GradesRule(
 }
 
 /// <summary>A grade, or a form of discipline.</summary>
-/// <param name="ToPropose">rule of the share that a body needs which may only propose it; null: as to decide</param>
+/// <param name="ToPropose">the threshold rule for a body that may only propose the grade; null: the same as for deciding</param>
 /// <param name="ShortVi">head of a column: "Xuất sắc"</param>
 public sealed record Grade(
     string Id,

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Rules;
 
-/// <summary>How sure we are of a value: the text itself was read, it was read about, or it is our assumption until somebody settles it.</summary>
+/// <summary>How certain a value is: confirmed from the text itself, reported by another source, or assumed until somebody settles it.</summary>
 [JsonConverter(typeof(NamesOnly<Confidence>))]
 public enum Confidence
 {
@@ -17,7 +17,7 @@ public enum Confidence
     Assumed,
 }
 
-/// <summary>The document a rule value stands on. Numbers come again in other years, so a document is its number and its date.</summary>
+/// <summary>The document on which a rule value is based. Numbers repeat in other years, so the number and the date identify a document.</summary>
 /// <param name="Type">Điều lệ, Quy định, Hướng dẫn …</param>
 /// <param name="Article">the point, as the document numbers it</param>
 /// <param name="Note">what is not certain about it</param>

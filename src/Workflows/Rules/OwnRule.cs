@@ -5,7 +5,9 @@ using Procedures.Own;
 
 namespace Procedures.Rules;
 
-/// <summary>A rule value as the office's own layer keeps it: when it holds, on which document and how sure it is stand beside it, for all kinds alike.</summary>
+/// <summary>
+/// A rule value as an office's override stores it. Its dates, legal basis and confidence are in the entry, as for all kinds of content.
+/// </summary>
 internal sealed record OwnRule(
     RuleContent Content,
     string Vi,
@@ -17,7 +19,7 @@ internal sealed record OwnRule(
 {
     public const string Kind = "rule";
 
-    /// <summary>A province's own value of a country's rule is a thing of its own: "vote.admission@17".</summary>
+    /// <summary>Returns the key of a value. A province's value of a national rule has its own key: "vote.admission@17".</summary>
     public static string Key(string id, string scope) => scope == RuleValue.Country ? id : $"{id}@{scope}";
 
     public static (string Id, string Scope) IdOf(string key) =>
@@ -25,12 +27,12 @@ internal sealed record OwnRule(
             ? (key[..at], key[(at + 1)..])
             : (key, RuleValue.Country);
 
-    /// <summary>What tells the values of one rule apart.</summary>
+    /// <summary>Returns the version that distinguishes the values of one rule.</summary>
     private static string Version(OwnEntry entry) => string.Create(CultureInfo.InvariantCulture, $"own.{entry.Number}");
 
     public static string Recorded(OwnEntry entry) => $"{IdOf(entry.Key).Id}@{Version(entry)}";
 
-    /// <exception cref="FormatException">The content is none of a rule.</exception>
+    /// <exception cref="FormatException">The content is not a rule value.</exception>
     public static OwnRule Read(JsonElement content)
     {
         try

@@ -47,18 +47,21 @@ public sealed class RuleBook
         recorded = shipped.recorded.Values.Concat(entered.Values).ToFrozenDictionary(value => value.Recorded);
     }
 
-    /// <summary>All values, by id, scope and first day; of the office's own those that no later one replaced.</summary>
+    /// <summary>All values, by id, scope and first day. Overrides that a later one replaced are left out.</summary>
     public IReadOnlyCollection<RuleValue> All { get; }
 
-    /// <summary>The same with what the office entered over it: where that holds, what came with the program does not.</summary>
+    /// <summary>Returns the book with the office's overrides. Where an override applies, it replaces the shipped value.</summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
     public RuleBook Over(OwnLayer layer) => layer.Keys(OwnRule.Kind).Any() ? new(this, layer) : this;
 
-    /// <summary>The value that a case noted as "id@version", replaced ones too; null: it is not known here.</summary>
+    /// <summary>Returns the value that a case recorded as "id@version", even if it was replaced. Null if it is unknown.</summary>
     public RuleValue? Find(string used) => recorded.GetValueOrDefault(used);
 
     /// <summary>Reads rule files: <c>{"rules": [{id, version, content: {kind, …}, basis, from, to, scope, state, vi, en, note?}]}</c>. The competence table, an object with "rows", is left alone.</summary>
-    /// <exception cref="FormatException">A file that is neither; a property that is unknown or missing; two values of one id and scope that hold on the same day or bear one version.</exception>
+    /// <exception cref="FormatException">
+    /// A file is neither a rule file nor the competence table, a property is unknown or missing, or two values of one id and scope share a
+    /// day or a version.
+    /// </exception>
     public static RuleBook Load(IEnumerable<string> jsonTexts) => new(jsonTexts.SelectMany(Read));
 
     /// <summary>A book of values that were read elsewhere.</summary>
@@ -108,7 +111,7 @@ public sealed class RuleBook
                 throw new FormatException($"rule {value} ends before it begins");
             if (newestFirst.Take(i).Any(other => other.Version == value.Version))
                 throw new FormatException($"rule {value.Id} has two values of version {value.Version}");
-            // An open end gives way to a newer value; a written one that reaches into it is a contradiction in the files.
+            // A value without a last day ends when a newer one begins. An explicit last day that overlaps the newer value is an error.
             if (i > 0 && (newestFirst[i - 1].From == value.From || value.To >= newestFirst[i - 1].From))
                 throw new FormatException(
                     string.Create(

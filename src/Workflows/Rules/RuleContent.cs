@@ -27,16 +27,16 @@ public abstract record RuleContent
 {
     private protected RuleContent() { }
 
-    /// <summary>How it is asked for in the browser.</summary>
+    /// <summary>The form in which it is edited in the browser.</summary>
     internal abstract RuleForm Form { get; }
 
     /// <summary>Other rules that it names.</summary>
     internal virtual IEnumerable<string> Names => [];
 
-    /// <summary>What of a case it looks at.</summary>
+    /// <summary>The values of a case that it reads.</summary>
     internal virtual IEnumerable<Reference> References => [];
 
-    /// <summary>What a list names, once each. Refuses a list of nothing, and one that names something twice.</summary>
+    /// <summary>Returns the list unchanged. Refuses an empty list, and a list with the same id twice.</summary>
     private protected static ImmutableArray<T> Distinct<T>(ImmutableArray<T> items, Func<T, string> id) =>
         items.IsDefaultOrEmpty ? throw new FormatException($"{typeof(T).Name}: the list is empty")
         : items.GroupBy(id).FirstOrDefault(same => same.Count() > 1) is { } twice
@@ -107,9 +107,9 @@ public sealed record LadderRule(Ladder Ladder) : RuleContent
     internal override RuleForm Form => RuleForms.Ladder;
 }
 
-/// <summary>How many of a number there may be at most: three tenths of the seats, a fifth of those who stand lower.</summary>
-/// <param name="AtLeast">allowed whatever the share gives</param>
-/// <param name="Of">"others": the share is taken of those who are not among them; null: of all</param>
+/// <summary>An upper limit as a share of a number: three tenths of the seats, a fifth of those with a lower grade.</summary>
+/// <param name="AtLeast">the number that is always allowed, even if the share gives less</param>
+/// <param name="Of">"others": the share is taken of the people outside the limited group; null: of all</param>
 /// <param name="JoinBelow">groups with fewer members are counted with the next one, the last one with the one before</param>
 public sealed record CapRule(int Part, int Whole, int AtLeast = 0, string? Of = null, int JoinBelow = 0) : RuleContent
 {
@@ -117,7 +117,9 @@ public sealed record CapRule(int Part, int Whole, int AtLeast = 0, string? Of = 
 
     internal override RuleForm Form => RuleForms.Cap;
 
-    /// <summary>Whole people only, cut off: 3/10 of 7 is 2. Of others: the greatest x with x ≤ part × (count − x) / whole.</summary>
+    /// <summary>
+    /// Returns the allowed number, rounded down: 3/10 of 7 is 2. For "others": the greatest x with x ≤ part × (count − x) / whole.
+    /// </summary>
     public int Allowed(int count) =>
         Math.Max(AtLeast, (int)((long)Part * Math.Max(0, count) / (Of == Others ? Whole + Part : Whole)));
 

@@ -1,8 +1,8 @@
 namespace Procedures.Rules;
 
 /// <summary>
-/// The rules or the competence table cannot answer what a drawing asks. While a token moves it parks that token; while somebody types it refuses, with
-/// the sentence, and nothing typed is lost.
+/// The rules or the competence table cannot answer what a drawing asks. If a token is moving, the token is parked. If a user is entering
+/// data, the request is refused with the sentence, and no input is lost.
 /// </summary>
 public abstract class RuleFaultException : Exception
 {

@@ -110,7 +110,7 @@ internal sealed class RuleKind : OwnKind
         var (vi, brief) = (Followed(Vi, before?.Vi), Followed(Brief, before?.ShortVi));
         if (errors.Count > 0)
             return new(null, errors.ToImmutable());
-        // English that nobody rewrote follows, or gives way to the sentence that is right
+        // if the user did not edit the English sentence, it gets the new value, or else the Vietnamese sentence replaces it
         var en =
             read.Word(En) is { } english && english != before?.En ? english
             : before is not null && read.Word(Vi) == before.Vi
@@ -122,7 +122,7 @@ internal sealed class RuleKind : OwnKind
                 : null;
         return new(new OwnRule(holds, vi!, en, read.Word(Note), brief, briefEn).ToJson(), []);
 
-        // words that nobody rewrote say the new value, or are asked for
+        // puts the new value into a text that the user did not edit, or asks the user to rewrite it
         string? Followed(string field, string? words)
         {
             if (before is null || words is null || read.Word(field) != words)
@@ -153,7 +153,7 @@ internal sealed class RuleKind : OwnKind
         try
         {
             var rule = OwnRule.Read(content);
-            // drawings ask a rule for what it holds: a share never becomes a number of days
+            // drawings expect a certain kind of content, so a share can never become a number of days
             return
                 look.Rules.All.FirstOrDefault(value => value.Id == OwnRule.IdOf(key).Id) is { } known
                 && known.Content.GetType() != rule.Content.GetType()
@@ -169,7 +169,9 @@ internal sealed class RuleKind : OwnKind
         }
     }
 
-    /// <summary>Also where a rule stands behind another one, or behind the table of competence: who counts in a vote, the share that the competent body needs.</summary>
+    /// <summary>
+    /// Also finds indirect uses through another rule or the competence table, such as the base of a vote or the competent body's threshold.
+    /// </summary>
     public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key)
     {
         var named = Behind(OwnRule.IdOf(key).Id, drawing.Facts.Rules);

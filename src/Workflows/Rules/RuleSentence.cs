@@ -3,7 +3,10 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Rules;
 
-/// <summary>A rule says in a sentence what it holds. When the value changes and nobody rewrites the sentence, the new value is put into it, or the sentence is asked for.</summary>
+/// <summary>
+/// Keeps a rule's sentence in line with its value. If the value changes and the sentence was not edited, the new value is put into it. If
+/// that fails, the user must rewrite it.
+/// </summary>
 internal static class RuleSentence
 {
     /// <summary>The sentence with the new value in place of the old one; null: it must be written anew.</summary>
@@ -28,11 +31,11 @@ internal static class RuleSentence
         return null;
     }
 
-    /// <summary>Its value is one word or number of the sentence; a list, grades or criteria stand beside theirs.</summary>
+    /// <summary>Checks whether the value appears in the sentence as a word or number. Lists, grades and criteria are shown separately.</summary>
     private static bool SaysItself(RuleContent content) =>
         content is ThresholdRule or DurationRule or CountRule or FlagRule or ExtensionRule or CapRule;
 
-    /// <summary>How the values may stand in it, the longest first.</summary>
+    /// <summary>Returns the ways in which the old and new values may be written in the sentence, longest first.</summary>
     private static IEnumerable<(string Old, string New)> Pairs(RuleContent before, RuleContent now, bool english)
     {
         if (before is not FlagRule && RuleValue.InShort(before) is { } old && RuleValue.InShort(now) is { } fresh)

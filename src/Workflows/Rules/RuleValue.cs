@@ -6,16 +6,16 @@ using Procedures.Deadlines;
 namespace Procedures.Rules;
 
 /// <summary>
-/// One value of a rule for a stretch of time. No number of a regulation stands in code or in a procedure: steps name the rule's id, and the day of
-/// the event (never the day of typing) picks the value.
+/// One value of a rule for a period of time. No number from a regulation is written in code or in a procedure. Steps name the rule's id,
+/// and the day of the event (never the day of data entry) selects the value.
 /// </summary>
-/// <param name="Version">tells values of one id apart; what a case records beside the id</param>
+/// <param name="Version">distinguishes the values of one id; a case records it with the id</param>
 /// <param name="Basis">null where the value is our own assumption; <paramref name="Note"/> then says why</param>
 /// <param name="From">first day it holds</param>
 /// <param name="To">last day it holds; open when null, until a newer value of the same id and scope begins</param>
 /// <param name="Scope">"country", or the code of a province, whose value goes before the country's</param>
 /// <param name="Vi">what the value says, in words</param>
-/// <param name="ShortVi">what sentences say for it where the content itself does not read well: "18 tuổi" for 216 months</param>
+/// <param name="ShortVi">the wording for sentences where the content itself does not read well: "18 tuổi" for 216 months</param>
 public sealed record RuleValue(
     string Id,
     string Version,
@@ -73,7 +73,10 @@ public sealed record RuleValue(
     [JsonIgnore]
     public CriteriaRule Criteria => Is<CriteriaRule>();
 
-    /// <summary>For papers and mails: the source where there is one; that a value is only assumed is said to who prepares the paper, never on it.</summary>
+    /// <summary>
+    /// The text for papers and mails, with the source if there is one. Only the person who prepares a paper sees that a value is assumed;
+    /// the paper never says so.
+    /// </summary>
     [JsonIgnore]
     public Text Cited => Basis is null ? new(Vi, En) : new(ViWithSource, EnWithSource);
 
@@ -84,11 +87,11 @@ public sealed record RuleValue(
     [JsonIgnore]
     public string EnWithSource => Basis is null ? $"{En} – assumed, to be confirmed" : $"{En} – {Basis}";
 
-    /// <summary>What it holds in a few words: "60 ngày làm việc", "ít nhất 2/3", "18 tuổi". Null: its sentence is all there is.</summary>
+    /// <summary>The value in a few words: "60 ngày làm việc", "ít nhất 2/3", "18 tuổi". Null if it has no short form.</summary>
     [JsonIgnore]
     public Text? Short => ShortVi is not null ? new(ShortVi, ShortEn) : InShort(Content);
 
-    /// <summary>What a content says by itself.</summary>
+    /// <summary>Returns the short wording that is derived from the content alone.</summary>
     internal static Text? InShort(RuleContent content) =>
         content switch
         {

@@ -2,7 +2,10 @@ using Procedures.Organisations;
 
 namespace Procedures.Figures.Forms;
 
-/// <summary>Form 2: who was admitted in the period. What the register does not keep of people comes from the forms of their admissions; where one is missing nobody knows the sum.</summary>
+/// <summary>
+/// Form 2: the members admitted in the period. Data that the register lacks comes from the forms of their admission cases. If a value is
+/// missing for one person, the sum is unknown.
+/// </summary>
 public sealed record AdmissionForm() : ReportForm(2, new("Đảng viên mới kết nạp", "Members admitted"))
 {
     private const string Of = Figure.Admitted,

@@ -2,7 +2,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Figures.Forms;
 
-/// <summary>Form 4: members by ethnicity, with the women among them. Religion is kept of nobody.</summary>
+/// <summary>Form 4: members by ethnicity, with the women among them. The register does not store religion.</summary>
 public sealed record EthnicityForm()
     : ReportForm(4, new("Đảng viên theo dân tộc, tôn giáo", "Members by ethnicity and religion"))
 {
@@ -20,7 +20,7 @@ public sealed record EthnicityForm()
     {
         yield return new(Figure.Members, new("Tổng số đảng viên", "All members")) { Mark = "I" };
         yield return new(Figure.Members + MemberLines.Women, new("Trong đó: phụ nữ", "Of these: women"), 1);
-        // the largest group of the country first, who has none noted last, the others as people look them up
+        // the country's largest group first, then the others by name, and members without an entry last
         foreach (
             var id in look.EndsOf(Of)
                 .OrderBy(id =>
@@ -55,7 +55,7 @@ public sealed record EthnicityForm()
     {
         foreach (var member in unit.Members)
         {
-            // an imported spelling may hold a point, which ends an id
+            // an imported spelling may contain a dot, which separates the parts of an id
             var id = member.Ethnicity.Length == 0 ? Unsaid : member.Ethnicity.Replace('.', ' ');
             tally.Add(Of + id, unit.IsKnown);
             tally.Add(Women + id, unit.IsKnown, member.Sex == "female" ? 1 : 0);

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Procedures.Figures.Forms;
 
-/// <summary>The lines of the board as a report says them, in Vietnamese. What nobody knows is not said, nor a part of nothing.</summary>
+/// <summary>Writes the lines of the board as Vietnamese sentences for a report. Unknown numbers and shares of zero are left out.</summary>
 public static class FigureSentences
 {
     private static readonly ImmutableArray<(string Name, ImmutableArray<string> Figures)> Parts =
@@ -26,7 +26,7 @@ public static class FigureSentences
         ("5. Chương trình công tác", [Figure.Tasks, Figure.TasksInTime]),
     ];
 
-    /// <summary>By part of the report; a part of which nothing is known is left out.</summary>
+    /// <summary>Returns the sentences by part of the report. A part without known numbers is left out.</summary>
     public static IEnumerable<(string Name, ImmutableArray<string> Sentences)> Of(
         IReadOnlyCollection<FigureLine> lines
     ) =>
@@ -53,7 +53,7 @@ public static class FigureSentences
                 $"{FigureNumber.Written(n)}, đạt {percent} chỉ tiêu năm ({now.Words.Vi})",
             var (_, percent) => $"{now.Words.Vi}, đạt {percent}",
         };
-        // two shares are not compared by their parts
+        // the change of a share is not given, because its counts alone are not comparable
         var change = line.Figure.HasTarget || now.Of is null ? line.Change?.Vi : null;
         if (line.PartialNote is { } note)
             count += $" ({note.Vi})";

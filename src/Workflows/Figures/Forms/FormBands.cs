@@ -4,7 +4,7 @@ using Procedures.Rules;
 
 namespace Procedures.Figures.Forms;
 
-/// <summary>Where the forms draw their lines between ages, and between the days on which members joined. Whoever issues the forms sets them, so they are rule values.</summary>
+/// <summary>The groups of ages and of joining dates that the forms use. The issuer of the forms sets them, so they are rule values.</summary>
 /// <param name="Ages">the first age of each group</param>
 /// <param name="Joined">the first day of each group but the first</param>
 public sealed record FormBands(ImmutableArray<int> Ages, ImmutableArray<DateOnly> Joined)
@@ -12,7 +12,7 @@ public sealed record FormBands(ImmutableArray<int> Ages, ImmutableArray<DateOnly
     private const string AgesRule = "figures.ages",
         JoinedRule = "figures.joined";
 
-    /// <summary>As the rules of a day have them.</summary>
+    /// <summary>Reads the groups from the rules of a day.</summary>
     public static FormBands On(RuleBook rules, DateOnly day, string? province) =>
         new(
             [
@@ -30,7 +30,7 @@ public sealed record FormBands(ImmutableArray<int> Ages, ImmutableArray<DateOnly
     private static ImmutableArray<string> Items(RuleBook rules, string id, DateOnly day, string? province) =>
         rules.At(id, day, province).Content is ListRule list ? list.Items : [];
 
-    /// <summary>All groups of ages by the ends of their ids.</summary>
+    /// <summary>All age groups, each with the suffix of its figure id.</summary>
     public IEnumerable<(string Id, Text Name)> AgeGroups =>
         Ages.Select(
             (first, at) =>
@@ -64,7 +64,7 @@ public sealed record FormBands(ImmutableArray<int> Ages, ImmutableArray<DateOnly
             ),
         ];
 
-    /// <summary>The group of an age. Whoever is younger than the first group is in it all the same.</summary>
+    /// <summary>Returns the group of an age. An age below the first group counts in the first group.</summary>
     public string GroupOf(int age) => AgeId(Ages.LastOrDefault(first => first <= age, Ages[0]));
 
     public string GroupOf(DateOnly joined) =>

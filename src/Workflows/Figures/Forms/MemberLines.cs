@@ -1,6 +1,6 @@
 namespace Procedures.Figures.Forms;
 
-/// <summary>Lines that two forms ask of people: one of everybody who is a member, one of those who were admitted.</summary>
+/// <summary>Lines that two forms share: the form about all members and the form about admitted members.</summary>
 internal static class MemberLines
 {
     public const string Women = ".women",
@@ -8,7 +8,7 @@ internal static class MemberLines
         Ages = ".ages";
     private const string Kinh = "kinh";
 
-    /// <param name="figure">of whom: "members", "admitted"</param>
+    /// <param name="figure">the people to count: "members", "admitted"</param>
     public static IEnumerable<FormRow> OfAges(string figure, FormLook look) =>
         [
             new(null, new("Tuổi đời", "Age")),

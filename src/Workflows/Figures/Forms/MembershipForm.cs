@@ -2,7 +2,9 @@ using Procedures.Organisations;
 
 namespace Procedures.Figures.Forms;
 
-/// <summary>Form 3: what the members are like. Occupation, schooling and theory are kept nowhere: these lines wait for a person.</summary>
+/// <summary>
+/// Form 3: the composition of the members. Occupation, schooling and theory are not stored, so these lines must be entered by hand.
+/// </summary>
 public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng viên", "The members"))
 {
     private const string Of = Figure.Members,
@@ -44,7 +46,7 @@ public sealed record MembershipForm() : ReportForm(3, new("Đội ngũ đảng v
         new(Of + ".theory-high", new("Lý luận chính trị: cao cấp, cử nhân", "Political theory: advanced"), 1),
     ];
 
-    /// <summary>What people work as: nobody keeps it.</summary>
+    /// <summary>The lines for occupations, which the register does not store.</summary>
     internal static IEnumerable<FormRow> Occupations(string of) =>
         [
             new(of + ".work-official", new("Cán bộ, công chức, viên chức", "Officials and public employees"), 1),

@@ -9,7 +9,10 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
         Increase = "members.increase",
         Decrease = "members.decrease";
 
-    /// <summary>What was entered after the period before was locked, or came between two units that were locked on different days.</summary>
+    /// <summary>
+    /// The difference caused by entries made after the previous period was locked, or by moves between two units that were locked on
+    /// different days.
+    /// </summary>
     public const string Adjusted = "members.adjusted";
 
     private static readonly ImmutableArray<(string Figure, string Kind, Text Name)> In =
@@ -44,15 +47,17 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
     private const string Others = "members.off-list",
         OfProbationers = Figure.StruckOff + ".probationary";
 
-    /// <summary>What comes to the opening figure, and what goes from it.</summary>
+    /// <summary>The figures that are added to the opening figure, and those that are subtracted from it.</summary>
     public static readonly ImmutableArray<string> Increases = [.. In.Select(figure => figure.Figure)],
         Decreases = [.. Out.Select(figure => figure.Figure)];
 
-    /// <summary>Whether the sum of the members' coming and going is made of it.</summary>
+    /// <summary>Checks whether a figure is part of the balance: the opening figure, an increase or a decrease.</summary>
     public static bool IsPart(string figure) =>
         figure == Opening || Increases.Contains(figure) || Decreases.Contains(figure);
 
-    /// <summary>Whether it counts moves between organisations of the province, which are none for the one above both.</summary>
+    /// <summary>
+    /// Checks whether a figure counts moves between organisations of the province. For the organisation above both, these are not moves.
+    /// </summary>
     public static bool IsWithin(string figure) =>
         In.Concat(Out)
             .Any(entry => entry.Figure == figure && entry.Kind is UnitMoves.ArrivedWithin or UnitMoves.DepartedWithin);
@@ -98,7 +103,7 @@ public sealed record MovementForm() : ReportForm(1, new("Tăng, giảm đảng v
                     MemberMoves.OffList => unit.Moves.Of(unit.Unit, MemberMoves.AdmissionCancelled),
                     _ => 0,
                 };
-            // a line for what hardly ever happens stands there only when it has
+            // the line for rare reasons appears only when there is such a case
             if (figure != Others || count > 0)
                 tally.Set(figure, count, unit.Knows(count));
         }

@@ -4,13 +4,13 @@ using Procedures.Organisations;
 
 namespace Procedures.Figures.Forms;
 
-/// <summary>Something that the register notes beside its people, as a form counts it.</summary>
+/// <summary>A count of register records for one line of a form.</summary>
 /// <param name="Place">where it was noted</param>
 /// <param name="Figure">the id of its line</param>
 public readonly record struct NotedFigure(OrganisationId Place, string Figure, long Count);
 
 /// <summary>What a period's forms are counted from.</summary>
-/// <param name="On">the day of everything that there is: the period's last, or today while it runs</param>
+/// <param name="On">the day on which states are counted: the period's last day, or today while the period runs</param>
 public sealed record PeriodFacts(
     FigurePeriod Period,
     DateOnly On,
@@ -19,14 +19,16 @@ public sealed record PeriodFacts(
     FormBands Bands
 )
 {
-    /// <summary>That a rating of the reported year may end with, the best first.</summary>
+    /// <summary>The grades that a rating of the reported year may have, best first.</summary>
     public ImmutableArray<(string Id, Text Name)> Grades { get; init; } = [];
     public ImmutableArray<NotedFigure> Noted { get; init; } = [];
     public IReadOnlyDictionary<PersonId, AdmittedPerson> Admissions { get; init; } =
         FrozenDictionary<PersonId, AdmittedPerson>.Empty;
 }
 
-/// <summary>A period as the register knows it today, ready to be counted for any organisation of the province: everybody was looked at once.</summary>
+/// <summary>
+/// A period as the register knows it today, ready to be counted for any organisation of the province. All members are read only once.
+/// </summary>
 public sealed class PeriodBook
 {
     private readonly PeriodFacts facts;
@@ -97,11 +99,14 @@ public sealed class PeriodBook
         return counted[unit] = tally.Done();
     }
 
-    /// <summary>How many more there are known to be than were counted once.</summary>
+    /// <summary>Returns by how much today's count exceeds a reported number.</summary>
     public long? Since(OrganisationId unit, string figure, FigureNumber reported) =>
         Of(unit).TryGetValue(figure, out var now) && now.IsKnown ? now.N - reported.N : null;
 
-    /// <summary>How many each cell had when the period began: the day before, or on a first list of the first day itself.</summary>
+    /// <summary>
+    /// Counts each cell's members at the start of the period. Uses the day before, or the cell's first list if that starts on the first
+    /// day.
+    /// </summary>
     private Dictionary<OrganisationId, int> Opening()
     {
         var first = facts.Period.First;
@@ -112,7 +117,7 @@ public sealed class PeriodBook
         var counts = new Dictionary<OrganisationId, int>();
         foreach (var member in facts.Members.On(first.AddDays(-1)))
         {
-            // he came from another cell
+            // the member came from another cell
             listed.Remove(member.Person);
             counts[member.Cell] = counts.GetValueOrDefault(member.Cell) + 1;
         }

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Procedures.Figures.Forms;
 
-/// <summary>Form 6: how organisations and members were rated in the year whose ratings the period has decided.</summary>
+/// <summary>Form 6: the ratings of organisations and members for the year that the period reports.</summary>
 public sealed record RatingForm() : ReportForm(6, new("Kết quả đánh giá, xếp loại chất lượng", "Ratings"))
 {
     private static readonly ImmutableArray<(string Object, Text Name)> Objects =
@@ -14,7 +14,7 @@ public sealed record RatingForm() : ReportForm(6, new("Kết quả đánh giá, 
     /// <summary>The figure of a grade, or of a reason not to be rated.</summary>
     public static string FigureOf(string @object, string grade) => $"rated-{@object}.{grade}";
 
-    /// <summary>Which ratings a period reports: a year its own, a half-year those of the year that was over.</summary>
+    /// <summary>Returns the year whose ratings a period reports: its own year if it ends on 31 December, otherwise the year before.</summary>
     public static int YearOf(FigurePeriod period) =>
         period.IsYear || period.Last is { Month: 12, Day: 31 } ? period.Last.Year : period.Last.Year - 1;
 
@@ -32,7 +32,7 @@ public sealed record RatingForm() : ReportForm(6, new("Kết quả đánh giá, 
         }
     }
 
-    /// <summary>Nobody has been rated yet: that is no knowledge. Somebody has: a grade that nobody got is nothing.</summary>
+    /// <summary>If nobody has been rated yet, the figures are unknown. Otherwise a grade that nobody got counts as zero.</summary>
     internal override void Count(UnitFacts unit, FormTally tally)
     {
         foreach (var (rated, _) in Objects)

@@ -3,23 +3,23 @@ using System.Collections.Immutable;
 namespace Procedures.Figures.Forms;
 
 /// <summary>A line of a form.</summary>
-/// <param name="Figure">the id of its figure; null: it stands over the lines below it</param>
+/// <param name="Figure">the id of its figure; null: the line is a heading</param>
 /// <param name="Level">how far it is indented</param>
 public sealed record FormRow(string? Figure, Text Name, int Level = 0)
 {
-    /// <summary>It adds up these; what nobody knows adds nothing.</summary>
+    /// <summary>The figures that this line adds up. Unknown figures add nothing.</summary>
     public ImmutableArray<string> Sum { get; init; } = [];
 
     /// <summary>The average of what it counts.</summary>
     public bool IsMean { get; init; }
 
-    /// <summary>It stands there only where there is somebody in it, so nobody is none.</summary>
+    /// <summary>True if the line appears only when it counts somebody. A missing figure then means zero.</summary>
     public bool IsRare { get; init; }
 
     /// <summary>"A", "1"</summary>
     public string Mark { get; init; } = "";
 
-    /// <summary>Its number among the figures of a unit.</summary>
+    /// <summary>Returns the line's number from the figures of a unit.</summary>
     public FigureNumber In(IReadOnlyDictionary<string, FigureNumber> figures)
     {
         if (Sum.IsEmpty)
@@ -32,15 +32,15 @@ public sealed record FormRow(string? Figure, Text Name, int Level = 0)
 }
 
 /// <summary>What the lines of a form depend on.</summary>
-/// <param name="Grades">of a year's ratings, the best first</param>
-/// <param name="Shown">the figures of all columns: some lines stand there only with somebody in them</param>
+/// <param name="Grades">the grades of a year's ratings, best first</param>
+/// <param name="Shown">the figures of all columns; some lines appear only when they count somebody</param>
 public sealed record FormLook(
     FormBands Bands,
     ImmutableArray<(string Id, Text Name)> Grades,
     IReadOnlySet<string> Shown
 )
 {
-    /// <summary>The ends of the ids of shown figures that begin so.</summary>
+    /// <summary>Returns the suffixes of the shown figure ids that have this prefix.</summary>
     internal IEnumerable<string> EndsOf(string beginning) =>
         Shown
             .Where(id => id.StartsWith(beginning, StringComparison.Ordinal))

@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace Procedures.Figures.Forms;
 
-/// <summary>Form 7: awards, badges, cards. Whoever moved stands in form 1.</summary>
+/// <summary>Form 7: awards, badges and cards. Transfers are in form 1.</summary>
 public sealed record ServiceForm() : ReportForm(7, new("Nghiệp vụ công tác đảng viên", "Awards, badges and cards"))
 {
     private const string Award = "award-",

@@ -4,8 +4,8 @@ using Procedures.Organisations;
 namespace Procedures.Figures.Forms;
 
 /// <summary>What the register counts for a line of a form.</summary>
-/// <param name="N">as many as it has, also where these cannot be all</param>
-/// <param name="Of">a mean is of so many</param>
+/// <param name="N">the count in the register, even if it is incomplete</param>
+/// <param name="Of">for an average: the number of values</param>
 /// <param name="IsKnown">false: the register began too late to know</param>
 public readonly record struct CountedFigure(long N, long? Of, bool IsKnown)
 {
@@ -17,14 +17,14 @@ internal sealed class FormTally
 {
     private readonly Dictionary<string, CountedFigure> figures = new(StringComparer.Ordinal);
 
-    /// <summary>A line that stands there even with nothing in it.</summary>
+    /// <summary>Sets a line that appears even when it is zero.</summary>
     public void Set(string figure, long n, bool known, long? of = null) => figures[figure] = new(n, of, known);
 
-    /// <summary>One more of what has a line only where there is somebody.</summary>
+    /// <summary>Adds to a line that appears only when it counts somebody.</summary>
     public void Add(string figure, bool known, long n = 1) =>
         figures[figure] = new(figures.GetValueOrDefault(figure).N + n, null, known);
 
-    /// <summary>Lines that no register fills: they wait for a person.</summary>
+    /// <summary>Marks lines as unknown. The register cannot fill them, so they must be entered by hand.</summary>
     public void Leave(IEnumerable<FormRow> rows)
     {
         foreach (var row in rows)
@@ -35,8 +35,8 @@ internal sealed class FormTally
 }
 
 /// <summary>What the register says of a unit, with all below it, over a period.</summary>
-/// <param name="On">the day of everything that there is: the period's last, or today while it runs</param>
-/// <param name="Grades">that a rating may end with</param>
+/// <param name="On">the day on which states are counted: the period's last day, or today while the period runs</param>
+/// <param name="Grades">the grades that a rating may have</param>
 internal sealed record UnitFacts(
     OrganisationId Unit,
     FigurePeriod Period,
@@ -58,7 +58,7 @@ internal sealed record UnitFacts(
     /// <summary>Organisations on the day, itself among them, each with its type and the kind of place.</summary>
     public required IReadOnlyList<(Organisation One, string Type, string Kind)> Organisations { get; init; }
 
-    /// <summary>Where members were admitted: the grassroots organisations of their cells on that day.</summary>
+    /// <summary>The number of grassroots organisations that admitted members, by the member's cell on the day of admission.</summary>
     public required int GrassrootsAdmitting { get; init; }
 
     /// <summary>Ratings, awards, badges and cards of the period, by figure.</summary>
@@ -73,7 +73,10 @@ internal sealed record UnitFacts(
     /// <summary>Whether it is known how many there were when the period began.</summary>
     public bool IsOpeningKnown => Begins <= Period.First;
 
-    /// <summary>What happened in days of which the register may not know all: something is something, nothing is no knowledge.</summary>
+    /// <summary>
+    /// Checks whether a count of events is known. If the register covers only part of the period, a positive count is known and zero is
+    /// not.
+    /// </summary>
     public bool Knows(long happened) => FigureNumber.OfEvents(happened, new(Period.First, On), Begins).IsKnown;
 }
 

@@ -4,8 +4,8 @@ using Procedures.Organisations;
 namespace Procedures.Figures.Forms;
 
 /// <summary>
-/// Who came to every organisation of the province in a period, and who went. Going from one cell to another is nothing to an organisation above both; a cell that comes under another
-/// organisation takes its members along.
+/// Counts the members who joined and left each organisation of the province in a period. A move between two cells does not count for an
+/// organisation above both. A cell that gets a new parent takes its members along.
 /// </summary>
 public sealed class UnitMoves
 {
@@ -13,7 +13,7 @@ public sealed class UnitMoves
     public const string ArrivedWithin = "arrived-within",
         DepartedWithin = "departed-within";
 
-    /// <summary>Whose admission was decided, whenever the ceremony was.</summary>
+    /// <summary>Admissions counted by the day of the decision, whenever the ceremony was.</summary>
     public const string Decided = "decided";
 
     private readonly Dictionary<(OrganisationId Unit, string Kind), long> counts = [];
@@ -45,7 +45,7 @@ public sealed class UnitMoves
         foreach (var (who, day) in members.Decided(period))
         foreach (var unit in WayUp(directory, who.Cell, day))
             moves.Add(unit, Decided, 1);
-        // what hung elsewhere the day before has brought everybody whom it had then
+        // an organisation with a new parent brings along the members that it had the day before
         foreach (
             var day in directory
                 .All.SelectMany(organisation => organisation.Parents.Select(row => row.From).Order().Skip(1))
@@ -59,7 +59,7 @@ public sealed class UnitMoves
 
     public long Of(OrganisationId unit, string kind) => counts.GetValueOrDefault((unit, kind));
 
-    /// <summary>Everybody who was admitted there, also who is no longer a member.</summary>
+    /// <summary>Returns everybody who was admitted there, including those who are no longer members.</summary>
     public IReadOnlyList<MemberMove> AdmittedIn(OrganisationId unit) => admitted.GetValueOrDefault(unit) ?? [];
 
     private static OrganisationId[] WayUp(OrganisationDirectory directory, OrganisationId cell, DateOnly day) =>

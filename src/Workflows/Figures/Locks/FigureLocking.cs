@@ -3,17 +3,19 @@ using Procedures.Running;
 
 namespace Procedures.Figures.Locks;
 
-/// <summary>What comes of the wish to lock the figures of a period.</summary>
-/// <param name="Units">who is locked, from below upwards, with the figures that stay</param>
+/// <summary>The result of a request to lock the figures of a period.</summary>
+/// <param name="Units">the organisations to lock, lowest first, with the figures to freeze</param>
 public sealed record LockDecision(
     Refusal? Refusal,
     ImmutableArray<(OrganisationId Unit, IReadOnlyDictionary<string, FigureNumber> Figures)> Units
 );
 
-/// <summary>Figures are locked from below upwards, once their period is over and the members of it add up.</summary>
+/// <summary>
+/// Decides the locking of figures. They are locked from below upwards, once the period is over and the numbers of members add up.
+/// </summary>
 public static class FigureLocking
 {
-    /// <param name="forThoseBelow">whoever below has not locked is locked with it: somebody above has asked them</param>
+    /// <param name="forThoseBelow">also locks the organisations below that have not locked yet</param>
     public static LockDecision Decide(ReportBook book, OrganisationId unit, bool forThoseBelow, DateOnly today)
     {
         var (tree, period) = (book.Register.Tree, book.Register.Period);

@@ -2,7 +2,9 @@ using Procedures.Figures.Forms;
 
 namespace Procedures.Figures.Locks;
 
-/// <summary>Whether the members of a period add up: those at its beginning, with who came and without who went, are those at its end.</summary>
+/// <summary>
+/// Checks that the members of a period add up: the opening number, plus increases, minus decreases, must equal the closing number.
+/// </summary>
 /// <param name="Opening">null: nobody knows it</param>
 public sealed record MovementBalance(long? Opening, long Increase, long Decrease, long Members)
 {
@@ -30,7 +32,7 @@ public sealed record MovementBalance(long? Opening, long Increase, long Decrease
         }
     }
 
-    /// <summary>What nobody knows comes to nothing here: the sum shows whether that is right.</summary>
+    /// <summary>Builds the balance, counting unknown increases and decreases as zero. The sum shows whether that is right.</summary>
     public static MovementBalance Of(IReadOnlyDictionary<string, FigureNumber> figures)
     {
         var adjusted = figures.GetValueOrDefault(MovementForm.Adjusted).N ?? 0;

@@ -6,9 +6,9 @@ using Procedures.Organisations;
 namespace Procedures.Figures.Locks;
 
 /// <summary>What organisations have locked and written down for a period.</summary>
-/// <param name="Locked">the figures of each that has</param>
-/// <param name="Typed">numbers that nobody can count, by organisation</param>
-/// <param name="Closed">with how many members each has closed the period before</param>
+/// <param name="Locked">the figures of each organisation that has locked</param>
+/// <param name="Typed">the numbers entered by hand because they cannot be counted, by organisation</param>
+/// <param name="Closed">each organisation's number of members at the close of the previous period</param>
 public sealed record ReportedFacts(
     IReadOnlyDictionary<OrganisationId, IReadOnlyDictionary<string, FigureNumber>> Locked,
     ILookup<OrganisationId, FigureEntry> Typed,
@@ -23,8 +23,9 @@ public sealed record ReportedFacts(
 }
 
 /// <summary>
-/// What organisations report for a period. What one has locked stays, whatever is entered later, and the one above it is made of what those below it have locked: the register's own
-/// count, corrected by as much as theirs differ from it. So the sum is always the sum of the reports.
+/// The figures that organisations report for a period. Locked figures do not change, whatever is entered later. The figures of the
+/// organisation above are the register's own count, corrected by the differences in the reports below. So the total is always the sum of
+/// the reports.
 /// </summary>
 public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
 {
@@ -36,10 +37,10 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
 
     public bool IsLocked(OrganisationId unit) => facts.Locked.ContainsKey(unit);
 
-    /// <summary>Everybody who has.</summary>
+    /// <summary>The organisations that have locked.</summary>
     public IEnumerable<OrganisationId> Locked => facts.Locked.Keys;
 
-    /// <summary>Who has locked, and was merged into this one since: when it locks, it reports for them.</summary>
+    /// <summary>Returns the organisations that locked and were then merged into this one. When this one locks, it reports for them.</summary>
     public IEnumerable<OrganisationId> MergedInto(OrganisationId unit) =>
         IsLocked(unit)
             ? []
@@ -66,7 +67,9 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
         : reported.TryGetValue(unit, out var known) ? known
         : reported[unit] = Make(unit);
 
-    /// <summary>How many more there are known to be than an organisation has locked; null: it has not, nothing came later, or a person wrote the number down.</summary>
+    /// <summary>
+    /// Returns by how much today's count exceeds the locked figure. Null if it is not locked, has not changed, or was entered by hand.
+    /// </summary>
     public long? Later(OrganisationId unit, string figure) =>
         figure != MovementForm.Opening
         && facts.Locked.TryGetValue(unit, out var locked)
@@ -78,7 +81,7 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
             ? now.N - then
             : null;
 
-    /// <summary>Who wrote down a number, and where it comes from.</summary>
+    /// <summary>Returns the entry of a number that was entered by hand, with its source.</summary>
     public FigureEntry? Typed(OrganisationId unit, string figure) =>
         facts.Typed[unit].LastOrDefault(entry => entry.Figure == figure);
 
@@ -96,7 +99,7 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
                 .ToArray()
         )
         {
-            // what has a line only where there is somebody is nothing where there is no line
+            // a figure that appears only when it counts somebody is zero if it is missing
             var ours = counted.TryGetValue(figure, out var found)
                 ? found
                 : new(0, null, counted[Figure.Members].IsKnown);
@@ -109,7 +112,7 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
                 )
                 .Where(entry => entry.Said.IsKnown)
                 .ToArray();
-            // nobody can count it, but everybody below has said it
+            // a figure that the register cannot count is still known if every organisation below has reported it
             if (ours.IsKnown || theirs.Length > 0 && theirs.Length >= all)
                 figures[figure] = new(
                     ours.N + theirs.Sum(entry => entry.Said.N!.Value - entry.Counted.N),
@@ -120,7 +123,7 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
             figures[entry.Figure] = new(entry.Number, figures.GetValueOrDefault(entry.Figure).Of);
         if (facts.Closed.TryGetValue(unit, out var closed))
             figures[MovementForm.Opening] = new(closed);
-        // where a person wrote down who came and went it has to add up by itself
+        // if increases or decreases were entered by hand, they must add up without an adjustment
         if (
             !facts.Typed[unit].Any(entry => MovementForm.IsPart(entry.Figure))
             && MovementBalance.Of(figures).Off is not (null or 0) and var off
@@ -129,7 +132,10 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
         return figures;
     }
 
-    /// <summary>Whether a figure of an organisation is the sum of the same one of those below it. Nobody knows whom it lost to another one below it, and the board counts its own.</summary>
+    /// <summary>
+    /// Checks whether a figure is the sum of the same figure in the organisations below. Moves within the province are not, because some
+    /// are between those organisations. The board's own figures are counted separately.
+    /// </summary>
     private static bool AddsUp(string figure, IReadOnlyDictionary<string, CountedFigure> counted) =>
         !MovementForm.IsWithin(figure)
         && figure != MovementForm.Adjusted
@@ -146,7 +152,10 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
                 || merged[unit].Any()
                 || Below(unit).Any(Differs);
 
-    /// <summary>Those that were merged, as of a day before the period's end, after both they and the other had locked: the one above is made of both reports.</summary>
+    /// <summary>
+    /// Finds organisations that were merged with effect before the period's end, after both sides had locked. The organisation above adds
+    /// up both reports.
+    /// </summary>
     private static ILookup<OrganisationId, OrganisationId> Merged(PeriodBook register, ReportedFacts facts)
     {
         var (tree, on) = (register.Tree, register.On);

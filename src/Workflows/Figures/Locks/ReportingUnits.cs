@@ -2,7 +2,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Figures.Locks;
 
-/// <summary>Who reports to whom: every organisation from the grassroots upwards to the next one above.</summary>
+/// <summary>Who reports to whom. Every organisation from the grassroots level upwards reports to the next one above.</summary>
 public static class ReportingUnits
 {
     public static bool Reports(OrganisationId unit, OrganisationDirectory tree, DateOnly on) =>
@@ -14,7 +14,10 @@ public static class ReportingUnits
             || type is OrganisationTypes.Province or OrganisationTypes.DirectSuperior
         );
 
-    /// <summary>Those whose figures an organisation's are made of, by code. Of a grassroots organisation there are none: its cells report nothing.</summary>
+    /// <summary>
+    /// Returns the organisations that report to this one, ordered by code. A grassroots organisation has none, because its cells do not
+    /// report.
+    /// </summary>
     public static IEnumerable<OrganisationId> Below(OrganisationId unit, OrganisationDirectory tree, DateOnly on) =>
         OrganisationTypes.IsGrassroots(tree.TypeAt(unit, on))
             ? []
@@ -22,7 +25,10 @@ public static class ReportingUnits
                 .Where(organisation => Reports(organisation, tree, on))
                 .OrderBy(organisation => tree.Get(organisation).Code, StringComparer.Ordinal);
 
-    /// <summary>Whether somebody keeps the figures of an organisation: who keeps its members, and the secretary of a grassroots cell.</summary>
+    /// <summary>
+    /// Checks whether a person may maintain an organisation's figures: anyone who may edit its members, and the secretary of a grassroots
+    /// cell.
+    /// </summary>
     public static bool MayKeep(OrganisationId unit, PersonId by, OrganisationDirectory tree, DateOnly today) =>
         RegisterRights.MayEditMembersOf(unit, by, tree, today)
         || tree.PostsOf(by, today).Any(post => post.Organisation == unit && post.Role == Roles.CellSecretary);

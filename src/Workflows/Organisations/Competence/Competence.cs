@@ -22,19 +22,22 @@ public sealed record Competence(
     string Basis
 )
 {
-    /// <summary>Every body that the row names, from below, each with what it may do.</summary>
+    /// <summary>Every body that the row names, lowest first, each with its powers.</summary>
     public ImmutableArray<CompetentBody> Named { get; init; } = [];
 
-    /// <summary>Who proposes and who decides follows from the ballots so far; else it is the same whatever was voted.</summary>
+    /// <summary>True if the proposer and the decider depend on the ballots so far. False if they are always the same.</summary>
     public bool IsByGrade { get; init; }
 
-    /// <summary>What a body may do with a grade; null: it is not on its ballot. A body that the row does not name may propose every grade.</summary>
+    /// <summary>
+    /// Returns what a body may do with a grade, or null if the grade is not on its ballot. A body that the row does not name may propose
+    /// every grade.
+    /// </summary>
     public Power? PowerOf(OrganisationId organisation, string body, string grade) =>
         Named.Where(otherBody => otherBody.Is(organisation, body)).ToArray() is { Length: > 0 } named
             ? named.Max(otherBody => otherBody.May.Over(grade))
             : Power.Propose;
 
-    /// <summary>The rule value that the vote of a body must reach, where the row names all bodies; null: it does not name this one.</summary>
+    /// <summary>Returns the rule value that a body's vote must reach, if the row lists all bodies. Null if it does not list this body.</summary>
     public string? RuleOf(OrganisationId organisation, string body) =>
         IsByGrade ? Named.FirstOrDefault(named => named.Is(organisation, body))?.Rule : null;
 
@@ -42,7 +45,7 @@ public sealed record Competence(
     public bool DecidesAny(OrganisationId organisation, string body) =>
         Named.Any(named => named.Is(organisation, body) && named.DecidesAny);
 
-    /// <summary>The row of a table that names all bodies, before anybody has voted.</summary>
+    /// <summary>Creates the competence from a row that lists all bodies, as it is before the first ballot.</summary>
     internal static Competence ByGrade(string @case, ImmutableArray<CompetentBody> named, string state, string basis) =>
         new Competence(@case, null, null, null, named[^1].Organisation, named[^1].Body, named[^1].Rule, state, basis)
         {
@@ -51,8 +54,9 @@ public sealed record Competence(
         }.After(null);
 
     /// <summary>
-    /// The same after a ballot. What was proposed is decided by the first body above the one that voted which may do so; where no grade was named, by the first that may decide all of them.
-    /// What was decided stays with who decided it while he may. Nobody is above the last one: it stays with him.
+    /// Returns the competence after a ballot. A proposed grade is decided by the first body above the voting body that may decide it. If no
+    /// grade was named, the first body that may decide all grades is taken. A body that has decided remains the decider if it may decide
+    /// that grade. The last body has nobody above it, so it keeps the case.
     /// </summary>
     /// <param name="last">null: nobody has voted yet</param>
     public Competence After(LastBallot? last)
@@ -64,7 +68,7 @@ public sealed record Competence(
             : Array.FindIndex(Named.ToArray(), body =>
                 body.Organisation == last.Organisation && (last.Body is null || body.Body == last.Body)
             );
-        // who took the case himself is asked first, who has voted is not asked again
+        // an organisation that took the case itself is asked first; a body that has voted is not asked again
         var next = last is { Body: null } ? Math.Max(0, voted) : voted + 1;
         int[] able = [.. Enumerable.Range(0, Named.Length).Where(at => Decides(Named[at], last?.Grade))];
         if (able.Length == 0)
@@ -92,7 +96,7 @@ public sealed record Competence(
         };
     }
 
-    /// <summary>Whether a body may decide a grade; without one, all that the row tells apart.</summary>
+    /// <summary>Checks whether a body may decide a grade. Without a grade, checks all grades that the row lists.</summary>
     private bool Decides(CompetentBody body, string? grade) =>
         grade is not null
             ? body.May.Over(grade) == Power.Decide
@@ -102,7 +106,7 @@ public sealed record Competence(
                         .SelectMany(named => named.May.ByGrade.Keys)
                         .All(each => body.May.Over(each) == Power.Decide);
 
-    /// <summary>Who is competent on that day and by what document, for whoever meant another body.</summary>
+    /// <summary>Returns a sentence that names the competent body on that day and the legal basis, for a user who chose another body.</summary>
     internal Text InWords(DateOnly on, OrganisationDirectory organisations) =>
         new(
             $"Ngày {on:dd/MM/yyyy} thẩm quyền thuộc {organisations.Bodies.NameOf(DeciderBody).ToLowerInvariant()} {organisations.NameOf(Decider)} ({Basis}).",
@@ -110,20 +114,20 @@ public sealed record Competence(
         );
 }
 
-/// <summary>A body that a row of the competence table names, where it sits for a case.</summary>
+/// <summary>A body that a row of the competence table names, with its organisation for one case.</summary>
 /// <param name="Rule">id of the rule value that its vote must reach</param>
 public sealed record CompetentBody(OrganisationId Organisation, string Body, string Rule, Powers May)
 {
     internal bool DecidesAny => May.WithAll == Power.Decide || May.ByGrade.ContainsValue(Power.Decide);
 
-    /// <summary>It stands between the cell and who decides; a commission does not.</summary>
+    /// <summary>True for a committee, which can propose between the cell and the decider. A commission cannot.</summary>
     internal bool IsCommittee => Body is Bodies.FullCommittee or Bodies.StandingCommittee;
 
     internal bool Is(OrganisationId organisation, string body) => (Organisation, Body) == (organisation, body);
 }
 
-/// <summary>What the last ballot of a case came to, as far as it says who acts next.</summary>
+/// <summary>The result of a case's last ballot, as far as it determines who acts next.</summary>
 /// <param name="Grade">what was proposed or decided; null: no grade was named</param>
-/// <param name="Body">who voted; null: nobody did, the organisation took the case itself</param>
+/// <param name="Body">the body that voted; null: there was no vote, and the organisation took the case itself</param>
 /// <param name="IsDecided">the body has decided, and did not only propose</param>
 public sealed record LastBallot(string? Grade, OrganisationId Organisation, string? Body, bool IsDecided);

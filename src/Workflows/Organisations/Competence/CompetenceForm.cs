@@ -15,7 +15,7 @@ public static class CompetenceFields
 {
     public const string Rows = "rows";
 
-    /// <summary>Fields of a row. <see cref="Was"/> is the number of the row that it was, from 1; a new one has none.</summary>
+    /// <summary>Fields of a row. <see cref="Was"/> is the row's number before the edit, counted from 1. A new row has none.</summary>
     public const string Was = "was",
         Place = "place",
         Closed = "closed",
@@ -29,7 +29,7 @@ public static class CompetenceFields
         State = "state";
 }
 
-/// <summary>How the rows of a matter are asked for: who decides, for whom, on which document; and how they are read from what was typed.</summary>
+/// <summary>Builds the form for the rows of a matter (who decides, for whom, on which legal basis) and reads the rows from its input.</summary>
 internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook look)
 {
     private const string Of = "of",
@@ -50,7 +50,7 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
     public ImmutableArray<Field> Fields()
     {
         var grades = Grades();
-        // what a row names stays to be chosen there, also when nobody else may choose it any more
+        // a body or rule that a row already names stays selectable, even if it is retired or no longer in force
         var named = (now?.Rows ?? [])
             .SelectMany(row => row.Named)
             .SelectMany(party => new[] { party.Body, party.OrElse, party.Rule })
@@ -256,13 +256,13 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
             [Proposes] = Words(may.ByGrade.Where(pair => pair.Value == Power.Propose).Select(pair => pair.Key)),
         };
 
-    /// <summary>The rows in their new order. What does not go together is thrown at its field.</summary>
+    /// <summary>Reads the rows in their new order. Inconsistent input throws an error that names its field.</summary>
     /// <exception cref="WrongRule">A grade that nobody may decide, a row in which nobody decides.</exception>
     public OwnCompetence Read(Typed typed)
     {
         var rows = typed.Rows(Rows);
         var letters = (now?.Rows ?? []).Select(row => row.Case).ToHashSet();
-        // of two in one place the one that was moved there has it; who moves a row down means behind what stands there
+        // if two rows have the same place, the moved row gets it: a row moved up goes before the other, and a row moved down goes after it
         var read = rows.Select(row =>
                 (
                     Place: row.Number(Place, decimal.MaxValue),
@@ -306,7 +306,7 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
                 Refused = new(typed.Word(Refused)!, typed.Word(RefusedEn) ?? typed.Word(Refused)!),
             }
             : Decided(row, typed);
-        // who changes nothing of a row leaves it as old as it was
+        // an unchanged row is kept as it is, with its dates
         return was is not null && JsonNode.DeepEquals(Fill(0, row), Fill(0, was)) ? was : row;
     }
 
@@ -411,7 +411,7 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
             condition.WithoutFlag is { } without ? Without + without : null,
         }.OfType<string>();
 
-    /// <summary>The grades among which the matter's rows tell apart; none: they tell none apart.</summary>
+    /// <summary>Returns the grades that the matter's rows distinguish. Empty if the rows do not depend on grades.</summary>
     private ImmutableArray<FieldOption> Grades()
     {
         var named = (now?.Rows ?? [])
@@ -445,7 +445,7 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
     private static ImmutableArray<FieldOption> Levels { get; } =
     [.. CompetenceWords.Named.Select(level => new FieldOption(level.Id, level.Name))];
 
-    /// <summary>What an organisation may be asked for: its type, a mark that it has or has not.</summary>
+    /// <summary>The conditions that a row can set on an organisation: its type, or a flag that it has or lacks.</summary>
     private static ImmutableArray<FieldOption> Marks { get; } =
     [
         .. OrganisationTypes.All.Select(type => new FieldOption(

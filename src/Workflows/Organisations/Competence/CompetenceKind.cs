@@ -10,14 +10,17 @@ using Procedures.Steps;
 
 namespace Procedures.Organisations;
 
-/// <summary>Who proposes and who decides. A thing is a matter with all its rows, since the first that fits answers: from a day on the whole list is another one.</summary>
+/// <summary>
+/// Overrides of who proposes and who decides. One item is a matter with all its rows, because the first matching row applies. An override
+/// therefore replaces the whole list from a given day.
+/// </summary>
 internal sealed class CompetenceKind : OwnKind
 {
     public override string Id => OwnCompetence.Kind;
     public override Text Name => new("Thẩm quyền", "Competence");
     public override Text? New => new("Thêm việc", "Add a matter");
 
-    /// <summary>Each row has its own document.</summary>
+    /// <summary>False, because each row has its own legal basis.</summary>
     public override bool HasBasis => false;
 
     public override IReadOnlyDictionary<string, ImmutableArray<Stretch>> Shipped(Shipped files) =>
@@ -120,7 +123,10 @@ internal sealed class CompetenceKind : OwnKind
         return null;
     }
 
-    /// <summary>The steps of a procedure about the matter that ask who is competent; else the procedure itself.</summary>
+    /// <summary>
+    /// Returns the steps that look up the competent body, if the procedure is about the matter. Without such steps, returns the procedure
+    /// itself.
+    /// </summary>
     public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) =>
         drawing.Definition.Matter != key
             ? []
@@ -131,7 +137,7 @@ internal sealed class CompetenceKind : OwnKind
                 .Select(node => new UsedAt(node))
                 .DefaultIfEmpty(new UsedAt(null));
 
-    /// <summary>Who would decide instead of whom, about a member without any office.</summary>
+    /// <summary>Describes how the deciding body would change for a member who holds no office.</summary>
     public override Text? ChangeFor(OrganisationId organisation, string key, DateOnly on, OwnLook before, OwnLook after)
     {
         if (before.Directory is not { } directory || after.Directory is not { } then)
@@ -172,7 +178,7 @@ internal sealed class CompetenceKind : OwnKind
                     .ToImmutableArray()
         );
 
-    /// <summary>A list is as sure as its least sure row.</summary>
+    /// <summary>Converts a row's state. A list of rows takes the state of its least certain row.</summary>
     private static Confidence StateOf(string state) =>
         state switch
         {

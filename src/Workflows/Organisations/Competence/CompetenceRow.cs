@@ -6,7 +6,7 @@ using Procedures.Definitions;
 namespace Procedures.Organisations;
 
 /// <summary>The file of the competence table.</summary>
-/// <param name="Conditions">how rows that ask for a term of the procedure say it in words</param>
+/// <param name="Conditions">the wording of the conditions that rows set on a term of the procedure</param>
 internal sealed record CompetenceFile(
     int FormatVersion,
     Matter[] Matters,
@@ -14,7 +14,7 @@ internal sealed record CompetenceFile(
     TermWords[]? Conditions = null
 )
 {
-    /// <summary>What is wrong with it, naming the row; null: nothing.</summary>
+    /// <summary>Returns the first error in the file, with its row number, or null.</summary>
     public string? Fault(Bodies bodies)
     {
         for (var i = 0; i < Rows.Length; i++)
@@ -26,19 +26,22 @@ internal sealed record CompetenceFile(
     }
 }
 
-/// <summary>What a term of a procedure being something means: "vi phạm khi thực hiện nhiệm vụ do cấp trên giao".</summary>
+/// <summary>The wording for one value of a procedure's term: "vi phạm khi thực hiện nhiệm vụ do cấp trên giao".</summary>
 internal sealed record TermWords(string[] Matters, string Term, JsonElement Is, string Vi, string En)
 {
     [JsonIgnore]
     public Text Name => new(Vi, En);
 
-    /// <summary>As a form chooses it.</summary>
+    /// <summary>The id of this option in a form.</summary>
     [JsonIgnore]
     public string Id => $"{Term}={Value.From(Is).Print()}";
 }
 
-/// <summary>One row: when it holds, and either who proposes and decides, or all bodies from below with what each may do, or why no case is opened.</summary>
-/// <param name="From">null: as long as the list in which it stands</param>
+/// <summary>
+/// One row of the table. It has conditions and one of three answers: a proposer and a decider, a list of all bodies (lowest first) with
+/// their powers, or the reason why no case is opened.
+/// </summary>
+/// <param name="From">null: the row applies for as long as its list does</param>
 internal sealed record CompetenceRow(
     string Case,
     string[] Matters,
@@ -65,7 +68,7 @@ internal sealed record CompetenceRow(
 
     private static readonly string[] States = ["confirmed", "reported", "assumed"];
 
-    /// <summary>Every body that it names, from below.</summary>
+    /// <summary>Every body that the row names, lowest first.</summary>
     [JsonIgnore]
     public IEnumerable<CompetentParty> Named => Bodies ?? new[] { Proposer, Decider }.OfType<CompetentParty>();
 
@@ -94,7 +97,10 @@ internal sealed record CompetenceRow(
             ?? When.Select(condition => condition.Fault()).FirstOrDefault(fault => fault is not null);
     }
 
-    /// <summary>What would wait for ever: a grade that no body may decide; empty: no body may decide at all; null: nothing.</summary>
+    /// <summary>
+    /// Returns a grade that no body may decide, so that its case would wait forever. Returns an empty string if no body may decide
+    /// anything, and null if there is no such problem.
+    /// </summary>
     public static string? Undecided(IReadOnlyCollection<CompetentParty> bodies) =>
         !bodies.Any(body => body.May!.WithAll == Power.Decide || body.May.ByGrade.ContainsValue(Power.Decide))
             ? ""
@@ -104,7 +110,7 @@ internal sealed record CompetenceRow(
 }
 
 /// <param name="OrElse">the body that acts where the organisation has no standing committee; null: its full committee</param>
-/// <param name="May">of a row that names all bodies</param>
+/// <param name="May">the body's powers; set only in a row that lists all bodies</param>
 internal sealed record CompetentParty(string Of, string Body, string Rule, string? OrElse = null, Powers? May = null)
 {
     public static readonly ImmutableArray<string> Places =
@@ -127,13 +133,13 @@ internal sealed record CompetentParty(string Of, string Body, string Rule, strin
         return string.IsNullOrWhiteSpace(Rule) ? "a vote needs a rule" : null;
     }
 
-    /// <summary>Which body acts there.</summary>
+    /// <summary>Returns the body that acts at an organisation on a day.</summary>
     public string ActingAt(OrganisationId organisation, DateOnly on, OrganisationDirectory directory) =>
         OrElse is not null && directory.HasFlag(organisation, OrganisationFlags.NoStandingCommittee, on)
             ? OrElse
             : directory.ActingBody(organisation, Body, on);
 
-    /// <summary>The same; null: an organisation of that type has none.</summary>
+    /// <summary>Returns the acting body, or null if an organisation of that type has no such body.</summary>
     public string? BodyAt(OrganisationId organisation, DateOnly on, OrganisationDirectory directory) =>
         ActingAt(organisation, on, directory) is var acting
         && directory.Bodies.IsAt(acting, directory.TypeAt(organisation, on))
@@ -141,8 +147,8 @@ internal sealed record CompetentParty(string Of, string Body, string Rule, strin
             : null;
 }
 
-/// <param name="Target">of the subject: one of <see cref="CompetenceTargets"/></param>
-/// <param name="Term">of the case: a term that its procedure defines, and what it has to be</param>
+/// <param name="Target">for a condition on the subject: values of <see cref="CompetenceTargets"/></param>
+/// <param name="Term">for a condition on the case: a term that its procedure defines, which must have the given value</param>
 internal sealed record CompetenceCondition(
     string Of,
     string? Type,
@@ -176,8 +182,8 @@ internal sealed record CompetenceCondition(
             : null;
     }
 
-    /// <param name="isTarget">null: nobody knows the subject</param>
-    /// <param name="termOf">null: nobody knows the case</param>
+    /// <param name="isTarget">null: the subject is unknown</param>
+    /// <param name="termOf">null: the case is unknown</param>
     public bool Holds(
         OrganisationId organisation,
         DateOnly on,

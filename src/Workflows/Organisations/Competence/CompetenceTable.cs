@@ -8,8 +8,8 @@ using Procedures.Rules;
 namespace Procedures.Organisations;
 
 /// <summary>
-/// Competence is data: rows with dates, conditions on the organisations and on the subject, a basis and how sure it is.
-/// The first row that fits the case on the day answers, and the day is that of the meeting or paper, never the day of typing.
+/// The competence table. Each row has dates, conditions on the organisations and the subject, a legal basis and a certainty. The first row
+/// that matches the case on the day applies. The day is that of the meeting or paper, never the day of data entry.
 /// </summary>
 public sealed class CompetenceTable
 {
@@ -34,18 +34,20 @@ public sealed class CompetenceTable
         ];
     }
 
-    /// <summary>The same with what the office entered: a matter that has an entry on a day is decided by the rows of that entry alone.</summary>
+    /// <summary>
+    /// Returns the table with the office's overrides. On a day when a matter has an override, only the rows of that override apply.
+    /// </summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
     public CompetenceTable Over(OwnLayer layer) => layer.Keys(OwnCompetence.Kind).Any() ? new(file, layer) : this;
 
-    /// <summary>What it says who decides on, in the order of the file; then what the office has added.</summary>
+    /// <summary>The matters of the table in the order of the file, followed by those that the office added.</summary>
     public ImmutableArray<Matter> Matters { get; }
 
-    /// <summary>What rows of a matter may ask of a case beside its organisations and whom it is about.</summary>
+    /// <summary>Returns the conditions on a case's terms that rows of a matter may use, besides those on organisations and the subject.</summary>
     internal IEnumerable<TermWords> ConditionsOf(string matter) =>
         (file.Conditions ?? []).Where(words => words.Matters.Contains(matter));
 
-    /// <summary>What came with the program about a matter, from one change of its rows to the next.</summary>
+    /// <summary>Returns the shipped rows of a matter, split into periods in which they do not change.</summary>
     internal ImmutableArray<(DateOnly From, DateOnly? To, ImmutableArray<CompetenceRow> Rows)> ShippedOf(string matter)
     {
         var rows = file.Rows.Where(row => row.Matters.Contains(matter)).ToArray();
@@ -72,7 +74,7 @@ public sealed class CompetenceTable
         ];
     }
 
-    /// <summary>The rows about a matter, first come first served.</summary>
+    /// <summary>Returns the rows to search for a matter, in order. The first matching row applies.</summary>
     private IEnumerable<CompetenceRow> RowsOf(string matter, DateOnly on) =>
         own.At(OwnCompetence.Kind, matter, on) is { } entry ? entered[entry.Number].Rows : file.Rows;
 
@@ -83,7 +85,7 @@ public sealed class CompetenceTable
             : new(key, key, key);
 
     /// <summary>Reads the table. Refuses unknown properties, matters, places, bodies, types, flags and states, a matter without rows and a grade that nobody may decide, naming the row.</summary>
-    /// <param name="bodies">those that there are; null: those that the program ships with</param>
+    /// <param name="bodies">the known bodies; null: the shipped bodies</param>
     public static CompetenceTable Load(string json, Bodies? bodies = null)
     {
         CompetenceFile? file;
@@ -106,7 +108,7 @@ public sealed class CompetenceTable
 
     /// <summary>Who is competent in a matter for this cell on this day.</summary>
     /// <exception cref="NobodyCompetent">No row fits the matter, the cell and the day.</exception>
-    /// <exception cref="NotOpenedHere">Such a case is kept elsewhere.</exception>
+    /// <exception cref="NotOpenedHere">Such a case is handled outside this system.</exception>
     public Competence For(
         string matter,
         OrganisationId cell,
@@ -124,8 +126,13 @@ public sealed class CompetenceTable
 
     /// <summary>As <see cref="For"/>, null when no row fits.</summary>
     /// <param name="cell">the case's organisation</param>
-    /// <param name="isTarget">whether the case's subject is one of <see cref="CompetenceTargets"/>; null: nobody knows him, and rows about such people fit nobody</param>
-    /// <param name="termOf">a term of the case's procedure by its name; null: nobody knows the case, and rows that ask for one do not fit</param>
+    /// <param name="isTarget">
+    /// whether the case's subject is one of <see cref="CompetenceTargets"/>; null: the subject is unknown, and rows with such a condition
+    /// do not match
+    /// </param>
+    /// <param name="termOf">
+    /// returns a term of the case's procedure by name; null: the case is unknown, and rows with a condition on a term do not match
+    /// </param>
     public Competence? Find(
         string matter,
         OrganisationId cell,
@@ -138,7 +145,7 @@ public sealed class CompetenceTable
             ? Read(row, cell, on, directory)
             : null;
 
-    /// <summary>Why no case of a matter is opened for somebody; null: it may be.</summary>
+    /// <summary>Returns why no case of a matter may be opened for a person, or null if one may be opened.</summary>
     public Text? Refusal(
         string matter,
         OrganisationId cell,
@@ -151,7 +158,10 @@ public sealed class CompetenceTable
             ? new(refused.Vi, refused.En)
             : null;
 
-    /// <summary>Which bodies have a part in a matter, in any organisation, on a day (or ever, without one); empty: the table says nothing about it.</summary>
+    /// <summary>
+    /// Returns the bodies that take part in a matter, in any organisation, on a day (on any day if none is given). Empty if the table has
+    /// no row for it.
+    /// </summary>
     public ImmutableArray<CompetentParties> Parties(string matter, DateOnly? on) =>
         [
             .. (on is { } asked ? RowsOf(matter, asked) : [.. file.Rows, .. entered.Values.SelectMany(own => own.Rows)])
@@ -175,7 +185,7 @@ public sealed class CompetenceTable
                 }),
         ];
 
-    /// <summary>The shares that votes of a matter must reach, by their rules, on any day.</summary>
+    /// <summary>Returns the ids of the thresholds that votes on a matter must reach, on any day.</summary>
     public IEnumerable<string> RulesOf(string matter) =>
         file
             .Rows.Concat(entered.Values.SelectMany(own => own.Rows))
@@ -211,7 +221,7 @@ public sealed class CompetenceTable
             _ => cell,
         };
 
-    /// <summary>The row for a case; null: of the bodies that it names the organisations there have none.</summary>
+    /// <summary>Applies a row to a case. Returns null if the case's organisations have none of the bodies that the row names.</summary>
     private static Competence? Read(
         CompetenceRow row,
         OrganisationId cell,
@@ -240,7 +250,7 @@ public sealed class CompetenceTable
                 Named = proposes is null ? [decides] : [proposes, decides],
             };
         }
-        // above the grassroots organisation there may be the province at once: it is asked once
+        // the level above the grassroots organisation may be the province itself, so the same body is listed only once
         ImmutableArray<CompetentBody> named =
         [
             .. row.Bodies!.Select(party =>
@@ -260,7 +270,7 @@ public sealed class CompetenceTable
     }
 }
 
-/// <summary>What bodies are competent for; a procedure names the one that it settles.</summary>
+/// <summary>A matter that bodies decide. A procedure names the matter that it handles.</summary>
 public sealed record Matter(string Id, string Vi, string En);
 
 /// <summary>The competence table names no body for this organisation on this day.</summary>
@@ -272,15 +282,15 @@ public sealed class NobodyCompetent(string organisation, string english, DateOnl
         )
     );
 
-/// <summary>By the competence table such a case is not kept in the product.</summary>
+/// <summary>The competence table says that such a case is not handled in this system.</summary>
 public sealed class NotOpenedHere(Text sentence) : RuleFaultException(sentence);
 
 /// <summary>A row of the competence table without its organisations: places ("grassroots", "above") and bodies.</summary>
 public sealed record CompetentParties(ImmutableArray<(string Of, string Body)> Bodies, string Basis)
 {
-    /// <summary>It names all bodies, each with the share that its vote must reach.</summary>
+    /// <summary>True if the row lists all bodies, each with the threshold that its vote must reach.</summary>
     public bool IsByGrade { get; init; }
 
-    /// <summary>The grades that it tells apart, each of which somebody may decide; null: it lets somebody decide all.</summary>
+    /// <summary>The grades that the row distinguishes; some body may decide each of them. Null if a body has one power for all grades.</summary>
     public ImmutableArray<string>? Grades { get; init; }
 }

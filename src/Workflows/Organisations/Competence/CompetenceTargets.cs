@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Procedures.Organisations;
 
-/// <summary>What a row of the competence table may ask of whom a case is about.</summary>
+/// <summary>The categories of a case's subject that a row of the competence table may require.</summary>
 public static class CompetenceTargets
 {
     public const string Probationary = "probationary",
@@ -12,10 +12,10 @@ public static class CompetenceTargets
         Committee = "committee",
         ProvincialCommittee = "provincial-committee";
 
-    /// <summary>The committee above manages his post: the register has a record <c>post-management</c> of him.</summary>
+    /// <summary>The committee above manages the person's post: the register has a <c>post-management</c> record for the person.</summary>
     public const string ManagedAbove = "managed-above";
 
-    /// <summary>From below: whoever is several of them is the last.</summary>
+    /// <summary>All targets, lowest first. A person who fits several gets the last of them.</summary>
     public static readonly ImmutableArray<string> All =
     [
         Probationary,
@@ -27,7 +27,7 @@ public static class CompetenceTargets
         ProvincialCommittee,
     ];
 
-    /// <summary>As a row of the table says it.</summary>
+    /// <summary>Returns the name of a target as a row of the table shows it.</summary>
     public static Text NameOf(string target) =>
         target switch
         {
@@ -41,11 +41,11 @@ public static class CompetenceTargets
             _ => new(target),
         };
 
-    /// <summary>Where nobody in particular is meant: a member without any office.</summary>
+    /// <summary>Checks for the default target, used when no particular person is meant: a member without any office.</summary>
     public static bool IsUsual(string target) => target == Member;
 
-    /// <summary>What somebody is on a day, by his state, his posts and his seats; null: he never was a member.</summary>
-    /// <param name="state">of the register, on that day</param>
+    /// <summary>Returns a person's target on a day, from their state, posts and seats. Null if the person never was a member.</summary>
+    /// <param name="state">the person's state in the register on that day</param>
     public static string? Of(
         PersonId person,
         string? state,
@@ -59,7 +59,7 @@ public static class CompetenceTargets
             state switch
             {
                 MemberStates.Probationary or MemberStates.StruckOffProbationary => Probationary,
-                // whoever is out of the Party had no more than this, and what is left to do in his case still has its place
+                // a former member counts as an ordinary member, so that the remaining steps of their case still find a competent body
                 MemberStates.Official
                 or MemberStates.Expelled
                 or MemberStates.StruckOff

@@ -5,13 +5,13 @@ using Procedures.Rules;
 namespace Procedures.Organisations;
 
 /// <summary>
-/// A row of the competence table as somebody would say it: "Ban chấp hành cấp cơ sở đề nghị (ít nhất 2/3), ban thường vụ cấp trên trực tiếp quyết định (trên 1/2); khi cấp cơ sở là
-/// đảng bộ cơ sở. Từ 25/07/2016. Căn cứ: …".
+/// Writes a row of the competence table as a sentence: "Ban chấp hành cấp cơ sở đề nghị (ít nhất 2/3), ban thường vụ cấp trên trực tiếp
+/// quyết định (trên 1/2); khi cấp cơ sở là đảng bộ cơ sở. Từ 25/07/2016. Căn cứ: …".
 /// </summary>
 /// <param name="on">the day whose rule values are named</param>
 internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable<TermWords> conditions, DateOnly on)
 {
-    /// <summary>The places that the table knows, from below: as a body is placed there, and by themselves.</summary>
+    /// <summary>The places of the table, lowest first. Each has the words that follow a body's name, and a name of its own.</summary>
     private static readonly ImmutableArray<(string Id, Text Of, Text Name)> Levels =
     [
         (Places.Cell, new("chi bộ", "of the cell"), new("Chi bộ", "The cell")),
@@ -29,7 +29,7 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
         (Places.Province, new("cấp tỉnh", "of the province"), new("Cấp tỉnh", "The province")),
     ];
 
-    /// <summary>In the order of their rules.</summary>
+    /// <summary>All grades, in the order of their rules.</summary>
     private readonly ImmutableArray<Grade> grades =
     [
         .. rules
@@ -39,7 +39,7 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
             .DistinctBy(grade => grade.Id),
     ];
 
-    /// <summary>The places of the table with their names, from below.</summary>
+    /// <summary>The places of the table with their names, lowest first.</summary>
     public static IEnumerable<(string Id, Text Name)> Named => Levels.Select(level => (level.Id, level.Name));
 
     /// <summary>The whole sentence.</summary>

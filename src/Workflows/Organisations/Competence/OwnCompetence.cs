@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Organisations;
 
-/// <summary>What the office's own layer keeps of the competence table: all rows of a matter, as the file has them.</summary>
+/// <summary>An office's override of the competence table: all rows of one matter, in the format of the file.</summary>
 /// <param name="Vi">name of a matter that the office has added; null: it comes with the program</param>
 internal sealed record OwnCompetence(ImmutableArray<CompetenceRow> Rows, string? Vi = null, string? En = null)
 {
@@ -16,7 +16,7 @@ internal sealed record OwnCompetence(ImmutableArray<CompetenceRow> Rows, string?
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
-    /// <exception cref="FormatException">The content is none of a matter.</exception>
+    /// <exception cref="FormatException">The content is not the competence of a matter.</exception>
     public static OwnCompetence Read(JsonElement content)
     {
         try

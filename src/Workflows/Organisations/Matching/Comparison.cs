@@ -3,12 +3,12 @@ using System.Globalization;
 
 namespace Procedures.Organisations.Matching;
 
-/// <summary>A value that a list says otherwise than the register; null: the register says nothing yet.</summary>
+/// <summary>A value in which a list differs from the register. The old value is null if the register has none yet.</summary>
 /// <param name="Field">name, birthDate, cell, state, …</param>
-/// <param name="Old">as ids and days are written</param>
+/// <param name="Old">the register's value as text; ids and dates are in their written form</param>
 public sealed record FieldChange(string Field, string? Old, string? New);
 
-/// <summary>A way to go on with a line that nobody but a person can decide.</summary>
+/// <summary>An option for a line that needs a person's decision.</summary>
 /// <param name="Id">keep, follow, new, person/12, cell/3</param>
 public sealed record RowChoice(string Id, Text Words)
 {
@@ -16,10 +16,10 @@ public sealed record RowChoice(string Id, Text Words)
         Follow = "follow",
         New = "new";
 
-    /// <summary>As the register has it.</summary>
+    /// <summary>Keeps the register's values.</summary>
     public static readonly RowChoice Keeping = new(Keep, new("Giữ như trong sổ", "Keep the register"));
 
-    /// <summary>As the list has it.</summary>
+    /// <summary>Takes the list's values.</summary>
     public static readonly RowChoice Following = new(Follow, new("Theo tệp", "Follow the file"));
 
     public static RowChoice Of(PersonId person, Text words) => new($"person/{person}", words);
@@ -27,8 +27,8 @@ public sealed record RowChoice(string Id, Text Words)
     public static RowChoice Of(OrganisationId cell, Text words) => new($"cell/{cell}", words);
 }
 
-/// <summary>What the register knows of somebody beside his record.</summary>
-/// <param name="Personal">whether his personal number is known, by its hash</param>
+/// <summary>A member's record with the other data that the register has about the member.</summary>
+/// <param name="Personal">whether the register has the hash of the member's personal number</param>
 public sealed record KnownMember(
     MemberRecord Record,
     string? CardNumber = null,
@@ -36,8 +36,8 @@ public sealed record KnownMember(
     bool Personal = false
 );
 
-/// <summary>What becomes of a line about somebody who is in the register.</summary>
-/// <param name="Followed">the record if the list is followed</param>
+/// <summary>The result for a line about a person who is already in the register.</summary>
+/// <param name="Followed">the record after the list's values are applied</param>
 /// <param name="Reason">why somebody has to choose</param>
 public sealed record Compared(
     RowState State,
@@ -47,7 +47,7 @@ public sealed record Compared(
     ImmutableArray<RowChoice> Choices = default
 );
 
-/// <summary>Sets a line of a list against the register.</summary>
+/// <summary>Compares a line of a list with the register.</summary>
 public static class Comparison
 {
     public const string Name = "name",
@@ -65,13 +65,13 @@ public static class Comparison
         Email = "email",
         Mark = "mark";
 
-    /// <summary>What cases about a person decide; no list does it while one is open.</summary>
+    /// <summary>The fields that cases decide. A list does not change them by itself while a case about the person is open.</summary>
     private static readonly string[] Decided = [State, Cell, JoinDate, DecisionDate, OfficialDate];
 
-    /// <param name="personal">whether the list has his personal number</param>
-    /// <param name="openCase">"Công nhận đảng viên chính thức 2026-000123": a case about him that is open</param>
-    /// <param name="cellName">a cell in words</param>
-    /// <param name="probation">its months</param>
+    /// <param name="personal">whether the list has the person's personal number</param>
+    /// <param name="openCase">an open case about the person: "Công nhận đảng viên chính thức 2026-000123"</param>
+    /// <param name="cellName">returns the name of a cell</param>
+    /// <param name="probation">the length of probation in months</param>
     /// <param name="chosen">what somebody has chosen for this line</param>
     public static Compared Of(
         ListedMember line,

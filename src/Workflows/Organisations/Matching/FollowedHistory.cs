@@ -2,11 +2,12 @@ using System.Collections.Immutable;
 
 namespace Procedures.Organisations.Matching;
 
-/// <summary>The rows that following a list adds to a person's history, and those that take it back.</summary>
+/// <summary>Builds the rows that an imported list adds to a person's history, and the rows that undo the import.</summary>
 public static class FollowedHistory
 {
     /// <summary>
-    /// From a day on the record is another. Where later days already say something else of a value, they keep it: a list of June does not undo a move of November.
+    /// Changes the record from a day on. Later days that already have another value keep it: a list from June does not undo a move in
+    /// November.
     /// </summary>
     /// <param name="rows">in the order in which they were written</param>
     public static ImmutableArray<MemberRow> Follow(
@@ -23,7 +24,7 @@ public static class FollowedHistory
         return Say(rows, start, null, record => Carry(was, now, record), at, cause);
     }
 
-    /// <summary>Says again what was said before an act, over the days that it touched.</summary>
+    /// <summary>Returns rows that restore the values from before an act, for the days that the act changed.</summary>
     public static ImmutableArray<MemberRow> TakeBack(
         IReadOnlyList<MemberRow> rows,
         string act,
@@ -92,7 +93,7 @@ public static class FollowedHistory
         return said.ToImmutable();
     }
 
-    /// <summary>What changed between two records, carried into a third where it still said the old.</summary>
+    /// <summary>Applies the changes between two records to a third record, in the fields where it still has the old value.</summary>
     private static MemberRecord Carry(MemberRecord was, MemberRecord now, MemberRecord record)
     {
         T Then<T>(Func<MemberRecord, T> value) =>

@@ -3,33 +3,34 @@ using System.Collections.Immutable;
 namespace Procedures.Organisations.Matching;
 
 /// <summary>
-/// By what somebody is found again. Numbers and names are hashes, so that a province fits into little memory and no number can be read back; 0: not known.
+/// The keys by which a person is found. Numbers and names are hashes, so a province needs little memory and no number can be read back. 0
+/// means unknown.
 /// </summary>
-/// <param name="Personal">of the personal number</param>
-/// <param name="Card">of the number of the member's card</param>
-/// <param name="Number">of the member number (số lý lịch)</param>
-/// <param name="Name">of the name with its marks, capitals aside</param>
-/// <param name="Plain">of the name without marks</param>
+/// <param name="Personal">hash of the personal number</param>
+/// <param name="Card">hash of the member card's number</param>
+/// <param name="Number">hash of the member number (số lý lịch)</param>
+/// <param name="Name">hash of the name with diacritics, ignoring case</param>
+/// <param name="Plain">hash of the name without diacritics</param>
 public readonly record struct PersonKeys(long Personal, long Card, long Number, long Name, long Plain, KnownDay? Born);
 
 public enum FoundBy
 {
     Nobody,
 
-    /// <summary>By a number that only he has.</summary>
+    /// <summary>By a number that only this person has.</summary>
     Number,
 
     /// <summary>By name, date of birth and cell.</summary>
     Name,
 
-    /// <summary>By name and date of birth in another cell, or but for the marks: somebody has to say whether it is he.</summary>
+    /// <summary>By name and date of birth, but in another cell or with other diacritics. A user must confirm the match.</summary>
     Guess,
 
     /// <summary>Several fit equally well.</summary>
     Several,
 }
 
-/// <param name="Person">whom it is, or the first of those who may be meant</param>
+/// <param name="Person">the person found, or the first candidate</param>
 /// <param name="EarlierLine">another line of the same list that means the same person; 0: none</param>
 public readonly record struct FoundPerson(
     FoundBy By,
@@ -42,8 +43,9 @@ public readonly record struct FoundPerson(
 }
 
 /// <summary>
-/// Everybody whom a line of a list may mean: the people of the register, and those whom earlier lines add. The first key that answers with exactly one
-/// counts: personal number, card number, member number, then name with date of birth and cell. A name alone never does.
+/// Everybody whom a line of a list may refer to: the people in the register and those whom earlier lines add. The first key that matches
+/// exactly one person decides: personal number, card number, member number, then name with date of birth and cell. A name alone is never
+/// enough.
 /// </summary>
 /// <param name="expected">how many people there will be</param>
 public sealed class KnownPeople(int expected = 0)
@@ -57,10 +59,10 @@ public sealed class KnownPeople(int expected = 0)
     private readonly List<Hop> links = new(expected * 3);
     private readonly List<Entry> entries = new(expected);
 
-    /// <summary>How many members of the register are in it.</summary>
+    /// <summary>The number of members that were added from the register.</summary>
     public int Members { get; private set; }
 
-    /// <param name="member">whether a list of members should name him</param>
+    /// <param name="member">whether a list of members should contain this person</param>
     public void Add(PersonId person, PersonKeys keys, OrganisationId cell, bool member)
     {
         if (member)
@@ -80,7 +82,7 @@ public sealed class KnownPeople(int expected = 0)
         );
     }
 
-    /// <summary>Somebody whom a line adds, so that a later line about him is noticed.</summary>
+    /// <summary>Adds a new person from a line, so that a later line about the same person is detected.</summary>
     public void AddLine(int line, PersonKeys keys, OrganisationId cell) =>
         Add(
             new Entry
@@ -95,7 +97,7 @@ public sealed class KnownPeople(int expected = 0)
             keys
         );
 
-    /// <summary>Whom a line means. What it finds for certain is noted as named by the list.</summary>
+    /// <summary>Finds the person whom a line refers to. A certain match is marked as present in the list.</summary>
     /// <param name="cells">the cells that the line may mean</param>
     public FoundPerson Find(int line, PersonKeys keys, ImmutableArray<OrganisationId> cells)
     {
@@ -109,7 +111,7 @@ public sealed class KnownPeople(int expected = 0)
             var (first, more) = (-1, false);
             foreach (var at in Chain(kind, key))
             {
-                // one number in two hands: whoever has another personal number is somebody else
+                // two people may share this number: a different personal number means a different person
                 if (kind != Personal && Differ(entries[at].Personal, keys.Personal))
                     continue;
                 if (first >= 0)
@@ -144,7 +146,7 @@ public sealed class KnownPeople(int expected = 0)
             var (sameName, sameCell) = (entry.Name == keys.Name, cells.Contains(new OrganisationId(entry.Cell)));
             if (sameName && sameCell)
                 exact.Add(at);
-            // two new people of one name and birthday in two cells are two people
+            // two new people with the same name and date of birth in different cells are different people
             else if ((sameName || sameCell) && entry.Line == 0)
                 near.Add(at);
         }
@@ -155,7 +157,7 @@ public sealed class KnownPeople(int expected = 0)
         return near.Count > 0 ? Unclear(near.Count == 1 ? FoundBy.Guess : FoundBy.Several, near) : FoundPerson.Nobody;
     }
 
-    /// <summary>The members of these cells whom no line has named.</summary>
+    /// <summary>Returns the members of these cells who match no line.</summary>
     public IEnumerable<PersonId> Unnamed(Func<OrganisationId, bool> within) =>
         entries
             .Where(entry =>
@@ -229,12 +231,12 @@ public sealed class KnownPeople(int expected = 0)
         public int Cell { get; init; }
         public int Born { get; init; }
 
-        /// <summary>The line that means him.</summary>
+        /// <summary>The line that refers to this person.</summary>
         public int Line { get; init; }
         public KnownPart Part { get; init; }
         public bool Member { get; init; }
 
-        /// <summary>A line may mean him.</summary>
+        /// <summary>True if a line may refer to this person, but the match is not certain.</summary>
         public bool Guessed { get; init; }
     }
 }

@@ -2,8 +2,11 @@ using System.Collections.Immutable;
 
 namespace Procedures.Organisations.Matching;
 
-/// <summary>What a list says of a member and the register may take over. Null: nothing, and nothing is wiped by that. The personal number is not in it.</summary>
-/// <param name="Cells">the cells that he may belong to; one when it is clear</param>
+/// <summary>
+/// The data about a member that the register may take from a list. Null means that the list has no value, and erases nothing. The personal
+/// number is not included.
+/// </summary>
+/// <param name="Cells">the cells that the member may belong to; exactly one if the cell is clear</param>
 /// <param name="State">one of <see cref="MemberStates"/></param>
 /// <param name="Marks">exempt, suspended, temporary-elsewhere, temporary-here, transfer-pending</param>
 public sealed record ListedMember(
@@ -28,18 +31,20 @@ public sealed record ListedMember(
         TemporaryHere = "temporary-here",
         TransferPending = "transfer-pending";
 
-    /// <summary>What the list makes of him; null when it does not say.</summary>
+    /// <summary>The member's state according to the list, or null if the list does not give it.</summary>
     public string? Standing => State ?? (OfficialDate is null ? null : MemberStates.Official);
 
-    /// <summary>Somebody new, as the register begins to know him. Who is not said to be official is on probation.</summary>
-    /// <param name="probation">its months</param>
+    /// <summary>Creates the first record of a new person. The person is a probationary member unless the list gives another state.</summary>
+    /// <param name="probation">the length of probation in months</param>
     public MemberRecord Begin(PersonId person, OrganisationId cell, int probation) =>
         Follow(new MemberRecord(person, Name, null, "", "", MemberStates.Out, cell), cell, probation) is var made
         && made.State == MemberStates.Out
             ? Standingly(made with { State = MemberStates.Probationary }, probation)
             : made;
 
-    /// <summary>The record with what the list knows better. A less exact day that agrees is no news, and neither is a name in capitals.</summary>
+    /// <summary>
+    /// Returns the record updated from the list. A less exact date that agrees changes nothing, and neither does a name in capitals.
+    /// </summary>
     public MemberRecord Follow(MemberRecord record, OrganisationId cell, int probation)
     {
         var (born, joined) = (Better(record.Born, BirthDate), Better(record.Joined, JoinDate));
@@ -70,7 +75,7 @@ public sealed record ListedMember(
             && followed.JoinDate == record.JoinDate
         )
             return followed;
-        // a day of signing that a case has brought is better than what a list lets guess
+        // a signing date that came from a case is more reliable than a date derived from a list
         return
             followed.State == record.State
             && record.VotingFrom is { } votes
@@ -80,7 +85,7 @@ public sealed record ListedMember(
             : Standingly(followed, probation);
     }
 
-    /// <summary>What follows from state and dates: when probation ends, and since when he votes.</summary>
+    /// <summary>Derives the end of probation and the first day of voting from the state and the dates.</summary>
     private static MemberRecord Standingly(MemberRecord record, int probation) =>
         record.State switch
         {

@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace Procedures.Organisations.Matching;
 
-/// <summary>What a list says of an organisation. Null: nothing, and nothing is wiped by that.</summary>
+/// <summary>The data about an organisation in a list. Null means that the list has no value, and erases nothing.</summary>
 /// <param name="Provisional">the code was made up, because the list has none</param>
-/// <param name="Members">how many it says there are: compared, never taken over</param>
-/// <param name="Parent">the code of the organisation above: of another line, or of the register</param>
+/// <param name="Members">the number of members according to the list; it is compared, but never stored</param>
+/// <param name="Parent">the code of the parent organisation, which is in another line or in the register</param>
 public sealed record ListedOrganisation(
     string Code,
     bool Provisional,
@@ -20,10 +20,10 @@ public sealed record ListedOrganisation(
     int? Members = null
 )
 {
-    /// <summary>The flags that lists know; the others are for the office to set.</summary>
+    /// <summary>The flags that a list can set. Only the office sets the others.</summary>
     private static readonly string[] Listed = [OrganisationFlags.EthnicMinority, OrganisationFlags.Border];
 
-    /// <summary>A new organisation below another. Without a day of founding it is taken to have been there as long as the register reaches.</summary>
+    /// <summary>Creates a new organisation under a parent. Without a founding date, it exists from the register's first day.</summary>
     public Organisation Begin(OrganisationId id, OrganisationId above, DateOnly first)
     {
         var founded = Founded ?? first;
@@ -44,7 +44,7 @@ public sealed record ListedOrganisation(
         };
     }
 
-    /// <summary>The organisation with what the list says otherwise; its place, type, kind and flags from a day on.</summary>
+    /// <summary>Returns the organisation updated from the list. Its parent, type, kind and flags change from the given day.</summary>
     public Organisation Follow(Organisation known, OrganisationId? above, DateOnly from, Instant now)
     {
         var renamed = !SameWords.Are(known.Name, Name) || (NameEn is not null && !SameWords.Are(known.NameEn, NameEn));
@@ -89,7 +89,7 @@ public sealed record ListedOrganisation(
         ).WithKind(Kind ?? known.Kind, from);
     }
 
-    /// <summary>Another value from a day on; what held before ends the day before.</summary>
+    /// <summary>Sets a new value from a day on. The previous value ends the day before.</summary>
     private static ImmutableArray<Dated<T>> Then<T>(ImmutableArray<Dated<T>> rows, T value, DateOnly from) =>
         [
             .. rows.Where(row => row.From < from)

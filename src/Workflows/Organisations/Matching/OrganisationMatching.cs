@@ -3,8 +3,8 @@ using System.Globalization;
 
 namespace Procedures.Organisations.Matching;
 
-/// <summary>What becomes of a line about an organisation.</summary>
-/// <param name="Organisation">as it will be, with its id; null for a line that cannot be used</param>
+/// <summary>The result for a line about an organisation.</summary>
+/// <param name="Organisation">the organisation after the import, with its id; null for a line that cannot be used</param>
 public sealed record MatchedOrganisation(
     RowState State,
     Organisation? Organisation,
@@ -103,7 +103,7 @@ public sealed class OrganisationMatching
         return WithoutCircles(made);
     }
 
-    /// <summary>Where a line stands: its organisation, known or new; its parent is placed first.</summary>
+    /// <summary>Finds the organisation of a line, known or new. Its parent is resolved first.</summary>
     private void Place(int at, int depth)
     {
         if (places[at].Id is not null || places[at].Fault is not null)
@@ -162,7 +162,7 @@ public sealed class OrganisationMatching
         }
     }
 
-    /// <summary>An installation begins with a province without a name of its own; it has one and no second.</summary>
+    /// <summary>Matches a line to the province. An installation has exactly one province, which starts without a real name.</summary>
     private (OrganisationId?, bool, Text?) Province(ListedOrganisation line)
     {
         var root = directory.Get(directory.Root);
@@ -178,7 +178,7 @@ public sealed class OrganisationMatching
             );
     }
 
-    /// <summary>The organisation above a line; who names none hangs below the province. Null for the province.</summary>
+    /// <summary>Returns the parent for a line. A new organisation without one goes under the province. Null for the province itself.</summary>
     private OrganisationId? Above(int at)
     {
         var line = lines[at];
@@ -229,7 +229,7 @@ public sealed class OrganisationMatching
             ? flags
             : null;
 
-    /// <summary>A tree that bites its tail is refused where it does.</summary>
+    /// <summary>Refuses each line that would create a cycle in the tree.</summary>
     private ImmutableArray<MatchedOrganisation> WithoutCircles(ImmutableArray<MatchedOrganisation>.Builder made)
     {
         var parents = made.Where(organisation => organisation.Organisation is not null)

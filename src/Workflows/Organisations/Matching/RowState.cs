@@ -3,25 +3,25 @@ namespace Procedures.Organisations.Matching;
 /// <summary>What an import does with a line of a list. Every line has one.</summary>
 public enum RowState
 {
-    /// <summary>Nobody was found: he is added.</summary>
+    /// <summary>No matching person was found, so the person is added.</summary>
     New,
 
     /// <summary>Some values differ.</summary>
     Changed,
 
-    /// <summary>The register says the same; nothing is written.</summary>
+    /// <summary>The register has the same values. Nothing is written.</summary>
     Same,
 
-    /// <summary>Somebody has to choose; left out until then.</summary>
+    /// <summary>A user has to choose. Until then the line is left out.</summary>
     Conflict,
 
     /// <summary>The line cannot be used as it is.</summary>
     Error,
 
-    /// <summary>By the file's own word it does not count.</summary>
+    /// <summary>The file itself says that the line does not count.</summary>
     Skipped,
 
-    /// <summary>No line: in the register, and not in a list that covers nearly all of its organisation.</summary>
+    /// <summary>Not a line: a person who is in the register, but missing from a list that covers nearly all of their organisation.</summary>
     Missing,
 }
 

@@ -1,8 +1,8 @@
 namespace Procedures.Organisations.Matching;
 
 /// <summary>
-/// Whether two spellings are one name: capitals, spaces, kinds of apostrophe, the place of a tone mark (Hòa, Hoà) and
-/// composed or decomposed letters aside. Marks count: Hùng is not Hưng.
+/// Checks whether two spellings are the same name. Ignores case, spaces, the kind of apostrophe, the position of a tone mark (Hòa, Hoà),
+/// and whether letters are composed or decomposed. Diacritics count: Hùng is not Hưng.
 /// </summary>
 public static class SameWords
 {

@@ -17,7 +17,7 @@ internal static class ToneMarks
 
     private static readonly (string First, string Second)[] Pairs = [(O, A), (O, E), (U, Y)];
 
-    /// <summary>Moves each such mark to the second vowel. The letters are small and composed.</summary>
+    /// <summary>Moves each such mark to the second vowel. The letters must be lower case and composed.</summary>
     public static void MoveToSecondVowel(StringBuilder text)
     {
         for (var at = 0; at + 1 < text.Length; at++)

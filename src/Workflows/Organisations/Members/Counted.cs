@@ -1,10 +1,10 @@
 namespace Procedures.Organisations;
 
-/// <summary>Everybody is counted by exactly one cell on each day of his membership.</summary>
+/// <summary>Checks that exactly one cell counts a member on each day of the membership.</summary>
 public static class Counted
 {
     /// <summary>The first day up to today on which no cell counts a member; null when there is none.</summary>
-    /// <param name="rows">his history, in the order in which it was written</param>
+    /// <param name="rows">the member's history, in the order in which it was written</param>
     public static DateOnly? FirstDayWithout(IReadOnlyList<MemberRow> rows, OrganisationDirectory directory, Instant now)
     {
         DateOnly? counted = null;
@@ -12,7 +12,7 @@ public static class Counted
         {
             if (from > now.Day)
                 break;
-            // days of which nothing is known between two of his membership
+            // a gap in the history between two periods of membership
             if (record.IsMember && counted is { } last && last.AddDays(1) < from)
                 return last.AddDays(1);
             counted = record.IsMember ? to ?? now.Day : null;

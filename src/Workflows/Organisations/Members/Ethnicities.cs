@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 
 namespace Procedures.Organisations;
 
-/// <summary>Dân tộc, by the ids that the forms use. What is not listed (an imported spelling) is shown as it stands.</summary>
+/// <summary>Dân tộc, by the ids that the forms use. A value that is not listed (an imported spelling) is shown unchanged.</summary>
 public static class Ethnicities
 {
     private static readonly FrozenDictionary<string, (string Vi, string En)> Names = new Dictionary<

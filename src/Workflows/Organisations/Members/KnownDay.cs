@@ -10,7 +10,7 @@ public enum KnownPart
     Year,
 }
 
-/// <summary>A day as far as a paper or a list knows it: 25/09/1961, 4/1988 or 1961. What is not known is the first.</summary>
+/// <summary>A date that may be only partly known: 25/09/1961, 4/1988 or 1961. An unknown day or month is stored as 1.</summary>
 /// <param name="First">the first day that it can be</param>
 public readonly record struct KnownDay(DateOnly First, KnownPart Part = KnownPart.Day)
 {
@@ -26,7 +26,7 @@ public readonly record struct KnownDay(DateOnly First, KnownPart Part = KnownPar
     /// <summary>Whether both may be the same day: 1961 and 25/09/1961 agree.</summary>
     public bool Agrees(KnownDay other) => First <= other.Last && other.First <= Last;
 
-    /// <summary>As it is printed: as far as it is known.</summary>
+    /// <summary>Prints the known parts of the date.</summary>
     public override string ToString() =>
         First.ToString(
             Part switch

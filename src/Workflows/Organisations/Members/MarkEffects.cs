@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Organisations;
 
-/// <summary>What may stand beside a member's state for a time.</summary>
+/// <summary>A temporary status beside a member's state.</summary>
 public sealed record MemberMark(
     string Id,
     Text Name,
@@ -54,7 +54,7 @@ public sealed record MemberMark(
     public static MemberMark? Find(string id) => All.FirstOrDefault(mark => mark.Id == id);
 }
 
-/// <summary>Something stands beside the member's state from a day on; with a last day it ends by itself.</summary>
+/// <summary>Sets a mark on a member from a day on. If a last day is given, the mark ends automatically.</summary>
 public sealed record Marked(
     [property: JsonRequired] string Mark,
     [property: JsonRequired] DateOnly From,
@@ -92,7 +92,7 @@ public sealed record Unmarked([property: JsonRequired] string Mark, [property: J
         };
 }
 
-/// <summary>Counted outside the province from that day on; his row here stays, for he may come back.</summary>
+/// <summary>The member is counted outside the province from that day on. The row is kept, because the member may come back.</summary>
 public sealed record MovedOut([property: JsonRequired] DateOnly From, string? Place = null) : MemberEffect
 {
     [JsonIgnore]
@@ -110,9 +110,12 @@ public sealed record MovedOut([property: JsonRequired] DateOnly From, string? Pl
         };
 }
 
-/// <summary>From outside the province, counted by the cell from that day on: who comes back goes on as he was; of who was never here the dates are given.</summary>
-/// <param name="ProbationEnd">of a probationary member</param>
-/// <param name="OfficialDate">of an official one, who votes from <paramref name="VotingFrom"/>, else from that day</param>
+/// <summary>
+/// A member arrives from outside the province, and the cell counts them from that day on. A returning member keeps their earlier data. For
+/// a newcomer, the dates must be given.
+/// </summary>
+/// <param name="ProbationEnd">for a probationary member</param>
+/// <param name="OfficialDate">for an official member, who votes from <paramref name="VotingFrom"/>, or else from this day</param>
 public sealed record MovedIn(
     [property: JsonRequired] OrganisationId Cell,
     [property: JsonRequired] DateOnly From,
@@ -161,7 +164,7 @@ public sealed record MovedIn(
 }
 
 /// <summary>The end of the membership was annulled: it goes on from that day with its dates, as if it had never ended.</summary>
-/// <param name="VotingFrom">from when he votes again, where a decision says so; null: as before</param>
+/// <param name="VotingFrom">the day from which the member votes again, if a decision sets one; null: unchanged</param>
 public sealed record MembershipRestored([property: JsonRequired] DateOnly From, DateOnly? VotingFrom = null)
     : MemberEffect
 {
@@ -183,7 +186,7 @@ public sealed record MembershipRestored([property: JsonRequired] DateOnly From, 
             VotingFrom = record.VotingFrom is null ? null : VotingFrom ?? record.VotingFrom,
         };
 
-    /// <summary>What his dates make of him.</summary>
+    /// <summary>Derives the member's state from the dates in the record.</summary>
     internal static string StateOf(MemberRecord record) =>
         record.OfficialDate is null && record.VotingFrom is null ? MemberStates.Probationary : MemberStates.Official;
 }

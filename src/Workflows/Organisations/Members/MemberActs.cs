@@ -4,10 +4,10 @@ using Procedures.Running;
 
 namespace Procedures.Organisations;
 
-/// <summary>What is known of a person when an act on him is decided.</summary>
-/// <param name="History">his rows in the order in which they were written; none of somebody new</param>
-/// <param name="OpenCase">number of an open case about him of which who acts may know</param>
-/// <param name="Cause">what the new rows give as their cause</param>
+/// <summary>The facts needed to decide an act on a person.</summary>
+/// <param name="History">the person's rows in the order in which they were written; empty for a new person</param>
+/// <param name="OpenCase">the number of an open case about the person, if the acting user may know of it</param>
+/// <param name="Cause">the cause to store in the new rows</param>
 public sealed record MemberFacts(
     OrganisationDirectory Directory,
     DateOnly Today,
@@ -19,13 +19,13 @@ public sealed record MemberFacts(
 {
     public MemberRecord? Record => MemberHistory.AsOf(History, Today, Now);
 
-    /// <summary>Of a join: the entry that stays.</summary>
+    /// <summary>When two entries are joined: the entry that is kept.</summary>
     public MemberRecord? SameAs { get; init; }
 }
 
-/// <summary>What an act on a person does: the refusal, or the rows that his history gains and the posts that end with it.</summary>
+/// <summary>The result of an act on a person: a refusal, or the new history rows and the posts that the act ends.</summary>
 /// <param name="Detail">what changes, old → new</param>
-/// <param name="Warnings">what whoever acts should know before</param>
+/// <param name="Warnings">warnings to show to the user before the act</param>
 public sealed record MemberDecision(
     Refusal? Refusal,
     ImmutableArray<MemberRow> Added,
@@ -34,21 +34,21 @@ public sealed record MemberDecision(
     ImmutableArray<Text> Warnings
 )
 {
-    /// <summary>His seats that end with it, or that he holds again.</summary>
+    /// <summary>The person's seats that the act ends or restores.</summary>
     public ImmutableArray<BodyMember> Seats { get; init; } = [];
 
     internal static MemberDecision No(Refusal refusal) => new(refusal, [], [], new(""), []);
 }
 
 /// <summary>
-/// Decides what people do to somebody's record by hand. Nothing is deleted: rows are added over the same days. Nobody is admitted, recognised, struck off or
-/// expelled without the number and date of the decision, and nobody is left without a cell.
+/// Decides manual changes to a person's record. Nothing is deleted: new rows are added for the same days. Nobody is admitted, recognised,
+/// struck off or expelled without the number and date of the decision, and nobody is left without a cell.
 /// </summary>
 public static class MemberActs
 {
     private static readonly DateOnly Earliest = new(1900, 1, 1);
 
-    /// <summary>Ways in which membership may be said to have ended by hand.</summary>
+    /// <summary>The ends of membership that may be entered by hand.</summary>
     public static readonly ImmutableArray<string> Exits =
     [
         MemberStates.Deceased,
@@ -88,7 +88,7 @@ public static class MemberActs
             : new($"Thôi tham gia {vi}.", $"The seat ends with it: {en}.");
     }
 
-    /// <summary>Why a membership cannot have ended on a day; null: it can. Nobody is moved or recognised after his end.</summary>
+    /// <summary>Returns why a membership cannot have ended on a day, or null if it can. No move or recognition may follow the end.</summary>
     internal static Text? FaultOfEndDay(MemberTimeline timeline, DateOnly day, OrganisationDirectory directory)
     {
         if (timeline.On(day.AddDays(-1)) is not { IsMember: true } && timeline.On(day) is not { IsMember: true })
@@ -129,10 +129,10 @@ public static class MemberActs
         {
             EditMember edit => Edit(edit, record, facts),
             AmendMember amend => MemberAmendments.Amend(amend, facts),
-            // his open cases follow by themselves
+            // the person's open cases are updated automatically
             EndMember { State: MemberStates.Deceased } death => End(death, record, facts),
             RemoveMember { SameAs: not null } join => MemberAmendments.Remove(join, record, facts),
-            // what a procedure decides belongs into its case while that is open
+            // while a case is open, what its procedure decides must be entered in that case
             _ when facts.OpenCase is { } number => MemberDecision.No(
                 new(
                     "open-case",
@@ -148,7 +148,9 @@ public static class MemberActs
         };
     }
 
-    /// <summary>Whether both are the same person as far as lists can tell: name, capitals aside, and date of birth as far as both know it.</summary>
+    /// <summary>
+    /// Checks whether two entries seem to be the same person: the names match, ignoring case, and the known parts of the birth dates agree.
+    /// </summary>
     public static bool IsSame(string name, KnownDay? born, string otherName, KnownDay? otherBorn) =>
         born is { } day && otherBorn is { } other && day.Agrees(other) && Matching.SameWords.Are(name, otherName);
 
@@ -206,7 +208,7 @@ public static class MemberActs
             .Day;
         if (add.From < lastChange)
             return MemberDecision.No(Refusal.At("from", "invalid", ChangedLater(lastChange)));
-        // somebody of whom the register knows already (a sympathiser, one who left) goes on as the same person
+        // a person who is already in the register (a sympathiser, a former member) keeps the same identity
         var row = new MemberRow(record, add.From, null, facts.Now, facts.Cause);
         return new(
             null,
@@ -220,7 +222,7 @@ public static class MemberActs
         );
     }
 
-    /// <summary>The person is on a list already.</summary>
+    /// <summary>Returns the refusal for a person who is already on a list.</summary>
     public static Refusal There(MemberRecord there, MemberFacts facts) =>
         new(
             "person-exists",
@@ -331,7 +333,7 @@ public static class MemberActs
             known => known.Cell == then.Cell,
             known => known with { Cell = move.To, TransferPending = false }
         );
-        // a merger that took him along from his former cell does not concern him any more
+        // a later merger of the former cell no longer applies to the member
         if (
             timeline.Changes(known => known.Cell).FirstOrDefault(change => change.Day > move.From)
                 is { Before: not null } next
@@ -419,7 +421,7 @@ public static class MemberActs
         );
     }
 
-    /// <summary>His posts as they end the day before; the administrator's stays until somebody takes it over.</summary>
+    /// <summary>Returns the person's posts, ended on the day before. An administrator's post stays until somebody takes it over.</summary>
     /// <param name="at">only those of this organisation</param>
     private static ImmutableArray<Position> Ending(
         PersonId person,
@@ -444,7 +446,7 @@ public static class MemberActs
             )),
         ];
 
-    /// <summary>What cannot be so on any day. Only of these fields, when some are named.</summary>
+    /// <summary>Returns the errors for values that cannot be right on any day. If fields are given, only their errors are returned.</summary>
     private static Dictionary<string, Text> Faults(
         MemberRecord record,
         MemberFacts facts,
@@ -473,7 +475,7 @@ public static class MemberActs
         Ordered("votingFrom", Whole(record.VotingFrom), "ngày vào Đảng", "the admission", record.Joined);
         if (record.MemberNumber?.Length > 30)
             errors.TryAdd("memberNumber", Ask("Số lý lịch quá dài.", "The member number is too long."));
-        // a fault that stood there before is no reason to refuse another correction
+        // an existing error in another field is no reason to refuse this correction
         if (!only.IsDefault)
             foreach (var other in errors.Keys.Where(id => only.All(field => field.Id != id)).ToArray())
                 errors.Remove(other);
@@ -491,7 +493,7 @@ public static class MemberActs
         }
     }
 
-    /// <summary>Why an effect of a case would leave a day on which no cell counts him; null: there is none.</summary>
+    /// <summary>Returns why an effect of a case would leave a day on which no cell counts the member, or null if it would not.</summary>
     internal static Text? Homeless(
         MemberEffect effect,
         MemberRecord before,
@@ -503,7 +505,7 @@ public static class MemberActs
             ? null
             : FaultOfCell(after.Cell, effect.From, directory, today);
 
-    /// <param name="today">he would still be there today; null: that day is meant alone</param>
+    /// <param name="today">if given, the cell must still exist today; null: only the given day is checked</param>
     internal static Text? FaultOfCell(
         OrganisationId cell,
         DateOnly on,

@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Organisations;
 
-/// <summary>Puts mistakes of the register right: a wrong death, end or move, and an entry that should not be there.</summary>
+/// <summary>Corrects mistakes in the register: a wrong death, end of membership or move, and an entry that should not exist.</summary>
 public static class MemberAmendments
 {
     private static readonly Refusal NothingToAmend = new(
@@ -232,7 +232,9 @@ public static class MemberAmendments
     private static (DateOnly Day, MemberRecord Before, MemberRecord After)? LastMove(MemberTimeline timeline) =>
         timeline.Changes(record => record.Cell).ToArray() is [.., var last] ? last : null;
 
-    /// <summary>The last row of a removal: it left the person on no list on any day, and no case wrote it.</summary>
+    /// <summary>
+    /// Returns the last row of a removal, or null. A removal leaves the person on no list on any day, and is not written by a case.
+    /// </summary>
     private static MemberRow? RemovalOf(IReadOnlyList<MemberRow> history, Instant now)
     {
         var isOut = MemberTimeline.Of(history, now).Stretches.All(stretch => stretch.Record.State == MemberStates.Out);
@@ -240,7 +242,7 @@ public static class MemberAmendments
         return isOut && wasIn && !IsOfCase(history[^1]) ? history[^1] : null;
     }
 
-    /// <summary>Whether a case was the first to say so of that day, since the day last said something else.</summary>
+    /// <summary>Checks whether a case wrote the first of the latest consecutive rows that give this value for the day.</summary>
     private static bool IsOfCase(MemberFacts facts, DateOnly day, Func<MemberRow, bool> saysSo) =>
         facts.History.Where(row => row.Covers(day)).Reverse().TakeWhile(saysSo).LastOrDefault() is { } first
         && IsOfCase(first);
@@ -254,7 +256,7 @@ public static class MemberAmendments
                 .Where(post => post.To == day.AddDays(-1) && (at is null || post.Organisation == at)),
         ];
 
-    /// <summary>A post that somebody else has been given since stays with that person.</summary>
+    /// <summary>Reopens ended posts, except those that were given to somebody else in the meantime.</summary>
     private static ImmutableArray<Position> Reopened(
         IEnumerable<Position> ended,
         MemberTimeline holder,

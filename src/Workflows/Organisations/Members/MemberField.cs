@@ -4,9 +4,9 @@ using System.Globalization;
 namespace Procedures.Organisations;
 
 /// <summary>A value of a person's record that may be edited or changed by a list.</summary>
-/// <param name="Id">as forms, the API and protocols name it</param>
+/// <param name="Id">the field's name in forms, the API and the audit log</param>
 /// <param name="Read">the value; equal values are no change</param>
-/// <param name="Take">the first record with this value of the second</param>
+/// <param name="Take">returns the first record with this field's value copied from the second</param>
 public sealed record MemberField(
     string Id,
     Text Name,
@@ -14,7 +14,7 @@ public sealed record MemberField(
     Func<MemberRecord, MemberRecord, MemberRecord> Take
 )
 {
-    /// <summary>Whether it can become another from a day on; what cannot (a birth date) can only have been wrong all along.</summary>
+    /// <summary>Whether the value can change from a day on. Other values, such as a birth date, can only be corrected for all days.</summary>
     public bool Becomes { get; private init; }
 
     /// <summary>The fields in the order in which forms show them.</summary>
@@ -188,7 +188,7 @@ public sealed record MemberField(
         Changes.Say(Name, Print(from, organisation), Print(to, organisation));
 }
 
-/// <summary>How a change of a value is written in protocols, previews and histories.</summary>
+/// <summary>Formats the change of a value for the audit log, previews and histories.</summary>
 internal static class Changes
 {
     public static Text Say(Text name, Text before, Text after) =>

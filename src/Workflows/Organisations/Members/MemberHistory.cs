@@ -28,8 +28,8 @@ public sealed record MemberRow(
 public static class MemberHistory
 {
     /// <summary>
-    /// What was true on a day as far as it was known at a moment; null when nothing was known of that day. Of several rows over the same day
-    /// the one recorded last answers, and of two recorded in the same millisecond the one written last.
+    /// Returns the record for a day as it was known at a moment, or null if nothing was known about that day. If several rows cover the
+    /// day, the one recorded last applies. Of two rows recorded in the same millisecond, the one written last applies.
     /// </summary>
     public static MemberRecord? AsOf(IEnumerable<MemberRow> rows, DateOnly validOn, Instant recordedAt) =>
         RowAsOf(rows, validOn, recordedAt)?.Record;
@@ -48,7 +48,7 @@ public static class MemberHistory
         return latest;
     }
 
-    /// <summary>The cell that counted him before the one in which he is on a day; null for who has been in no other.</summary>
+    /// <summary>Returns the cell that counted the member before their cell of the given day. Null if there was no other cell.</summary>
     public static OrganisationId? FormerCell(IReadOnlyList<MemberRow> rows, DateOnly on, Instant at)
     {
         var counted = Known(rows, at)
@@ -59,8 +59,8 @@ public static class MemberHistory
     }
 
     /// <summary>
-    /// The rows that a change adds. It holds from the effect's day on; where later days already say something else (a move typed earlier than
-    /// a recognition that is dated before it), each of those stretches gets its own row, so that neither change swallows the other.
+    /// Returns the rows that an effect adds. The change applies from the effect's day on. Later days may already have other values, such as
+    /// a move that was entered before an earlier-dated recognition. Each such stretch gets its own row, so that neither change is lost.
     /// </summary>
     public static ImmutableArray<MemberRow> Change(
         IReadOnlyList<MemberRow> rows,
@@ -90,7 +90,8 @@ public static class MemberHistory
                 continue;
             var changed = told is null ? effect.Apply(record) : effect.CarryInto(record, told);
             told ??= record;
-            // A new state may reach back before the first known day (he applied earlier); a detail of it (who helps him) does not carry the state back with it.
+            // A new state may start before the first known day (the person applied earlier). A change of a detail, such as the helper, does
+            // not extend the state backwards.
             Add(
                 added,
                 new MemberRow(
@@ -110,8 +111,9 @@ public static class MemberHistory
     }
 
     /// <summary>
-    /// The rows that an edit adds: where a day says what was <paramref name="seen"/>, it then says what is <paramref name="wanted"/>. From a day on it became
-    /// so; without one it was wrong all along. A later day that says something else by itself keeps it. Empty when nothing is to change.
+    /// Returns the rows that an edit adds. On each day that has the <paramref name="seen"/> value, the <paramref name="wanted"/> value
+    /// replaces it. With a start day the edit is a change from that day; without one it corrects all days. A later day with a different
+    /// value keeps it. Empty if nothing changes.
     /// </summary>
     public static ImmutableArray<MemberRow> Edit(
         IReadOnlyList<MemberRow> rows,
@@ -137,7 +139,7 @@ public static class MemberHistory
         return added.ToImmutable();
     }
 
-    /// <summary>The rows by which somebody follows the mergers of his cells, also on days that were entered earlier.</summary>
+    /// <summary>Returns the rows that move a person along with the mergers of their cells, also for days that were entered earlier.</summary>
     public static ImmutableArray<MemberRow> FollowMergers(
         IReadOnlyList<MemberRow> rows,
         OrganisationDirectory directory,
@@ -149,7 +151,7 @@ public static class MemberHistory
         return before.FollowingMergers(directory).RowsSince(before, now, cause);
     }
 
-    /// <summary>The rows that bring somebody back whom the end of his cell had taken to its successor.</summary>
+    /// <summary>Returns the rows that move a person back from the successor to the cell that had ended.</summary>
     public static ImmutableArray<MemberRow> LeaveSuccessor(
         IReadOnlyList<MemberRow> rows,
         Organisation ended,
@@ -169,7 +171,7 @@ public static class MemberHistory
             .RowsSince(before, now, cause);
     }
 
-    /// <summary>Whether a cell counts him on a day or on any later one.</summary>
+    /// <summary>Checks whether a cell counts the person on a day or on any later day.</summary>
     public static bool IsCountedSince(IReadOnlyList<MemberRow> rows, OrganisationId cell, DateOnly day, Instant now) =>
         Known(rows, now).Any(known => known.Record.IsMember && known.Record.Cell == cell && !(known.To < day));
 
@@ -179,8 +181,8 @@ public static class MemberHistory
         Instant at
     ) => rows.Count == 0 ? [] : Stretches(rows, rows.Min(row => row.ValidFrom), at);
 
-    /// <summary>What is known of the days from one on, each stretch over which nothing changes with its record.</summary>
-    /// <param name="last">another border: what begins after it is no longer concerned</param>
+    /// <summary>Returns the stretches from a start day on. A stretch is a run of days with the same record.</summary>
+    /// <param name="last">an additional border: a new stretch begins after this day</param>
     private static IEnumerable<(MemberRecord Record, DateOnly From, DateOnly? To)> Stretches(
         IReadOnlyCollection<MemberRow> known,
         DateOnly start,
@@ -201,7 +203,7 @@ public static class MemberHistory
                 yield return (record, borders[i], i + 1 < borders.Length ? borders[i + 1].AddDays(-1) : null);
     }
 
-    /// <summary>Two stretches that say the same are one row.</summary>
+    /// <summary>Adds a row, or extends the previous row if it is adjacent and has the same record.</summary>
     internal static void Add(ImmutableArray<MemberRow>.Builder added, MemberRow row)
     {
         if (

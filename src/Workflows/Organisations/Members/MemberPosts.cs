@@ -1,10 +1,10 @@
 namespace Procedures.Organisations;
 
-/// <summary>A post that was ended by mistake goes on for as long as its holder could hold it.</summary>
+/// <summary>Reopens a post that was ended by mistake, for as long as its holder could hold it.</summary>
 internal static class MemberPosts
 {
     /// <summary>The post without its end. If its holder has left since, it ends the day before he left.</summary>
-    /// <param name="holder">his history as it is after the mistake is undone</param>
+    /// <param name="holder">the holder's history after the mistake is undone</param>
     public static Position Reopened(Position ended, MemberTimeline holder)
     {
         var open = ended with { To = null };

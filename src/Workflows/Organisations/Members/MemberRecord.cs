@@ -17,10 +17,10 @@ namespace Procedures.Organisations;
 /// <param name="TemporaryHere">Active here for a time, counted elsewhere; never votes here.</param>
 /// <param name="Exempt">Excused from Party life; in the base of a vote only when present.</param>
 /// <param name="Suspended">Party life suspended; not in the base of votes.</param>
-/// <param name="BirthKnown">How much of <paramref name="BirthDate"/> is known; what is not is its first day.</param>
+/// <param name="BirthKnown">How much of <paramref name="BirthDate"/> is known. An unknown day or month is stored as 1.</param>
 /// <param name="CommitteeSuspended">Suspended from the committee alone; still a member of the cell like any other.</param>
-/// <param name="Place">Where he has gone, or is active for a time, outside the province.</param>
-/// <param name="JoinKnown">The same of <paramref name="JoinDate"/>.</param>
+/// <param name="Place">The place outside the province to which the member has moved, or where they are temporarily active.</param>
+/// <param name="JoinKnown">How much of <paramref name="JoinDate"/> is known.</param>
 public sealed record MemberRecord(
     PersonId Id,
     string Name,
@@ -59,7 +59,7 @@ public sealed record MemberRecord(
     [JsonIgnore]
     public KnownDay? Joined => JoinDate is { } first ? new KnownDay(first, JoinKnown) : null;
 
-    /// <summary>What stands beside the state, by the ids of <see cref="MemberMark"/>.</summary>
+    /// <summary>The member's marks, as ids of <see cref="MemberMark"/>.</summary>
     [JsonIgnore]
     public ImmutableArray<string> Marks => [.. MemberMark.All.Where(mark => mark.IsOn(this)).Select(mark => mark.Id)];
 

@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace Procedures.Organisations;
 
-/// <summary>A seat ends when its holder leaves the Party or the cell of that seat. It is held again when that was noted by mistake.</summary>
+/// <summary>Ends a seat when its holder leaves the Party or the seat's cell. Restores the seat if that was entered by mistake.</summary>
 internal static class MemberSeats
 {
-    /// <summary>The person's seats that change when his history changes, as they are then.</summary>
+    /// <summary>Returns the person's seats that a change of the history affects, with their new dates.</summary>
     public static ImmutableArray<BodyMember> Following(
         PersonId person,
         MemberTimeline before,
@@ -39,7 +39,7 @@ internal static class MemberSeats
         return isOfCell && !isHeldFromElsewhere;
     }
 
-    /// <summary>The first day on which he cannot hold the seat; null: there is none.</summary>
+    /// <summary>Returns the first day on which the holder cannot hold the seat, or null if there is none.</summary>
     private static DateOnly? DayOfLeaving(BodyMember seat, MemberTimeline timeline, bool endsWithCell) =>
         FirstDay(seat, timeline, record => !record.IsMember || endsWithCell && record.Cell != seat.Organisation);
 

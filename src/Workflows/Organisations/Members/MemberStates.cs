@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 
 namespace Procedures.Organisations;
 
-/// <summary>What a person is to the Party on a day. Transfer, exemption, suspension and temporary activity stand beside the state.</summary>
+/// <summary>A person's state in the Party on a day. Transfer, exemption, suspension and temporary activity are marks, not states.</summary>
 public static class MemberStates
 {
     public const string Sympathiser = "sympathiser";
@@ -66,11 +66,13 @@ public static class MemberStates
                 : name.Vi
             : state;
 
-    /// <summary>What he is for a reader: who is told of no sanction does not learn of an expulsion either, only that he is on no list any more.</summary>
+    /// <summary>
+    /// Returns the state to show to a reader. A reader who may see no sanctions sees an expelled person only as no longer on a list.
+    /// </summary>
     public static string ToldAs(string state, SanctionsTold told) =>
         state == Expelled && told == SanctionsTold.Nothing ? Out : state;
 
-    /// <summary>The name for whoever reads it, as a refusal says it.</summary>
+    /// <summary>Returns a name of the state that any reader may see, for use in refusals.</summary>
     internal static string OpenNameOf(string state, bool english = false) =>
         NameOf(ToldAs(state, SanctionsTold.Nothing), english);
 

@@ -19,7 +19,7 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
     public MemberRecord? On(DateOnly day) =>
         stretches.FirstOrDefault(stretch => stretch.From <= day && !(stretch.To < day))?.Record;
 
-    /// <summary>The days on which a value became another, the earliest first.</summary>
+    /// <summary>Returns the days on which a value changed, earliest first.</summary>
     public IEnumerable<(DateOnly Day, MemberRecord Before, MemberRecord After)> Changes<T>(
         Func<MemberRecord, T> value
     ) =>
@@ -28,7 +28,7 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
             .Where(pair => !Equals(value(pair.First.Record), value(pair.Second.Record)))
             .Select(pair => (pair.Second.From, pair.First.Record, pair.Second.Record));
 
-    /// <summary>The same, with a stretch beginning on each of these days.</summary>
+    /// <summary>Returns the timeline split so that a stretch begins on each of these days.</summary>
     public MemberTimeline SplitAt(IEnumerable<DateOnly> days)
     {
         var split = stretches.ToList();
@@ -62,7 +62,7 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
         ]);
     }
 
-    /// <summary>Whoever stands on the lists of a cell after its merger stands on those of its successor.</summary>
+    /// <summary>Returns the timeline in which the person belongs to the successor of a merged cell from the day of the merger.</summary>
     public MemberTimeline FollowingMergers(OrganisationDirectory directory)
     {
         var mergers = stretches
@@ -92,8 +92,8 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
     }
 
     /// <summary>
-    /// Why no existing cell would count the member on some day; null: one does on every day. A day that was no better before
-    /// is no reason to refuse.
+    /// Returns why no existing cell would count the member on some day, or null if a cell does on every day. A day that already had the
+    /// problem before the change is no reason to refuse.
     /// </summary>
     public Text? FaultSince(MemberTimeline before, OrganisationDirectory directory)
     {

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Procedures.Organisations;
 
-/// <summary>Takes back what some causes wrote into a person's history. What others have written since stays.</summary>
+/// <summary>Undoes what the given causes wrote into a person's history. Later changes by other causes are kept.</summary>
 public static class MemberUndo
 {
     private static readonly Text Unnamed = new("");
@@ -28,7 +28,7 @@ public static class MemberUndo
     ];
 
     /// <summary>The rows to add, or why it cannot be done.</summary>
-    /// <param name="cause">of the new rows</param>
+    /// <param name="cause">the cause to store in the new rows</param>
     public static (ImmutableArray<MemberRow> Rows, Text? Fault) Of(
         IReadOnlyList<MemberRow> history,
         IReadOnlySet<string> undone,
@@ -56,7 +56,7 @@ public static class MemberUndo
             : (timeline.RowsSince(current, now, cause), null);
     }
 
-    /// <summary>Null when a later act has changed the same state or cell again.</summary>
+    /// <summary>Reverts one cause's changes. Returns null if a later act has changed the same state or cell again.</summary>
     private static MemberTimeline? Reverted(MemberTimeline timeline, MemberTimeline before, MemberTimeline after)
     {
         var borders = before.Stretches.Concat(after.Stretches).Select(stretch => stretch.From);
@@ -64,7 +64,7 @@ public static class MemberUndo
         foreach (var stretch in timeline.SplitAt(borders).Stretches)
         {
             var written = after.On(stretch.From) ?? stretch.Record;
-            // whom the register did not know on that day stands on no list
+            // a person whom the register did not know on that day is on no list
             var earlier = before.On(stretch.From)
                 ?? (after.On(stretch.From) is null ? written : written with { State = MemberStates.Out });
             var record = stretch.Record;

@@ -3,9 +3,9 @@ using System.Text;
 namespace Procedures.Organisations;
 
 /// <summary>
-/// The order in which Vietnamese lists name people: by given name, which stands last, then family name and what is between. Ă, Â, Đ, Ê, Ô, Ơ, Ư are letters of
-/// their own and come after the plain one; tones count when all letters of a word are the same. The keys are compared byte by byte, in memory and in both databases,
-/// and do not depend on the host's language data: they are stored.
+/// Builds sort keys for Vietnamese names: first the given name (the last word), then the family name and the middle names. Ă, Â, Đ, Ê, Ô,
+/// Ơ, Ư are separate letters and follow the plain letter. Tones count only when all letters of a word are equal. The keys are compared byte
+/// by byte, in memory and in both databases. They are stored, so they do not depend on the host's language data.
 /// </summary>
 public static class NameOrder
 {
@@ -17,7 +17,7 @@ public static class NameOrder
     // a few hundred words make up most names
     private static readonly Recent<string, string> Keys = new(2_048, Key);
 
-    /// <summary>"Nguyễn Văn Ân" stands at Ân. A number behind the name is no given name.</summary>
+    /// <summary>Returns the sort key: "Nguyễn Văn Ân" is sorted under Ân. A number after the name is not a given name.</summary>
     public static string Of(string name)
     {
         var words = name.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
@@ -34,7 +34,7 @@ public static class NameOrder
         return string.Join(' ', words, 0, count);
     }
 
-    // What follows z in ASCII makes a letter of its own; a tone stands at the end of its word, before any further letter.
+    // The ASCII characters after z mark the special letters. A tone is a digit at the end of the word, so it sorts before any letter.
     private static string Key(string word)
     {
         var key = new StringBuilder(word.Length + 2);

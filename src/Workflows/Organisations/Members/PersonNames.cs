@@ -2,17 +2,17 @@ using System.Globalization;
 
 namespace Procedures.Organisations;
 
-/// <summary>Names of people as papers carry them, whatever key was held down while they were typed.</summary>
+/// <summary>Capitalises people's names for papers, even if they were typed all in upper or lower case.</summary>
 public static class PersonNames
 {
-    /// <summary>"NGUYỄN VĂN AN" and "nguyễn văn an" → "Nguyễn Văn An"; a name with large and small letters is somebody's own spelling and stays.</summary>
+    /// <summary>"NGUYỄN VĂN AN" and "nguyễn văn an" → "Nguyễn Văn An". A name in mixed case is taken as intended and is not changed.</summary>
     public static string Written(string name)
     {
         var (large, small) = (name.Count(char.IsUpper), name.Count(char.IsLower));
         return small == 0 && large > 1 || large == 0 && small > 0 ? Capitalised(name.Normalize()) : name;
     }
 
-    /// <summary>The first letter of each part large, the others small.</summary>
+    /// <summary>Puts the first letter of each part in upper case and the others in lower case.</summary>
     public static string Capitalised(string name) => string.Create(name.Length, name, static (result, typed) =>
         {
             var begins = true;

@@ -3,7 +3,9 @@ using System.Collections.Immutable;
 
 namespace Procedures.Organisations;
 
-/// <summary>The bodies of an organisation that meet and vote: data as the posts are. Those named here are the ones that something rests on.</summary>
+/// <summary>
+/// The bodies of an organisation that meet and vote. Like posts, they are data. The constants name those that the code depends on.
+/// </summary>
 public sealed class Bodies
 {
     public const string CellMeeting = "cell-meeting";
@@ -33,23 +35,23 @@ public sealed class Bodies
     /// <summary>Those that the program ships with.</summary>
     public static Bodies Shipped => PostBook.Shipped.Bodies;
 
-    /// <summary>Everything that is known of each, also of those to which nobody is elected any more.</summary>
+    /// <summary>The definitions of all bodies, including retired ones.</summary>
     public ImmutableArray<BodyKind> Kinds { get; }
 
     /// <summary>Their ids.</summary>
     public ImmutableArray<string> All { get; }
 
-    /// <summary>Those that a drawing may name, with the place where they sit.</summary>
+    /// <summary>The bodies that a drawing may name, together with a place.</summary>
     public ImmutableArray<string> Drawn { get; }
 
     public BodyKind? Find(string body) => known.GetValueOrDefault(body);
 
     public bool IsKnown(string body) => known.ContainsKey(body);
 
-    /// <summary>Whether an organisation of a type has it.</summary>
+    /// <summary>Checks whether an organisation of this type has the body.</summary>
     public bool IsAt(string body, string type) => Find(body)?.At.Contains(type) == true;
 
-    /// <summary>Whether who sits there belongs to the committee of the organisation.</summary>
+    /// <summary>Checks whether the body's members belong to the organisation's committee.</summary>
     public bool IsCommittee(string body) => Find(body) is { Committee: true };
 
     /// <summary>The name shown; an unknown body shows as its id.</summary>

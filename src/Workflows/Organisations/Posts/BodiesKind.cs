@@ -9,7 +9,7 @@ using Procedures.Steps;
 
 namespace Procedures.Organisations;
 
-/// <summary>The bodies that meet and vote: an office adds its own, whose members it then gives their seats.</summary>
+/// <summary>Overrides of the bodies that meet and vote. An office can add its own bodies and then give seats to their members.</summary>
 internal sealed class BodiesKind : OwnKind
 {
     private const string Vi = "vi",
@@ -114,7 +114,7 @@ internal sealed class BodiesKind : OwnKind
         if (now is null)
             key = KeyOf(typed);
         var name = form.Word(Vi)!;
-        // a body of the office's own is there to vote
+        // an office adds a body so that it can vote, so drawings may name it
         var body = (
             now is { } content ? PostBook.Read<BodyKind>(content) : new BodyKind(key, name, name, [], Drawn: true)
         ) with

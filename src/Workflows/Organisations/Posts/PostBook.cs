@@ -6,10 +6,10 @@ using Procedures.Rules;
 
 namespace Procedures.Organisations;
 
-/// <summary>The posts and bodies that organisations have: those that the program ships with, and over them what an office has added or worded anew. Immutable.</summary>
+/// <summary>The kinds of posts and bodies: the shipped ones, with an office's additions and changes. Immutable.</summary>
 public sealed class PostBook
 {
-    /// <summary>What the office's own layer calls them.</summary>
+    /// <summary>The ids of these two kinds of content in the office's overrides.</summary>
     internal const string Posts = "post",
         BodiesOf = "body";
 
@@ -21,14 +21,14 @@ public sealed class PostBook
     private PostBook(ImmutableArray<PostKind> posts, ImmutableArray<BodyKind> bodies) =>
         (Roles, Bodies) = (new(posts), new(bodies));
 
-    /// <summary><c>posts.json</c>, which lies in the program itself: every installation has it, also one whose folder of rules is older.</summary>
+    /// <summary>The <c>posts.json</c> embedded in the program. Every installation has it, even one with an older folder of rules.</summary>
     public static PostBook Shipped { get; } = Load(ReadShipped());
 
     public Roles Roles { get; }
     public Bodies Bodies { get; }
 
     /// <summary>Reads <c>{"formatVersion": 1, "posts": […], "bodies": […]}</c>.</summary>
-    /// <exception cref="FormatException">It cannot be read, or one of them names something that does not exist.</exception>
+    /// <exception cref="FormatException">The JSON cannot be read, or a post or body names something that does not exist.</exception>
     public static PostBook Load(string json)
     {
         PostFile? file;
@@ -50,13 +50,18 @@ public sealed class PostBook
         return fault.Fault is { } text ? throw new FormatException($"{fault.Id}: {text.En}") : book;
     }
 
-    /// <summary>The same with what an office says: in the place of what has the same id, else after all others.</summary>
+    /// <summary>
+    /// Returns the book with an office's posts and bodies. Each replaces the one with the same id, or else is added at the end.
+    /// </summary>
     public PostBook With(IReadOnlyCollection<PostKind> posts, IReadOnlyCollection<BodyKind> bodies) =>
         posts.Count + bodies.Count == 0
             ? this
             : new(Laid(Roles.Kinds, posts, kind => kind.Id), Laid(Bodies.Kinds, bodies, kind => kind.Id));
 
-    /// <summary>The same with what the office entered. Posts and bodies do not change from a day to a day: the last that was said of one is what it is. One of the office's own that is taken back stays known to who holds it.</summary>
+    /// <summary>
+    /// Returns the book with the office's overrides. Posts and bodies are not dated: the last entry applies. If the office withdraws one of
+    /// its own, it stays known as retired, for the people who hold it.
+    /// </summary>
     /// <exception cref="FormatException">An entry cannot be read.</exception>
     public PostBook Over(OwnLayer layer)
     {
@@ -82,8 +87,8 @@ public sealed class PostBook
             ];
     }
 
-    /// <summary>What the office's own layer keeps of a post or a body.</summary>
-    /// <exception cref="FormatException">The content is none.</exception>
+    /// <summary>Reads a post or a body from the content of an override.</summary>
+    /// <exception cref="FormatException">The content is not a post or a body.</exception>
     internal static T Read<T>(JsonElement content)
     {
         try
@@ -98,7 +103,7 @@ public sealed class PostBook
 
     internal static JsonElement ToJson<T>(T kind) => JsonSerializer.SerializeToElement(kind, Json);
 
-    /// <summary>What is wrong with a post, as it would stand here; null: nothing.</summary>
+    /// <summary>Returns the error that a post would have in this book, or null.</summary>
     public Text? FaultOf(PostKind post)
     {
         if (string.IsNullOrWhiteSpace(post.Vi))

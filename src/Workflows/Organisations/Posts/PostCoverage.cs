@@ -2,10 +2,12 @@ namespace Procedures.Organisations;
 
 /// <summary>In how many of the units that would run a procedure somebody holds a post.</summary>
 /// <param name="Units">cells for which the place exists</param>
-/// <param name="Without">cells for which nobody holds the post there, nor stands in for its holder: somebody else enters their work, on behalf</param>
+/// <param name="Without">
+/// cells for which nobody holds the post there or stands in for its holder, so that somebody else enters the work on behalf
+/// </param>
 public sealed record PostCoverage(int Units, int Without)
 {
-    /// <summary>Looks at every cell of the province on a day. Null when no cell has such a place.</summary>
+    /// <summary>Counts over all cells of the province on a day. Null if no cell has such a place.</summary>
     public static PostCoverage? Of(
         string role,
         string place,
@@ -50,7 +52,7 @@ public sealed record PostCoverage(int Units, int Without)
                 .Distinct(),
         ];
 
-    /// <summary>What the place means for each cell, cells without one left out.</summary>
+    /// <summary>Returns the organisation that the place means for each cell. Cells without one are left out.</summary>
     private static IEnumerable<OrganisationId> PlacesOf(
         string place,
         string matter,

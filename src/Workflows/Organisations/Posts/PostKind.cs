@@ -4,13 +4,13 @@ using Procedures.Rules;
 
 namespace Procedures.Organisations;
 
-/// <summary>A kind of post: what it is called, which organisations have it, who steps in for its holder, and what comes with it.</summary>
-/// <param name="At">types of organisation that have it; none: a person whom a case names</param>
+/// <summary>A kind of post: its name, the organisations that have it, who steps in for its holder, and its rights.</summary>
+/// <param name="At">the types of organisation that have it; empty for a person whom a case names</param>
 /// <param name="StandIns">who steps in at the same organisation, in order, when nobody holds the post, or its holder is away or is the person concerned</param>
 /// <param name="Order">its place on the page of an organisation, the highest post first</param>
 /// <param name="Above">what the post is called at the organisations above; null: the same</param>
-/// <param name="DoesVi">what its holder does, for who gives the post</param>
-/// <param name="Retired">it is given to nobody any more; who holds it keeps it</param>
+/// <param name="DoesVi">what its holder does, shown to the person who assigns the post</param>
+/// <param name="Retired">the post is not assigned any more, but its current holders keep it</param>
 public sealed record PostKind(
     string Id,
     string Vi,
@@ -26,7 +26,7 @@ public sealed record PostKind(
 {
     public const int Last = 200;
 
-    /// <summary>Of those who step in, who acts in the holder's place; all others enter the work on behalf.</summary>
+    /// <summary>The stand-ins who act in the holder's place. All other stand-ins enter the work on behalf.</summary>
     public ImmutableArray<string> Deputies { get; init; } = [];
 
     /// <summary>The same post under other names: a grassroots cell has a cell secretary where a committee has its own.</summary>
@@ -40,35 +40,41 @@ public sealed record PostKind(
     public Text? Does => DoesVi is null ? null : new(DoesVi, DoesEn);
 }
 
-/// <summary>What comes with a post beside the work that procedures give it. Every holder reads the ordinary cases of his organisation and below.</summary>
+/// <summary>
+/// A right that comes with a post, besides the work that procedures give it. Every holder may read the ordinary cases of their organisation
+/// and below.
+/// </summary>
 [JsonConverter(typeof(NamesOnly<PostRight>))]
 public enum PostRight
 {
-    /// <summary>Answers for the work of the organisation and of those directly below it: each morning he is told what is late there, and he reminds.</summary>
+    /// <summary>
+    /// Is responsible for the work of the organisation and those directly below it. Is notified of late work there each morning, and may
+    /// send reminders.
+    /// </summary>
     [JsonStringEnumMemberName("lead")]
     Lead,
 
-    /// <summary>Keeps the members of the organisation and below, and the cells there.</summary>
+    /// <summary>May edit the members and the cells of the organisation and below.</summary>
     [JsonStringEnumMemberName("keep-members")]
     KeepMembers,
 
-    /// <summary>Keeps the whole register.</summary>
+    /// <summary>May edit the whole register.</summary>
     [JsonStringEnumMemberName("keep-register")]
     KeepRegister,
 
-    /// <summary>Belongs to an inspection commission: its restricted cases, and every sanction below.</summary>
+    /// <summary>Belongs to an inspection commission: has access to its restricted cases and to every sanction below.</summary>
     [JsonStringEnumMemberName("inspect")]
     Inspect,
 
-    /// <summary>Accounts, procedures and rules.</summary>
+    /// <summary>Manages accounts, procedures and rules.</summary>
     [JsonStringEnumMemberName("administer")]
     Administer,
 }
 
 /// <summary>A body that meets and votes, or sits.</summary>
 /// <param name="At">types of organisation that have it</param>
-/// <param name="Drawn">a procedure may name it; the others only the competence table does</param>
-/// <param name="Committee">who sits there belongs to the committee of the organisation</param>
+/// <param name="Drawn">a procedure may name this body; other bodies are named only by the competence table</param>
+/// <param name="Committee">its members belong to the organisation's committee</param>
 public sealed record BodyKind(
     string Id,
     string Vi,

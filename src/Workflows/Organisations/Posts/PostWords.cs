@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Procedures.Organisations;
 
-/// <summary>What a post is and what comes with it, as it is told to who gives it.</summary>
+/// <summary>Describes a post and its rights to the person who assigns it.</summary>
 public static class PostWords
 {
     /// <summary>What every holder may read.</summary>
@@ -11,7 +11,7 @@ public static class PostWords
         "Reads the cases of the organisation and below, except restricted ones"
     );
 
-    /// <summary>Those rights that an office may give to a post of its own; the others go with posts that the program knows.</summary>
+    /// <summary>The rights that an office may give to its own posts. The other rights belong only to shipped posts.</summary>
     public static readonly ImmutableArray<PostRight> ToGive =
     [
         PostRight.Lead,
@@ -44,7 +44,7 @@ public static class PostWords
             ),
         };
 
-    /// <summary>Where there is such a post, who steps in, what its holder does and may.</summary>
+    /// <summary>Describes a post: where it exists, who steps in, and its holder's duties and rights.</summary>
     public static Text Of(PostKind post, Roles roles) => new(Of(post, roles, false), Of(post, roles, true));
 
     private static string Of(PostKind post, Roles roles, bool en)

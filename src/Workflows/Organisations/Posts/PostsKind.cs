@@ -9,7 +9,7 @@ using Procedures.Steps;
 
 namespace Procedures.Organisations;
 
-/// <summary>The posts: an office adds its own, and words those that it has as it calls them.</summary>
+/// <summary>Overrides of posts. An office can add its own posts and reword the existing ones.</summary>
 internal sealed class PostsKind : OwnKind
 {
     private const string Vi = "vi",
@@ -55,7 +55,7 @@ internal sealed class PostsKind : OwnKind
                 Help = new("Ví dụ: Phó trưởng ban tuyên giáo", "E.g. Deputy head of propaganda"),
             },
             new(En, FieldType.Text, new("Tên tiếng Anh", "English name")),
-            // a person whom a case names is a post of no organisation, and stays none
+            // a role that a case gives to a person belongs to no organisation, and this cannot be changed
             .. post is { At.IsEmpty: true }
                 ? (IEnumerable<Field>)[]
                 :
@@ -173,7 +173,7 @@ internal sealed class PostsKind : OwnKind
             var post = PostBook.Read<PostKind>(content);
             if (post.Id != key)
                 return new("Nội dung này của một chức danh khác.", "This is of another post.");
-            // what comes with a post that the program knows nobody changes, and nobody gets more than a form could give
+            // the rights of a shipped post cannot be changed, and an office's post gets only rights that the form offers
             var rights = Roles.Shipped.Find(key)?.May ?? PostWords.ToGive;
             return Roles.Shipped.IsKnown(key)
                 ? post.May.Except(rights).Any() || rights.Except(post.May).Any()

@@ -4,14 +4,17 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Organisations;
 
-/// <summary>What a body may do with a grade. Who may decide it may also propose it.</summary>
+/// <summary>What a body may do with a grade. A body that may decide a grade may also propose it.</summary>
 public enum Power
 {
     Propose,
     Decide,
 }
 
-/// <summary>What a row of the competence table lets a body do: the same with every grade, or by grade. A grade that it does not name is not on the body's ballot.</summary>
+/// <summary>
+/// A body's powers in a row of the competence table: one power for all grades, or one per grade. A grade that is not listed is not on the
+/// body's ballot.
+/// </summary>
 /// <param name="WithAll">null: by grade</param>
 [JsonConverter(typeof(PowersJson))]
 public sealed record Powers(Power? WithAll, ImmutableSortedDictionary<string, Power> ByGrade)

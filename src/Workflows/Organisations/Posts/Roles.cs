@@ -4,9 +4,9 @@ using System.Collections.Immutable;
 namespace Procedures.Organisations;
 
 /// <summary>
-/// The posts that work is routed to. They are data: the program ships with those of <c>posts.json</c>, an office adds its own and words them anew. The names here are
-/// those on which something rests that no list can say: who signs, who administers. After the chain of who steps in the work goes to the organisation officer of the
-/// grassroots organisation, on behalf.
+/// The posts that work is routed to. They are data: the program ships with <c>posts.json</c>, and an office can add and reword posts. The
+/// constants name the posts that the code depends on, such as those who sign or administer. If nobody in the chain of stand-ins can act,
+/// the work goes to the organisation officer of the grassroots organisation, on behalf.
 /// </summary>
 public sealed class Roles
 {
@@ -24,7 +24,7 @@ public sealed class Roles
     /// <summary>A member of a committee above who follows a cell.</summary>
     public const string AssignedMember = "assigned-member";
 
-    /// <summary>Ủy ban kiểm tra: what they ask and answer never goes to an organisation officer.</summary>
+    /// <summary>Ủy ban kiểm tra. The work of these posts never goes to an organisation officer.</summary>
     public const string InspectionHead = "inspection-head",
         InspectionOfficer = "inspection-officer";
     public const string PropagandaOfficer = "propaganda-officer";
@@ -45,17 +45,19 @@ public sealed class Roles
     /// <summary>Those that the program ships with.</summary>
     public static Roles Shipped => PostBook.Shipped.Roles;
 
-    /// <summary>Everything that is known of each, also of those that nobody gets any more.</summary>
+    /// <summary>The definitions of all posts, including retired ones.</summary>
     public ImmutableArray<PostKind> Kinds { get; }
 
     /// <summary>Their ids.</summary>
     public ImmutableArray<string> All { get; }
 
-    /// <summary>Who answers for the work of an organisation and of those directly below it; each morning's digest goes to them.</summary>
+    /// <summary>
+    /// The posts that are responsible for the work of an organisation and those directly below it. They get each morning's digest.
+    /// </summary>
     public ImmutableArray<string> Leading { get; }
 
-    /// <summary>The posts that an organisation of a type has to give, the highest first.</summary>
-    /// <param name="retired">also those that somebody may still hold there</param>
+    /// <summary>Returns the posts that an organisation of this type has, highest first.</summary>
+    /// <param name="retired">also returns retired posts, which somebody may still hold</param>
     public ImmutableArray<string> At(string type, bool retired = false) =>
         [
             .. Kinds
@@ -68,10 +70,10 @@ public sealed class Roles
 
     public bool IsKnown(string role) => known.ContainsKey(role);
 
-    /// <summary>What comes with a post; an unknown one has nothing.</summary>
+    /// <summary>Checks whether a post has a right. An unknown post has no rights.</summary>
     public bool May(string role, PostRight right) => Find(role)?.May.Contains(right) == true;
 
-    /// <summary>Persons of the case, not posts of an organisation: the case names them.</summary>
+    /// <summary>Checks whether the role is for a person whom the case names, and not a post of an organisation.</summary>
     public bool IsCasePerson(string role) => Find(role) is { At.IsEmpty: true };
 
     /// <summary>A post of an inspection commission.</summary>
@@ -89,7 +91,7 @@ public sealed class Roles
                 : kind.Vi
             : role;
 
-    /// <summary>What somebody is who has work: his post; a member, where a field of the case names him.</summary>
+    /// <summary>Returns the title of a work item's holder: the name of the post, or "Member" if a field of the case names the person.</summary>
     public string NameOfHolder(string role, bool english = false) =>
         IsKnown(role) ? NameOf(role, english)
         : english ? "Member"
@@ -104,11 +106,14 @@ public sealed class Roles
             ? [InspectionOfficer, InspectionHead, CommitteeSecretary, StandingDeputySecretary]
             : [OrganisationOfficer, .. ChainOf(OrganisationOfficer)];
 
-    /// <summary>Whether a post heads the body in which somebody works: the inspection commission has a head of its own, for whom also those work whom a case names; all others answer to the secretary.</summary>
+    /// <summary>
+    /// Checks whether a post heads the body in which a role works. Inspection posts and people whom a case names are under the head of the
+    /// inspection commission. All others are under the secretary.
+    /// </summary>
     public bool Heads(string post, string works) =>
         IsInspection(works) || !IsKnown(works) ? post == InspectionHead : post is CellSecretary or CommitteeSecretary;
 
-    /// <summary>What the post is called at the organisations above: a cell's secretary answers to the committee's.</summary>
+    /// <summary>Returns the matching post at the organisations above: for a cell's secretary, the committee's secretary.</summary>
     internal string Above(string role) => Find(role)?.Above ?? role;
 
     /// <summary>Deputies act in the place of an absent head; everybody else who steps in enters the work on behalf.</summary>

@@ -1,12 +1,12 @@
 namespace Procedures.Organisations;
 
-/// <summary>How much somebody is told of the sanctions of a member or an organisation.</summary>
+/// <summary>How much a reader may see of the sanctions of a member or an organisation.</summary>
 public enum SanctionsTold
 {
-    /// <summary>As if there had never been one.</summary>
+    /// <summary>Nothing, as if there had never been a sanction.</summary>
     Nothing,
 
-    /// <summary>While they are in force.</summary>
+    /// <summary>Only the sanctions that are in force.</summary>
     InForce,
 
     /// <summary>Also those that have lapsed, were changed or annulled.</summary>
@@ -14,15 +14,15 @@ public enum SanctionsTold
 }
 
 /// <summary>
-/// Who is told of a sanction: while it is in force the secretary of the cell and the committee that manages the member; the inspection commissions above him of all. Administrators
-/// and whoever else keeps lists are told nothing.
+/// Who may see a sanction. The cell's secretary and the committee that manages the member see it while it is in force. The inspection
+/// commissions above see all sanctions. Administrators and others who maintain lists see none.
 /// </summary>
 public static class SanctionRights
 {
     private static readonly string[] Committee = [Roles.CommitteeSecretary, Roles.StandingDeputySecretary];
 
-    /// <param name="place">the cell of the member, also of one who was expelled; or the organisation itself</param>
-    /// <param name="reader">whose posts of the day count</param>
+    /// <param name="place">the member's cell, even after an expulsion; or the sanctioned organisation itself</param>
+    /// <param name="reader">the person whose posts of today are checked</param>
     public static SanctionsTold Of(
         OrganisationId place,
         PersonId reader,
@@ -47,7 +47,7 @@ public static class SanctionRights
             : SanctionsTold.Nothing;
     }
 
-    /// <summary>Whether that much lets him read this one.</summary>
+    /// <summary>Checks whether this level of access allows reading the sanction.</summary>
     public static bool MayRead(this SanctionsTold told, RegisterRecord sanction, DateOnly today) =>
         told == SanctionsTold.All || told == SanctionsTold.InForce && Sanctions.IsInForce(sanction, today);
 }

@@ -3,7 +3,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Organisations;
 
-/// <summary>A sanction of the register, and what it means on a day: its days alone say until when it holds.</summary>
+/// <summary>Works out what a sanction in the register means on a day. Only its dates determine how long it is in force.</summary>
 public static class Sanctions
 {
     public const string Expulsion = "expulsion",
@@ -12,7 +12,7 @@ public static class Sanctions
         Reprimand = "reprimand",
         Dissolution = "dissolution";
 
-    /// <summary>Rules: for how long after a removal nobody gives a post, and by how much each sanction puts off a badge.</summary>
+    /// <summary>Rule ids: how long after a removal a person gets no post, and how long each sanction delays a badge.</summary>
     public const string RemovalBar = "removal.bar",
         BadgeAfter = "badge.after.";
 
@@ -33,7 +33,7 @@ public static class Sanctions
     public static Text NameOf(string grade) =>
         Grades.FirstOrDefault(entry => entry.Id == grade) is { Name: { } name } ? name : new Text(grade);
 
-    /// <summary>It lapses the day after its last, without a paper and without anybody writing it down.</summary>
+    /// <summary>Checks whether a sanction is in force. It lapses after its last day, without a paper or an entry.</summary>
     public static bool IsInForce(RegisterRecord sanction, DateOnly on) =>
         sanction.Counts && sanction.From <= on && !(sanction.To < on);
 

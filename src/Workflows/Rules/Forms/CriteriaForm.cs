@@ -6,7 +6,10 @@ using Procedures.Steps;
 
 namespace Procedures.Rules.Forms;
 
-/// <summary>By what points are given, one criterion to a row. What a computed one follows from stays as it is drawn; what it is worth is typed as "0: 20; 0,5: 60; 1: 100".</summary>
+/// <summary>
+/// The form for criteria, one per row. The source value of a computed criterion cannot be edited here. Its scale is typed as "0: 20; 0,5:
+/// 60; 1: 100".
+/// </summary>
 internal sealed class CriteriaForm : RuleForm<CriteriaRule>
 {
     private const string Points = "points",
@@ -148,7 +151,9 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
         );
     }
 
-    /// <summary>The groups by the names that were typed. One that all its criteria left for a new name was renamed.</summary>
+    /// <summary>
+    /// Builds the groups from the typed names. If a group's name is gone and its criteria have a new name, the group was renamed.
+    /// </summary>
     private static List<CriteriaGroup> Groups(ImmutableArray<Typed> rows, CriteriaRule? now)
     {
         CriteriaGroup[] before = [.. now?.InOrder ?? []];

@@ -6,7 +6,10 @@ using Procedures.Steps;
 
 namespace Procedures.Rules.Forms;
 
-/// <summary>What bars grades. What a gate looks at is chosen among the conditions that rules have, with the number that it asks for; a condition of a new kind is drawn, not typed.</summary>
+/// <summary>
+/// The form for gates. Each gate uses a condition that the rules already have, and its number can be changed. A new kind of condition
+/// cannot be entered here.
+/// </summary>
 internal sealed class GatesForm : RuleForm<GatesRule>
 {
     public override Text Name => new("Điều kiện chặn mức", "What bars grades");
@@ -53,7 +56,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
             },
         ];
 
-    /// <summary>The gates whose conditions may be looked at: its own first.</summary>
+    /// <summary>Returns the gates whose conditions can be chosen: the rule's own, or those of all rules if the rule is new.</summary>
     private static IEnumerable<Gate> Known(GatesRule? now, RuleFormContext context) =>
         (now?.Gates ?? [])
             .Concat(
@@ -69,7 +72,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
     private static ImmutableArray<FieldOption> Grades(GatesRule? now, RuleFormContext context)
     {
         var blocked = (now?.Gates ?? []).SelectMany(gate => gate.Blocks).Distinct().ToArray();
-        // the ballot or scale that has all of them
+        // the grades or bands that include all blocked grades
         var scale = context
             .Rules.All.Where(value => value.CoversDay(context.Today))
             .Select(value =>
@@ -142,7 +145,7 @@ internal sealed class GatesForm : RuleForm<GatesRule>
         return Condition.Parse(JsonSerializer.SerializeToElement(json));
     }
 
-    /// <summary>The comparisons with a number, wherever they stand in a condition.</summary>
+    /// <summary>Finds all comparisons with a number in a condition, at any depth.</summary>
     private static JsonObject[] Numbers(JsonNode? node) =>
         node switch
         {

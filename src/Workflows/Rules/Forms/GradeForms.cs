@@ -4,7 +4,9 @@ using Procedures.Steps;
 
 namespace Procedures.Rules.Forms;
 
-/// <summary>A row goes on from one that there was, or is new: drawings and cases know it by an id that nobody types.</summary>
+/// <summary>
+/// Links a row of a form to the earlier row that it continues, if any. Drawings and cases refer to a row by an id that users never type.
+/// </summary>
 internal static class Continued
 {
     public const string Was = "was";
@@ -16,7 +18,7 @@ internal static class Continued
             Help = new("Để trống nếu là dòng mới.", "Empty for a new row."),
         };
 
-    /// <summary>The ids of the rows; a new one gets one of its name.</summary>
+    /// <summary>Returns the ids of the rows. A new row gets an id made from its name.</summary>
     public static ImmutableArray<string> Ids(
         ImmutableArray<Typed> rows,
         string name = "vi",
@@ -39,12 +41,15 @@ internal static class Continued
         return ids.ToImmutable();
     }
 
-    /// <summary>What a name is in English: as before where it did not change, else the Vietnamese words until somebody translates them.</summary>
+    /// <summary>
+    /// Returns the English name: the old one if the Vietnamese name is unchanged, otherwise the Vietnamese name until somebody translates
+    /// it.
+    /// </summary>
     public static string English(string vi, string? viBefore, string? enBefore) =>
         vi == viBefore && enBefore is not null ? enBefore : vi;
 }
 
-/// <summary>What a body may give in one ballot.</summary>
+/// <summary>The form for the grades of a ballot.</summary>
 internal sealed class GradesForm : RuleForm<GradesRule>
 {
     private static readonly ImmutableArray<Accumulates> Ways =

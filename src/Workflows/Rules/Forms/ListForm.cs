@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Rules.Forms;
 
-/// <summary>Words that mean something to the program are chosen, all others are typed, one to a row.</summary>
+/// <summary>The form for a list. Items that the program knows are chosen from options. Other items are typed, one per row.</summary>
 internal sealed class ListForm : RuleForm<ListRule>
 {
     public override Text Name => new("Danh sách", "A list");
@@ -29,7 +29,7 @@ internal sealed class ListForm : RuleForm<ListRule>
 
     protected override ListRule Read(Typed typed, ListRule? now)
     {
-        // what stays keeps its place: some lists are read from the first to the last
+        // kept items keep their order, because the order matters in some lists
         var chosen = typed.Words("chosen");
         if (!chosen.IsEmpty)
             return new([

@@ -10,7 +10,7 @@ internal sealed class DurationForm : RuleForm<DurationRule>
 {
     public override Text Name => new("Thời hạn", "A time limit");
 
-    /// <summary>How a time is asked for, here and in other forms.</summary>
+    /// <summary>The units of time, for this and other forms.</summary>
     public static ImmutableArray<FieldOption> Units { get; } =
         Options(
             ("working-days", new("ngày làm việc", "working days")),

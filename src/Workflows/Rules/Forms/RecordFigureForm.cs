@@ -122,7 +122,7 @@ internal static class RecordFigureForm
             : row.Wrong(input, $"Đề nghị ghi tên một trong các cột: {names}.", $"Name one of these fields: {names}.");
     }
 
-    /// <summary>The page shows every column of a row, so the help says when this one counts.</summary>
+    /// <summary>Limits a field to some measures. The page shows every column of a row, so the help text says when this one applies.</summary>
     private static Field OnlyFor(this Field field, params RecordMeasure[] measures) =>
         field with
         {

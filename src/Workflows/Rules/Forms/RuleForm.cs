@@ -7,10 +7,10 @@ using Procedures.Steps;
 
 namespace Procedures.Rules.Forms;
 
-/// <summary>How what a rule holds is asked for, and read from what was typed. Every <see cref="RuleContent"/> has one.</summary>
+/// <summary>Builds the form for a rule's content and reads the content from its input. Every <see cref="RuleContent"/> has one.</summary>
 internal abstract class RuleForm
 {
-    /// <summary>What it is called where a new rule is begun.</summary>
+    /// <summary>The name of this kind of content, shown when a new rule is created.</summary>
     public abstract Text Name { get; }
 
     /// <param name="now">what the rule holds; null: it is new</param>
@@ -18,10 +18,10 @@ internal abstract class RuleForm
 
     public abstract JsonObject Fill(RuleContent now);
 
-    /// <exception cref="WrongRule">What was typed does not go together.</exception>
+    /// <exception cref="WrongRule">The input is inconsistent.</exception>
     public abstract RuleContent Read(Typed typed, RuleContent? now);
 
-    /// <summary>Shown and asked for with one choice of another field.</summary>
+    /// <summary>Builds a condition that holds when another field has one of the given choices.</summary>
     internal static Condition With(string field, params string[] chosen) =>
         new Compare(new PathTerm(field), Operator.In, new LiteralTerm(JsonSerializer.SerializeToElement(chosen)));
 
@@ -37,7 +37,7 @@ internal abstract class RuleForm
         [.. options.Select(option => new FieldOption(option.Id, option.Name))];
 }
 
-/// <summary>The same for one kind of content.</summary>
+/// <summary>A rule form for one kind of content.</summary>
 internal abstract class RuleForm<T> : RuleForm
     where T : RuleContent
 {
@@ -56,7 +56,7 @@ internal abstract class RuleForm<T> : RuleForm
 /// <summary>What the choices of a form come from.</summary>
 internal sealed record RuleFormContext(RuleBook Rules, DateOnly Today, Roles Roles)
 {
-    /// <summary>The rules that hold some content today, with their sentences.</summary>
+    /// <summary>Returns the rules with this kind of content that are in force today, with their sentences.</summary>
     public ImmutableArray<FieldOption> RulesOf<T>()
         where T : RuleContent =>
         [
@@ -67,7 +67,7 @@ internal sealed record RuleFormContext(RuleBook Rules, DateOnly Today, Roles Rol
         ];
 }
 
-/// <summary>What was typed does not go together; the sentence stands at its field.</summary>
+/// <summary>The input is inconsistent. The message is shown at its field.</summary>
 internal sealed class WrongRule(string path, string vi, string en) : Exception(en)
 {
     public FieldError Error { get; } = new(path, new(vi, en));

@@ -20,7 +20,7 @@ internal static class RuleForms
         Criteria = new CriteriaForm(),
         Record = new RecordForm();
 
-    /// <summary>What a rule of the office's own may be: a procedure that it draws can name it.</summary>
+    /// <summary>The kinds of rule that an office can create. Its own procedures can then refer to them.</summary>
     public static readonly ImmutableArray<(string Id, RuleForm Form)> ForNew =
     [
         ("duration", Duration),

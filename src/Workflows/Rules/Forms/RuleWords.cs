@@ -16,7 +16,7 @@ internal static class RuleWords
         new("signedOn", new("ngày ký", "the day of signing")),
     ];
 
-    /// <summary>Words of lists that belong together: who edits one of them chooses among its family.</summary>
+    /// <summary>Families of list items that belong together. A user who edits a list chooses from its family.</summary>
     private static readonly ImmutableArray<ImmutableArray<FieldOption>> Families =
     [
         [
@@ -107,11 +107,14 @@ internal static class RuleWords
         ],
     ];
 
-    /// <summary>Among what a list chooses; empty: its items are free words.</summary>
+    /// <summary>Returns the options for a list. Empty if its items are free text.</summary>
     public static ImmutableArray<FieldOption> FamilyOf(ImmutableArray<string> items) =>
         Families.FirstOrDefault(family => items.All(item => family.Any(option => option.Id == item)), []);
 
-    /// <summary>Who may be named in a rule by post and place, as the shipped and own rules do, and who is named now.</summary>
+    /// <summary>
+    /// Returns the post@place options for a rule: those that shipped and own rules use, the usual and the office's posts, and the current
+    /// values.
+    /// </summary>
     public static ImmutableArray<FieldOption> Posts(RuleFormContext context, params IEnumerable<string?> now) =>
         [
             .. context

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Procedures.Rules.Forms;
 
-/// <summary>An id of a name that somebody typed: "Khá, tốt" is "kha-tot".</summary>
+/// <summary>Makes an id from a typed name: "Khá, tốt" becomes "kha-tot".</summary>
 internal static class Slug
 {
     private const int Longest = 40;
