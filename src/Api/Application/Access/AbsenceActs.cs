@@ -78,7 +78,7 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
     }
 }
 
-/// <param name="To">the new last day; before the first takes the absence back</param>
+/// <param name="To">the new last day; a day before the first day cancels the absence</param>
 public sealed record EndAbsence(PersonId Person, DateOnly From, DateOnly To) : UserAct(Person)
 {
     public override string Name => "absence-ended";

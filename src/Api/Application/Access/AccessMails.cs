@@ -7,8 +7,8 @@ using Procedures.Api.Application.Shared;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>
-/// Mails that must not lie in the outbox: a one-time password is in the hands of the mail server or nowhere. They go out while whoever asked for them
-/// waits, and he is told for whom it did not work.
+/// Sends mails that must not be stored in the outbox, because a one-time password may be kept only by the mail server. They are sent while
+/// the user who asked for them waits. That user sees which mails failed.
 /// </summary>
 public sealed class AccessMails(
     IMailTransport transport,
@@ -21,7 +21,7 @@ public sealed class AccessMails(
 {
     private const string Footer = "Thư tự động của hệ thống Quy trình công tác Đảng.";
 
-    /// <summary>Sends each his password, without his user name: that goes another way. What was sent is not shown again.</summary>
+    /// <summary>Mails each person a password. The user name is delivered separately. A password that was sent is not shown again.</summary>
     public async Task<ImmutableArray<HandedOut>> SendAsync(
         ImmutableArray<HandedOut> people,
         DateOnly lastDay,
@@ -59,7 +59,7 @@ public sealed class AccessMails(
         ];
     }
 
-    /// <summary>One mail, to see whether it arrives.</summary>
+    /// <summary>Sends one test mail.</summary>
     /// <returns>what the server answered</returns>
     public async Task<RecipientResult> TryAsync(
         string address,

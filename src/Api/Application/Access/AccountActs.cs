@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
-/// <param name="UserName">null: as suggested</param>
+/// <param name="UserName">null: use the suggested name</param>
 public sealed record CreateAccount(PersonId Person, string? UserName = null) : UserAct(Person)
 {
     internal static readonly Refusal BadUserName = At(
@@ -110,7 +110,7 @@ public sealed record GiveOneTimePassword(PersonId Person) : UserAct(Person)
         new(desk.Account is { } account ? desk.PutOneTime(account) : NoAccount);
 }
 
-/// <summary>Links the account to what an identity provider calls the person; without both, unlinks it.</summary>
+/// <summary>Links the account to the person's id at an identity provider. If issuer and id are both null, unlinks it.</summary>
 public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAct(Person)
 {
     public override string Name => Sub is null ? "subject-unlinked" : "subject-linked";
@@ -152,12 +152,12 @@ public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAc
             Sub = Sub.Trim(),
             OneTime = account is { OneTime: true, PasswordHash: not null },
         };
-        // a one-time password with which he has said who he is has had its one time
+        // The user has proved his identity with the one-time password, so it is used up.
         return desk.Put(IsOwn && linked.OneTime ? linked with { PasswordHash = null, OneTime = false } : linked);
     }
 }
 
-/// <summary>The same by himself, who has just shown that he is both: at the provider, and here by his password.</summary>
+/// <summary>Links the user's own account. He has just signed in both at the provider and here, with his password.</summary>
 public sealed record LinkAtSignIn(PersonId Person, string Issuer, string Sub) : LinkSubject(Person, Issuer, Sub)
 {
     public override bool IsOwn => true;

@@ -4,7 +4,7 @@ using Procedures.Api.OfficeFiles.Excel;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>Accounts as a workbook, for administrators: who can sign in, and the posts that he holds.</summary>
+/// <summary>Exports the accounts and their posts as a workbook, for administrators.</summary>
 internal sealed class AccountList(UserQueries users) : ITakenList
 {
     public string Id => "users";

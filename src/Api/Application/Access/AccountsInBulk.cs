@@ -11,8 +11,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>
-/// Gives posts and accounts to many people at once: one transaction, after which open work follows once. Done again for people who have not chosen a
-/// password yet, it gives them new ones and the first are dead; who has chosen one keeps it.
+/// Gives posts and accounts to many people in one transaction, then re-routes open work once. If it is repeated, people who have not chosen
+/// a password get a new one-time password, and the old one stops working. People who have chosen a password keep it.
 /// </summary>
 public sealed class AccountsInBulk(
     UserTransactions users,
@@ -27,7 +27,7 @@ public sealed class AccountsInBulk(
 {
     private const int Most = 20_000;
 
-    /// <summary>The ways that this installation has.</summary>
+    /// <summary>The ways of handing out accounts that this installation supports.</summary>
     public IReadOnlyList<string> WaysHere =>
         [
             .. Ways.All.Where(way =>
@@ -72,7 +72,7 @@ public sealed class AccountsInBulk(
                     )
                 )
             );
-        // made before anybody has to wait for the lock
+        // Create the passwords before taking the lock, so that nobody has to wait for them.
         var passwords = way is Ways.Slip or Ways.Mail
             ? rows.Select(row => row.Person).Distinct().ToDictionary(person => person, _ => OneTimePasswords.New())
             : [];

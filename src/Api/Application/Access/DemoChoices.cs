@@ -7,12 +7,15 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>Somebody to enter the demo as.</summary>
-/// <param name="Does">what the product does for him</param>
-/// <param name="Open">what waits for him now</param>
+/// <summary>A person as whom a visitor can sign in to the demo.</summary>
+/// <param name="Does">what this person can do with the product</param>
+/// <param name="Open">the number of this person's open work items</param>
 public sealed record DemoChoice(DemoAccountView Account, Text Does, int Open, int Late);
 
-/// <summary>One person of each kind for the demo's sign-in page: of those who hold the post in the main scene one with work, late work first, the highest before the others.</summary>
+/// <summary>
+/// Picks one person for each kind of post on the demo's sign-in page, from the holders in the main scene. Prefers people with open work,
+/// then those with more late work, then those in the highest organisation.
+/// </summary>
 public sealed class DemoChoices(
     AccountStore accounts,
     InboxStore inbox,
@@ -96,7 +99,7 @@ public sealed class DemoChoices(
         ];
     }
 
-    /// <summary>The main scene's cell secretary first. One line an account: its first post of the day.</summary>
+    /// <summary>Lists each demo account with the first post that it holds today. The main scene's cell secretary comes first.</summary>
     public async Task<IReadOnlyList<DemoAccountView>> AccountsAsync(Language language)
     {
         var directory = referenceData.Current.Directory;

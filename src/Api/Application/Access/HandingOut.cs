@@ -9,23 +9,23 @@ public static class Ways
     /// <summary>Printed: user name and one-time password on a slip of paper.</summary>
     public const string Slip = "slip";
 
-    /// <summary>By mail, to the address in the register; the user name goes another way.</summary>
+    /// <summary>The password is mailed to the address in the register. The user name is delivered separately.</summary>
     public const string Mail = "mail";
 
     /// <summary>With the account of the office's identity provider; no password here.</summary>
     public const string Provider = "provider";
 
-    /// <summary>Not at all: works on paper, others enter it.</summary>
+    /// <summary>No account: the person works on paper, and others enter the work.</summary>
     public const string Paper = "paper";
 
     public static ImmutableArray<string> All { get; } = [Slip, Mail, Provider, Paper];
 }
 
-/// <summary>A person for a post. Who does not hold it yet gets it from today on.</summary>
+/// <summary>A person and a post. If the person does not hold the post yet, he gets it from today.</summary>
 public sealed record PostHolder(PersonId Person, string Role, OrganisationId Organisation);
 
 /// <summary>An account that was handed out.</summary>
-/// <param name="Password">to be shown once; nobody can read it again. Null where there is none, and where it went by mail</param>
+/// <param name="Password">shown only once; null if there is no password, or if it was sent by mail</param>
 /// <param name="Fault">why the mail did not go out</param>
 public sealed record HandedOut(
     PersonId Person,
@@ -38,9 +38,9 @@ public sealed record HandedOut(
     string? Fault = null
 );
 
-/// <param name="Kept">who had an account with a password of his own: nothing was changed about it</param>
+/// <param name="Kept">the people who already had their own password; their accounts were not changed</param>
 /// <param name="On">the case clock's day</param>
-/// <param name="LastDay">until when the one-time passwords are good</param>
+/// <param name="LastDay">the last day on which the one-time passwords are valid</param>
 /// <param name="Repeated">the same request was answered before; nothing was done again</param>
 public sealed record HandingOutResult(
     Refusal? Refusal,

@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>Posts and accounts for many people in the making: whether it may be, and what is written.</summary>
+/// <summary>Checks whether posts and accounts may be given to many people, and collects the changes to write.</summary>
 internal sealed class HandingOutPlan(
     string way,
     UsersFound known,
@@ -56,7 +56,7 @@ internal sealed class HandingOutPlan(
         return null;
     }
 
-    /// <summary>An account that somebody uses, or that was closed on purpose.</summary>
+    /// <summary>Whether the person has an account that is in use, or that was disabled on purpose.</summary>
     private bool IsLeftAlone(PersonId person) =>
         known.Accounts.TryGetValue(person, out var account)
         && (!account.OneTime || !account.Enabled && !WorksOnPaper(person));
@@ -129,10 +129,10 @@ internal sealed class HandingOutPlan(
         changes.Log(HandedOut, new(row.Person, name, account?.UserName, row.Role, row.Organisation, Other: way));
     }
 
-    /// <summary>Open work finds its people again once, however many there are.</summary>
+    /// <summary>Requests one re-routing of open work for all these people together.</summary>
     private void Follow()
     {
-        // where somebody works on paper, a colleague without an account cannot step in either: the work goes on to the organisation officer
+        // Where somebody works on paper, colleagues without an account cannot step in either. The work goes to the organisation officer.
         foreach (var place in Done.Where(_ => way == Ways.Paper).Select(handedOut => handedOut.Organisation).Distinct())
         foreach (
             var post in directory

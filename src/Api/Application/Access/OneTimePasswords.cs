@@ -7,22 +7,22 @@ using Procedures.Rules;
 namespace Procedures.Api.Application.Access;
 
 /// <summary>
-/// Passwords that are given out for one sign-in. They are made here, of 79 random bits: nobody finds them from a plain hash, and six thousand are written in
-/// a moment. What people choose themselves keeps the slow one (<see cref="PasswordHashes.Hash"/>).
+/// Passwords that are given out for one sign-in. They have 79 random bits, so a fast hash is safe, and 6,000 can be written in a moment.
+/// Passwords that people choose use the slow hash (<see cref="PasswordHashes.Hash"/>).
 /// </summary>
 public static class OneTimePasswords
 {
-    /// <summary>How many days one is good for: a rule value.</summary>
+    /// <summary>The id of the rule value that says for how many days a one-time password is valid.</summary>
     public const string ValidFor = "account.one-time-valid";
 
     private const string Mark = "once:";
     private const int Groups = 4,
         SaltLength = 16;
 
-    // without those that are mistaken for each other when they are read out or copied from paper
+    // Leaves out characters that are easy to confuse when they are read aloud or copied from paper.
     private const string Letters = "abcdefghjkmnpqrstuvwxyz23456789";
 
-    /// <summary>Until when one that is given out now is good: to the end of its last day, in real time.</summary>
+    /// <summary>Returns when a password that is given out now expires: at the end of its last day, in real time.</summary>
     public static Instant EndOf(ReferenceDataCache referenceData, CaseClock clock) =>
         Instant.StartOf(
             clock.Real.Day.AddDays(
@@ -38,7 +38,7 @@ public static class OneTimePasswords
             )
         );
 
-    /// <summary>Sixteen letters and figures in groups of four.</summary>
+    /// <summary>Creates a password of 16 letters and digits, in groups of four.</summary>
     public static string New() =>
         string.Join(
             '-',
@@ -51,10 +51,10 @@ public static class OneTimePasswords
         return $"{Mark}{Convert.ToBase64String(salt)}:{Convert.ToBase64String(Digest(salt, password))}";
     }
 
-    /// <summary>Whether the hash is one of these.</summary>
+    /// <summary>Whether this is the hash of a one-time password.</summary>
     public static bool IsHash(string? hash) => hash?.StartsWith(Mark, StringComparison.Ordinal) == true;
 
-    /// <summary>Copied from paper it comes with or without its hyphens, in capitals too.</summary>
+    /// <summary>Ignores hyphens and letter case, because people copy the password from paper.</summary>
     public static bool Matches(string hash, string typed)
     {
         var parts = hash[Mark.Length..].Split(':');

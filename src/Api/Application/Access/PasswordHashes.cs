@@ -14,7 +14,10 @@ public static class PasswordHashes
     public static bool Matches(Account account, string password) =>
         FormThatFits(account.PasswordHash!, password) is not null;
 
-    /// <summary>The letters of which the hash was made: as they are written, or as an earlier version took them from the keyboard. Null: another password.</summary>
+    /// <summary>
+    /// Returns the form of the password that matches the hash: normalised, or exactly as typed (for hashes from an earlier release).
+    /// Returns null if the password is wrong.
+    /// </summary>
     public static string? FormThatFits(string hash, string password) =>
         OneTimePasswords.IsHash(hash)
             ? OneTimePasswords.Matches(hash, password)
@@ -26,6 +29,6 @@ public static class PasswordHashes
                     Hasher.VerifyHashedPassword("", hash, form) != PasswordVerificationResult.Failed
                 );
 
-    /// <summary>Does the work of a check and no more, so that the time of an answer does not tell whether an account exists.</summary>
+    /// <summary>Checks the password against a dummy hash, so that the response time does not reveal whether an account exists.</summary>
     public static void CheckAgainstNobody(string password) => FormThatFits(NobodysHash, password);
 }

@@ -28,7 +28,7 @@ internal static class Passwords
                 "The password repeats a few characters and is easy to guess."
             );
         var core = string.Concat(Folded.Of(password).Where(char.IsAsciiLetter));
-        // what is left of a known word with figures and signs around it
+        // Refuse a common word, even if it is repeated or has digits and symbols around it.
         if (
             Known.Contains(core)
             || Known.Any(word => core.Length > 0 && core.Replace(word, "", StringComparison.Ordinal).Length == 0)
@@ -56,7 +56,7 @@ internal static class Passwords
             : null;
     }
 
-    /// <summary>123456789012, 987654321098.</summary>
+    /// <summary>Whether the digits form a sequence, such as 123456789012 or 987654321098.</summary>
     private static bool IsRow(string password)
     {
         var figures = password.Where(char.IsAsciiDigit).Select(letter => letter - '0').ToArray();
@@ -88,7 +88,7 @@ public static class UserNames
             char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter is '.' or '-' or '_'
         );
 
-    /// <summary>The name, with a number behind it when it is taken. It is taken then.</summary>
+    /// <summary>Returns the name, with a number appended if it is taken. Adds the result to the taken names.</summary>
     public static string Free(string wanted, ISet<string> taken)
     {
         var free = wanted;

@@ -39,7 +39,7 @@ public sealed record GivePost(PersonId Person, string Role, OrganisationId Organ
     }
 }
 
-/// <param name="To">the last day; the day before the first takes back a post that has not begun</param>
+/// <param name="To">the last day; the day before the first day cancels a post that has not begun</param>
 public sealed record EndPost(PersonId Person, int Position, DateOnly To) : UserAct(Person)
 {
     public override string Name => "post-ended";

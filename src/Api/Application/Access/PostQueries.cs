@@ -8,10 +8,10 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>A post of an organisation with who holds it, or would, and how he signs in.</summary>
+/// <summary>A post of an organisation, with its holder or proposed holder and the state of that person's account.</summary>
 /// <param name="Committee">the organisation directly below the province to which it belongs</param>
 /// <param name="Person">null: nobody yet</param>
-/// <param name="Offered">the members' file names him; he gets the post with his account</param>
+/// <param name="Offered">an imported member list names this person for the post; he gets the post together with his account</param>
 /// <param name="Account">none, one-time (has not chosen a password yet), enabled, disabled or paper</param>
 public sealed record PostRowView(
     OrganisationReference Organisation,
@@ -27,7 +27,7 @@ public sealed record PostRowView(
     string AccountWords
 );
 
-/// <param name="State">open (nobody yet, or no account), one-time (not signed in yet); without: all</param>
+/// <param name="State">open (no holder, or no account) or one-time (not signed in yet); null: all</param>
 public sealed record PostQuery(int? Organisation = null, string? State = null, string? Cursor = null);
 
 /// <param name="Total">rows of the filter, on all pages</param>
@@ -61,7 +61,7 @@ public sealed class PostQueries(
         Waiting = "one-time";
     private const int PageSize = 100;
 
-    /// <summary>Without these a cell or a committee cannot work; the others are shown where somebody holds them.</summary>
+    /// <summary>A cell or committee cannot work without these posts. Other posts are shown only where somebody holds them.</summary>
     private static readonly string[] Needed =
     [
         Roles.CellSecretary,
@@ -99,7 +99,10 @@ public sealed class PostQueries(
         );
     }
 
-    /// <summary>Posts stand before the organisations below, hence the negative number. A post that somebody was given meanwhile stands where it was empty.</summary>
+    /// <summary>
+    /// Returns the row's position for paging. The post's number is negative, so that posts sort before the lower organisations. A post that
+    /// was filled meanwhile keeps the position of its empty row.
+    /// </summary>
     private static int[] PlaceOf(PostRowView row, ViewContext context)
     {
         var (directory, at) = (context.Organisations, new OrganisationId(row.Organisation.Id));
@@ -112,7 +115,7 @@ public sealed class PostQueries(
         ];
     }
 
-    /// <summary>Everybody of a filter to whom an account can be handed out.</summary>
+    /// <summary>Returns everybody who matches the filter and can be given an account.</summary>
     public async Task<IReadOnlyList<PostHolder>> HoldersAsync(Viewer viewer, PostQuery query) =>
         [
             .. Wanting(
@@ -140,7 +143,7 @@ public sealed class PostQueries(
         var byPerson = (await accounts.AllAsync())
             .DistinctBy(account => account.Person)
             .ToDictionary(account => account.Person);
-        // of several lists the latest speaks; whoever held the post and gave it up is not offered it again
+        // If several lists name a person, the latest one counts. A post is not offered again to somebody who held it and gave it up.
         var offered = (await imports.OfferedPostsAsync())
             .GroupBy(offer => offer.Person)
             .Select(lists => lists.Last())
@@ -210,7 +213,7 @@ public sealed class PostQueries(
         }
         return rows;
 
-        // a sectional committee appraises; its organisation work is done by the grassroots committee above
+        // A sectional committee only appraises. The grassroots committee above it does its organisation work.
         bool IsNeeded(string role, OrganisationId place) =>
             Needed.Contains(role)
             && (

@@ -108,7 +108,7 @@ public sealed class SecondFactors(
             alone: true
         );
 
-    /// <summary>The factor that no longer accepts this code. Null when it does not accept it now.</summary>
+    /// <summary>Returns the factor with this code marked as used. Null if the factor does not accept the code.</summary>
     private SecondFactor? AfterUse(SecondFactor factor, string code)
     {
         var key = new AuthenticatorKey(database.Cipher.Decrypt(factor.Secret));

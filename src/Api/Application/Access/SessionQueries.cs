@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Access;
 
 /// <param name="Origin">browser, system and address, as far as they are known</param>
 /// <param name="SeenAt">the last request of a browser; null for a token</param>
-/// <param name="Current">this session is the one that asks</param>
+/// <param name="Current">the request comes from this session</param>
 public sealed record SessionView(
     string Id,
     SessionKind Kind,
@@ -18,7 +18,7 @@ public sealed record SessionView(
 
 public sealed record PastSignInView(DateTimeOffset At, string Origin);
 
-/// <param name="LastSignIn">the latest sign-in apart from the one that asks</param>
+/// <param name="LastSignIn">the latest sign-in other than that of the current session</param>
 public sealed record SessionsView(IReadOnlyList<SessionView> Items, PastSignInView? LastSignIn);
 
 /// <summary>Shows people where they are signed in.</summary>

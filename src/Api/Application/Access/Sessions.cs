@@ -46,7 +46,7 @@ public sealed class Sessions(
             alone: true
         );
 
-    /// <summary>Keeps the id_token of somebody whom the provider knows, until that person has named an account here.</summary>
+    /// <summary>Keeps the id_token of a person who signed in at the provider, until that person has named an account here.</summary>
     public async Task<Session> BeginWithoutAccountAsync(SignInOrigin origin, string idToken)
     {
         var session = New(SessionKind.Provider, origin);

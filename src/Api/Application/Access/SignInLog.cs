@@ -10,10 +10,10 @@ namespace Procedures.Api.Application.Access;
 /// </summary>
 public sealed class SignInLog(IDatabase database, CaseClock clock)
 {
-    /// <summary>Of each kind of failure, until the account signs in again.</summary>
+    /// <summary>The limit for each kind of failure, until the account signs in again.</summary>
     public const int MostFailuresOfAccount = 10;
 
-    /// <summary>Of each kind of failure, until anybody signs in again.</summary>
+    /// <summary>The limit for each kind of failure, until anybody signs in again.</summary>
     public const int MostFailuresOfUnknownNames = 1;
 
     /// <param name="account">null when no account has the name that was typed</param>

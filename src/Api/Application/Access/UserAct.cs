@@ -3,7 +3,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>Something that is done to somebody's account, posts or absences. Each decides for itself whether it may be, and leaves an entry in the protocol.</summary>
+/// <summary>
+/// A change to a person's account, posts or absences. Each act checks whether it is allowed and writes an entry in the audit log.
+/// </summary>
 /// <remarks>The acts that can wait for a second person are stored under the names below.</remarks>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
 [JsonDerivedType(typeof(CreateAccount), "create-account")]
@@ -27,16 +29,16 @@ public abstract record UserAct(PersonId Person)
         "This is the last administrator. Give the post to somebody else first."
     );
 
-    /// <summary>As the protocol names it, for good.</summary>
+    /// <summary>The act's name in the audit log. It must never change.</summary>
     public abstract string Name { get; }
 
-    /// <summary>Whether one may do it for oneself.</summary>
+    /// <summary>Whether users may do this act for themselves.</summary>
     public virtual bool IsOwn => false;
 
-    /// <summary>The password that it sets. Its hash takes its time: it is made before anybody has to wait.</summary>
+    /// <summary>Creates the password that the act sets. Hashing is slow, so this runs before the lock is taken.</summary>
     internal virtual NewPassword? MakePassword() => null;
 
-    /// <summary>Why it may not be; null when it may, and the desk has what it changes.</summary>
+    /// <summary>Returns why the act is not allowed. If it is allowed, puts the changes on the desk and returns null.</summary>
     internal abstract ValueTask<Refusal?> DecideAsync(UserDesk desk);
 
     private protected static Refusal At(string path, string vi, string en) => Refusal.At(path, "invalid", new(vi, en));
@@ -47,7 +49,7 @@ public abstract record UserAct(PersonId Person)
     private protected static string Written(DateOnly day) => Procedures.Api.Application.Shared.Written.Date(day);
 }
 
-/// <param name="Shown">to be shown once; null of one that he has chosen himself</param>
+/// <param name="Shown">the password, to be shown once; null if the user chose it</param>
 internal sealed record NewPassword(string Hash, string? Shown)
 {
     public static NewPassword OneTime()
@@ -57,10 +59,10 @@ internal sealed record NewPassword(string Hash, string? Shown)
     }
 }
 
-/// <summary>What came of an act.</summary>
-/// <param name="Warnings">what whoever acts should know before he does</param>
+/// <summary>The result of an act.</summary>
+/// <param name="Warnings">what the user should know before confirming the act</param>
 /// <param name="OneTimePassword">to be shown once; nobody can read it again</param>
-/// <param name="Account">as it stands after the act</param>
+/// <param name="Account">the account after the act</param>
 /// <param name="Repeated">the same request was answered before; nothing was done again</param>
 public sealed record UserActResult(
     Refusal? Refusal,

@@ -12,7 +12,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>Acts on accounts, posts and absences. The act, its entry in the protocol and the note that open work has to follow are one commit; then the work follows.</summary>
+/// <summary>
+/// Changes accounts, posts and absences. One commit stores the act, its audit log entry and a request to re-route open work. The re-routing
+/// runs afterwards.
+/// </summary>
 public sealed class UserCommands(
     UserTransactions users,
     AccountStore accounts,
@@ -23,11 +26,11 @@ public sealed class UserCommands(
     TwoPersonRule rule
 )
 {
-    /// <summary>What would come of an act: the refusal, or what to know before. Changes nothing.</summary>
+    /// <summary>Returns the refusal or the warnings that the act would produce. Changes nothing.</summary>
     public Task<UserActResult> PreviewAsync(ActingUser by, UserAct act) =>
         rule.GuardAsync(by, guard => RunAsync(guard, act, null, write: false));
 
-    /// <summary>Does it. The same request with the same key does it once.</summary>
+    /// <summary>Performs the act. A repeated request with the same key has no further effect.</summary>
     public async Task<UserActResult> DoAsync(ActingUser by, UserAct act, Idempotency? idempotency = null)
     {
         var result = await rule.GuardAsync(by, guard => RunAsync(guard, act, idempotency, write: true));
@@ -40,8 +43,8 @@ public sealed class UserCommands(
     }
 
     /// <summary>
-    /// An installation without an administrator gets one: a person on no list, with the administrator's post at the province and a one-time password. An empty
-    /// register gets its province. Refuses where somebody is administrator already.
+    /// Creates the first administrator: a person who is on no list, with the administrator's post at the province and a one-time password.
+    /// Creates the province if the register is empty. Refuses if there is an administrator already.
     /// </summary>
     public async Task<UserActResult> CreateFirstAdministratorAsync(string userName, string name)
     {
@@ -97,7 +100,10 @@ public sealed class UserCommands(
         return result;
     }
 
-    /// <summary>From the command line of the server: a new one-time password for an administrator whose own was lost. Without a name, for the only one there is.</summary>
+    /// <summary>
+    /// Gives a new one-time password to an administrator who lost his password. It is called from the server's command line. The user name
+    /// may be omitted if there is only one administrator.
+    /// </summary>
     public async Task<UserActResult> ResetAdministratorAsync(string? userName)
     {
         var people = (await referenceData.RefreshAsync())

@@ -7,11 +7,11 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>What an act on one person decides with, and where it puts what it changes and what to know before.</summary>
-/// <param name="name">of the person</param>
-/// <param name="state">his membership</param>
-/// <param name="hash">of the password that the act sets</param>
-/// <param name="oneTimeEnd">from when on a one-time password given out now is good for nothing</param>
+/// <summary>Holds the data that an act on one person needs, and collects the act's changes and warnings.</summary>
+/// <param name="name">the person's name</param>
+/// <param name="state">the person's membership state</param>
+/// <param name="hash">the hash of the password that the act sets</param>
+/// <param name="oneTimeEnd">when a one-time password that is given out now expires</param>
 internal sealed class UserDesk(
     ActingUser by,
     PersonId person,
@@ -32,11 +32,11 @@ internal sealed class UserDesk(
     public UserChanges Changes => changes;
     public OrganisationDirectory Directory => changes.Directory;
 
-    /// <summary>As it stands with what was changed.</summary>
+    /// <summary>The account, including the changes so far.</summary>
     public Account? Account { get; private set; } = account;
     public List<Text> Warnings { get; } = [];
 
-    /// <summary>What the protocol tells beside who it was about.</summary>
+    /// <summary>The details for the audit log, apart from the person concerned.</summary>
     public AuditLogEntry Entry { get; set; } = new();
 
     public void Warn(string vi, string en) => Warnings.Add(new(vi, en));
@@ -52,10 +52,10 @@ internal sealed class UserDesk(
         );
     }
 
-    /// <summary>Cases that name the person look again who does their work.</summary>
+    /// <summary>Requests re-routing of the work in the cases that name this person.</summary>
     public void Follow(string vi, string en) => changes.Follow([person], new(vi, en));
 
-    /// <returns>no refusal</returns>
+    /// <returns>always null (no refusal)</returns>
     public Refusal? Put(Account then)
     {
         Account = then;
@@ -76,8 +76,8 @@ internal sealed class UserDesk(
         return Put(of.WithOneTime(hash, oneTimeEnd));
     }
 
-    /// <summary>Whether from that day on somebody else is an administrator, without an end, who can sign in.</summary>
-    /// <param name="exceptPost">the one that ends; 0: the person himself does not count</param>
+    /// <summary>Whether there is another administrator from that day on, whose post has no end date and who can sign in.</summary>
+    /// <param name="exceptPost">the post that ends; 0: ignore all posts of this person</param>
     public async Task<bool> AnotherAdministratorAsync(DateOnly from, int exceptPost = 0)
     {
         var others = Directory

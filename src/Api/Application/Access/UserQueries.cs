@@ -43,7 +43,7 @@ public sealed record UserPostView(
 /// <summary><c>State</c>: away, coming or over.</summary>
 public sealed record AbsenceView(DateOnly From, DateOnly To, int? Substitute, string? SubstituteName, string State);
 
-/// <summary>An entry of the protocol in words.</summary>
+/// <summary>An entry of the audit log as a sentence.</summary>
 public sealed record AuditLogEntryView(
     int Number,
     DateTimeOffset At,
@@ -54,14 +54,16 @@ public sealed record AuditLogEntryView(
     string? Reason
 );
 
-/// <summary>What is narrowed to. Sent as a body, so that names of people stay out of addresses and logs.</summary>
-/// <param name="State">enabled or disabled; without: all</param>
+/// <summary>The filter of a search. It is sent in the request body, so that people's names stay out of URLs and logs.</summary>
+/// <param name="State">enabled or disabled; null: all</param>
 public sealed record UserQuery(string? Q = null, string? State = null, string? Cursor = null);
 
-/// <summary>Reads accounts, posts and absences for administrators, and for everybody his own.</summary>
+/// <summary>Reads accounts, posts and absences. Administrators read everybody's, and other users read their own.</summary>
 public sealed class UserQueries(UserStore users, ReferenceDataCache referenceData, Views views)
 {
-    /// <summary>How many people a search shows. It returns a few more where there are, so that the page can say so.</summary>
+    /// <summary>
+    /// How many people a search shows. The search returns a few more if it finds them, so that the page can say that there are more.
+    /// </summary>
     public const int MostFound = 20;
 
     public async Task<Page<UserView>> SearchAsync(Viewer viewer, UserQuery query, Language language)
@@ -88,7 +90,10 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
         return [.. (await users.WithoutAccountAsync(words, MostFound + 1)).Select(row => View(row, context))];
     }
 
-    /// <summary>Colleagues who can sign in, as substitutes: of the organisation directly below the province to which the viewer belongs.</summary>
+    /// <summary>
+    /// Finds possible substitutes: colleagues who can sign in and belong to the same organisation directly below the province. An
+    /// administrator can choose from all organisations.
+    /// </summary>
     public async Task<IReadOnlyList<UserView>> ColleaguesAsync(
         Viewer viewer,
         PersonId of,

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Access;
 
 internal static class UsersRegistration
 {
-    /// <summary>Acts on accounts, posts and absences. Needs timers: open work follows.</summary>
+    /// <summary>Registers the acts on accounts, posts and absences. Needs the timers, which re-route open work.</summary>
     public static IServiceCollection AddUsers(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddSingleton<Logins>().AddSingleton<DemoChoices>();

@@ -2,16 +2,19 @@ using Procedures.Api.Storage.Campaigns;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>A column of figures on the board, the same on the page and in the workbook: what all come to, in its order, with the done ones where they become so; then how cases stand beside.</summary>
-/// <param name="Show">the list behind its numbers; null: it holds the share of the done ones</param>
+/// <summary>
+/// A column of figures on the board, the same on the page and in the workbook. First come the milestones that all cases must reach, in
+/// order, with the done count at the milestone that makes a case done. The results follow.
+/// </summary>
+/// <param name="Show">the list behind the column's numbers; null: the column shows the share of done cases</param>
 public sealed record BoardColumn(string Name, DateOnly? Due, string? Show, Func<CountsView, int> Count)
 {
-    /// <summary>How many there may be; null: nothing bounds them.</summary>
+    /// <summary>The highest number allowed; null: there is no limit.</summary>
     public Func<CountsView, int?>? Most { get; init; }
 
     public static IReadOnlyList<BoardColumn> Of(BoardView board, Language language)
     {
-        // "Hoàn thành" is a grade too
+        // "Hoàn thành" can also be the name of a grade. In that case, use another name for this column.
         var name =
             new Text("Hoàn thành", "Done").In(language) is var usual
             && board.Results.All(result => result.Name != usual)
@@ -27,7 +30,7 @@ public sealed record BoardColumn(string Name, DateOnly? Due, string? Show, Func<
         {
             if (milestone.IsDone)
                 columns.AddRange(done);
-            // several limits of one step are one column: what was reached is the same
+            // Several deadlines of one step share one column, because the same cases have reached them.
             else if (milestone is { SameAs: null, IsOfSome: false })
                 columns.Add(
                     new(milestone.Name, milestone.Due, $"{SubCaseFilter.Reached}.{milestone.Id}", counts =>

@@ -5,7 +5,9 @@ using Procedures.Api.Storage.Campaigns;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>A board as a workbook, ready for paper: all units with their figures, the whole first. Where a unit has none below it, all its cases.</summary>
+/// <summary>
+/// Exports a board as a printable workbook: the total, then each unit's figures. For a unit without lower units, it lists all cases.
+/// </summary>
 public sealed class BoardList(CampaignQueries campaigns, CampaignCaseList cases) : ITakenList
 {
     public const string Campaign = "campaign";
@@ -78,7 +80,7 @@ public sealed class BoardList(CampaignQueries campaigns, CampaignCaseList cases)
             ];
     }
 
-    /// <summary>By the names of the page's address; "campaign" is the case that launched it.</summary>
+    /// <summary>The filter uses the parameter names of the page's URL. "campaign" is the id of the launching case.</summary>
     internal static async Task<BoardView?> BoardAsync(
         CampaignQueries campaigns,
         Viewer viewer,
@@ -103,7 +105,7 @@ public sealed class BoardList(CampaignQueries campaigns, CampaignCaseList cases)
     internal static UnitFilter UnitsOf(ListFilter filter) =>
         new(filter["kind"], filter["area"], filter["mark"]) { Only = filter["only"], Procedure = filter["procedure"] };
 
-    /// <summary>The words of what the board is narrowed to.</summary>
+    /// <summary>Returns the labels of the filters that are applied to the board.</summary>
     internal static IEnumerable<Text> Chosen(BoardView board, ListFilter filter) =>
         board
             .Choices.Select(choice => choice.Options.FirstOrDefault(option => option.Id == filter[choice.Name]))

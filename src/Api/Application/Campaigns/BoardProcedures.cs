@@ -6,16 +6,16 @@ using Procedures.Campaigns;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>One of the procedures that a campaign opens: its cases have a board of their own.</summary>
-/// <param name="Shown">it is the one that the board counts now</param>
+/// <param name="Shown">the board currently counts this procedure</param>
 public sealed record BoardProcedureView(string Id, string Name, bool Shown);
 
-/// <summary>How the cases of another procedure of the campaign stand in a unit: "41/61".</summary>
+/// <summary>The progress of another procedure of the campaign in a unit: "41/61".</summary>
 public sealed record BesideView(string Procedure, int Done, int Scope);
 
-/// <summary>A campaign that opens several procedures has a board for each, with the others' progress beside.</summary>
+/// <summary>A campaign that opens several procedures has a board for each. Each board also shows the progress of the other procedures.</summary>
 internal static class BoardProcedures
 {
-    /// <summary>Which of them a board counts; null: there is only one.</summary>
+    /// <summary>Returns the index of the procedure that the board counts; null if there is only one.</summary>
     public static int? Shown(Campaign drawn, UnitFilter? filter) =>
         drawn.Opens.Length < 2
             ? null
@@ -51,11 +51,14 @@ internal static class BoardProcedures
                     )),
             ];
 
-    /// <summary>Whose cases end with a rating of a year, notes in the same records who has none.</summary>
+    /// <summary>
+    /// Returns the year of the ratings that the campaign's cases produce, or null. Such a campaign notes people without a rating in the
+    /// same records.
+    /// </summary>
     public static int? RatingYearOf(SeenCampaign seen) =>
         seen.Drawn.Noted?.Record == "rating" ? seen.Stored.Launch.Period?.End.Year : null;
 
-    /// <summary>Whether a milestone or a result stands on the board of that procedure.</summary>
+    /// <summary>Whether a milestone or a result appears on the board of that procedure.</summary>
     public static bool Has(Campaign drawn, int? shown, string? of) =>
         shown is not { } at || Campaign.IsOf(of, drawn.Opens[at].Procedure);
 }

@@ -7,15 +7,15 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>A campaign as somebody may see it.</summary>
-/// <param name="Knows">he is of the circle of a need-to-know campaign</param>
-/// <param name="SeesCase">he may open the launching case</param>
-/// <param name="Keeps">the launching step is his work</param>
+/// <summary>A campaign with the viewer's rights in it.</summary>
+/// <param name="Knows">the viewer is in the circle of a need-to-know campaign</param>
+/// <param name="SeesCase">the viewer may open the launching case</param>
+/// <param name="Keeps">the launching step is the viewer's work</param>
 public sealed record SeenCampaign(StoredCampaign Stored, Campaign Drawn, bool Knows, bool SeesCase, bool Keeps);
 
 /// <summary>
-/// Who may read a board: every unit in it, cut to its own rows. What opens need-to-know cases, or was launched from such a step, is known to the circle of the launching
-/// case alone; for all others it does not exist.
+/// Decides who may read a board. Every unit in the campaign sees its own rows. A campaign that opens need-to-know cases, or was launched
+/// from a need-to-know step, is visible only to the circle of the launching case. For everybody else it does not exist.
 /// </summary>
 public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, ReferenceDataCache referenceData)
 {
@@ -31,7 +31,7 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
             ? await SeenAsync(viewer, stored, cancel)
             : null;
 
-    /// <summary>Null when it does not exist for him.</summary>
+    /// <summary>Returns null if the viewer may not see the campaign.</summary>
     public async Task<SeenCampaign?> SeenAsync(Viewer viewer, StoredCampaign stored, CancellationToken cancel = default)
     {
         if (
@@ -50,7 +50,10 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
         return new SeenCampaign(stored, drawn, knows, found is not null, keeps);
     }
 
-    /// <summary>Those of a list that exist for him, in its order: as many commands for a page as for one. Whether the launching step is his work is not asked.</summary>
+    /// <summary>
+    /// Returns the campaigns that the viewer may see, in the given order. A whole page needs no more database commands than one campaign.
+    /// Does not check whether the launching step is the viewer's work.
+    /// </summary>
     public async Task<IReadOnlyList<SeenCampaign>> SeenAsync(
         Viewer viewer,
         IReadOnlyCollection<StoredCampaign> list,

@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Campaigns;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>The list behind a number of a board as a workbook: the organisations or people, where each stands and with whom.</summary>
+/// <summary>Exports the list behind a number of a board: each organisation or person, the state of its case, and who has the case.</summary>
 public sealed class CampaignCaseList(CampaignQueries campaigns) : ITakenList
 {
     private const double Wide = 36;

@@ -8,7 +8,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>What somebody does to a campaign beside its work: opens its case, stops and resumes the opening of its cases.</summary>
+/// <summary>Commands on a campaign outside its work items: open the launching case, and stop or resume the opening of sub-cases.</summary>
 public sealed class CampaignCommands(
     CampaignStore campaigns,
     CampaignAccess access,
@@ -17,7 +17,9 @@ public sealed class CampaignCommands(
     CaseRunner runner
 )
 {
-    /// <summary>Opens the launching case. While one of the same procedure runs there, units are added to that one.</summary>
+    /// <summary>
+    /// Opens the launching case. If a campaign of the same procedure is running there, refuses: units must be added to that campaign.
+    /// </summary>
     public async Task<ActResult> OpenAsync(
         Viewer viewer,
         OpenCaseRequest request,
@@ -37,8 +39,8 @@ public sealed class CampaignCommands(
             };
     }
 
-    /// <summary>Gives a milestone another day. The cases learn of it a moment later, and who has not reached it gets a mail.</summary>
-    /// <returns>why not; null: done</returns>
+    /// <summary>Moves a milestone to another day. The cases are updated a moment later, and units that have not reached it get a mail.</summary>
+    /// <returns>the refusal; null on success</returns>
     public async Task<Refusal?> MoveAsync(
         Viewer viewer,
         CaseId id,
@@ -71,8 +73,8 @@ public sealed class CampaignCommands(
         )?.Refusal;
     }
 
-    /// <summary>Whoever has launched may stop the opening of cases, and go on with it.</summary>
-    /// <returns>why not; null: done, also when it was so already</returns>
+    /// <summary>Stops or resumes the opening of cases. Only the person who launched the campaign may do this.</summary>
+    /// <returns>the refusal; null on success, also if nothing had to change</returns>
     public async Task<Refusal?> StopAsync(
         Viewer viewer,
         CaseId id,

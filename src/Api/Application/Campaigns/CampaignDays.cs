@@ -3,7 +3,10 @@ using Procedures.Api.Storage.Campaigns;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>The days of campaigns on a clock that is moved: what was launched is opened, what is enough ends, and mails leave in the morning of their own day.</summary>
+/// <summary>
+/// Runs campaigns day by day when the clock is moved. It opens launched cases, ends campaigns that have enough results, and sends each mail
+/// on the morning of its day.
+/// </summary>
 internal sealed class CampaignDays(
     CampaignStore campaigns,
     Launching launching,

@@ -8,7 +8,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>Counts what running campaigns have come to, and tells the case that waits for it when that may be enough: the case decides.</summary>
+/// <summary>
+/// Counts the results of running campaigns. When they may be enough, it notifies the launching case, which decides whether to end.
+/// </summary>
 public sealed class CampaignKeeper(
     CampaignStore campaigns,
     CaseRunner runner,
@@ -18,13 +20,13 @@ public sealed class CampaignKeeper(
 {
     private const int AtOnce = 500;
 
-    // for what its case was asked last: once a day, and whenever that may be enough
+    // The day and open count with which each launching case was last asked. It is asked once a day, and whenever the results may be enough.
     private readonly ConcurrentDictionary<(CaseId, string), (DateOnly Day, int? Open)> asked = [];
 
-    /// <summary>How many campaigns the last run looked at.</summary>
+    /// <summary>How many campaigns the last run checked.</summary>
     internal int Running { get; private set; }
 
-    /// <summary>How many campaigns have ended by it.</summary>
+    /// <summary>Returns how many campaigns this run ended.</summary>
     public async Task<int> RunAsync(CancellationToken cancel = default)
     {
         await EndAskingAsync(cancel);
@@ -69,7 +71,7 @@ public sealed class CampaignKeeper(
         return ended;
     }
 
-    /// <summary>How many cases are open; null while their number cannot end the campaign.</summary>
+    /// <summary>Returns how many cases are open; null while that number cannot end the campaign.</summary>
     private async Task<int?> OpenThatMatterAsync(StoredCampaign campaign, Campaign drawn, CancellationToken cancel) =>
         drawn.Waits switch
         {
@@ -78,7 +80,7 @@ public sealed class CampaignKeeper(
             _ => await campaigns.OpenAsync(campaign, cancel),
         };
 
-    /// <summary>Who has not answered before the answers were worked on, or the question was withdrawn, is not asked any more.</summary>
+    /// <summary>Stops asking the units that have not answered, once the answers have been processed or the question was withdrawn.</summary>
     private async Task EndAskingAsync(CancellationToken cancel)
     {
         foreach (var campaign in await campaigns.EndingAsync(cancel))

@@ -5,14 +5,16 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>What one receiver reads of a unit's cases in a campaign.</summary>
-/// <param name="Unit">where he holds his post</param>
+/// <summary>A letter to one receiver about a unit's cases in a campaign.</summary>
+/// <param name="Unit">the unit in which the receiver holds his post</param>
 public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArray<CampaignLetter.Line> Lines)
 {
-    /// <summary>So many cases of the unit have not reached a milestone.</summary>
+    /// <summary>The number of the unit's cases that have not reached a milestone.</summary>
     public sealed record Line(int At, Milestone Milestone, int Count, DateOnly? Due)
     {
-        /// <summary>"hồ sơ: chưa có lịch"; before the day what is still to be reached.</summary>
+        /// <summary>
+        /// Returns words such as "hồ sơ: chưa có lịch". Before the due day, they name the milestone that is still to be reached.
+        /// </summary>
         public Text Words(bool ahead) =>
             ahead
                 ? new($"hồ sơ chưa đạt mốc “{Milestone.Label.Vi}”", $"cases have not reached “{Milestone.Label.En}”")
@@ -21,11 +23,13 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
         private static string Within(string words) => char.ToLowerInvariant(words[0]) + words[1..];
     }
 
-    /// <summary>Who answers for a unit in a campaign.</summary>
+    /// <summary>Returns the post that is responsible for a unit in a campaign.</summary>
     public static string RoleAt(OrganisationId unit, OrganisationDirectory directory, DateOnly today) =>
         OrganisationTypes.IsCell(directory.TypeAt(unit, today)) ? Roles.CellSecretary : Roles.OrganisationOfficer;
 
-    /// <summary>One letter for each receiver, one line in it for each milestone and day, whatever is added and in which order.</summary>
+    /// <summary>
+    /// Merges lines into one letter for each receiver, with one line for each milestone and due day. The order of adding does not matter.
+    /// </summary>
     public sealed class Pile(ReferenceData referenceData, DateOnly today)
     {
         private readonly Dictionary<(PersonId, OrganisationId), CampaignLetter> letters = [];

@@ -7,10 +7,10 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>Puts letters of campaigns into the outbox: one a unit, receiver and day, whoever calls for it.</summary>
+/// <summary>Puts campaign letters into the outbox: at most one for each unit, receiver and day, regardless of who asks.</summary>
 public sealed class CampaignPost(Outbox outbox, ReferenceDataCache referenceData, CaseClock clock)
 {
-    /// <summary>Whether he was written to today or on the last working day.</summary>
+    /// <summary>Whether the receiver got a letter today or on the last working day.</summary>
     public Task<bool> IsWrittenAsync(
         StoredCampaign campaign,
         CampaignLetter letter,
@@ -23,8 +23,8 @@ public sealed class CampaignPost(Outbox outbox, ReferenceDataCache referenceData
     }
 
     /// <param name="ahead">nothing in it is late yet</param>
-    /// <param name="about">what it is written about beside the day's reminder, which it does not take the place of</param>
-    /// <returns>false when it was there already</returns>
+    /// <param name="about">a suffix of the key for a letter on another subject, so that it does not replace the day's reminder</param>
+    /// <returns>false if the letter is in the outbox already</returns>
     public Task<bool> QueueAsync(
         StoredCampaign campaign,
         CampaignLetter letter,
@@ -35,7 +35,7 @@ public sealed class CampaignPost(Outbox outbox, ReferenceDataCache referenceData
         string about = ""
     )
     {
-        // of what only a circle may know a mail says how much there is and nothing else
+        // A mail about a need-to-know campaign gives only the number of cases.
         var (kind, model) = campaign.Class.IsNeedToKnow()
             ? (MailKinds.Restricted, (MailModel)new RestrictedMail(today, letter.Lines.Sum(line => line.Count)))
             : (

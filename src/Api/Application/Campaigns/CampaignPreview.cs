@@ -17,8 +17,8 @@ namespace Procedures.Api.Application.Campaigns;
 /// <summary>What a launch would do now.</summary>
 /// <param name="ToOpen">cases that would be opened</param>
 /// <param name="Trouble">why it cannot be launched; null when it can</param>
-/// <param name="Unattended">units where nobody holds the post that the first step goes to: somebody above would enter it for them</param>
-/// <param name="OpenAlready">who has such a case open</param>
+/// <param name="Unattended">units where nobody holds the post of the first step; somebody above would enter the work for them</param>
+/// <param name="OpenAlready">subjects that already have an open case of this procedure</param>
 public sealed record LaunchPreviewView(
     int ToOpen,
     DateOnly On,
@@ -31,10 +31,10 @@ public sealed record LaunchPreviewView(
 
 public sealed record PreviewUnitView(OrganisationReference Unit, int Count);
 
-/// <param name="First">the first of them, to be looked at before the launch</param>
+/// <param name="First">the first few entries, for checking before the launch</param>
 public sealed record PreviewListView(int Count, IReadOnlyList<string> First);
 
-/// <summary>Looks at the scope before anybody launches; changes nothing.</summary>
+/// <summary>Previews the scope before a launch. Changes nothing.</summary>
 public sealed class CampaignPreview(
     OpenCaseStore openCases,
     CaseStore cases,
@@ -46,7 +46,6 @@ public sealed class CampaignPreview(
 {
     private const int Shown = 20;
 
-    /// <summary>Null when there is nothing to launch at this work item, or it is not there for the viewer.</summary>
     /// <summary>The refusal of a launch that would open no case; null for any other command.</summary>
     public async Task<Refusal?> RefuseEmptyAsync(FoundWorkItem open, Command command)
     {
@@ -70,6 +69,7 @@ public sealed class CampaignPreview(
         );
     }
 
+    /// <summary>Null when there is nothing to launch at this work item, or the viewer may not see it.</summary>
     public async Task<LaunchPreviewView?> OfAsync(
         Viewer viewer,
         WorkItemKey key,
@@ -169,7 +169,7 @@ public sealed class CampaignPreview(
         );
     }
 
-    /// <summary>The numbers of open cases, by whom they are about.</summary>
+    /// <summary>Returns the numbers of the open cases, by subject.</summary>
     private async Task<Dictionary<(int, PersonId?, OrganisationId), string>> OpenAsync(
         Campaign campaign,
         CancellationToken cancel

@@ -13,7 +13,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>Boards and their lists for one viewer: sums of short rows, never a case's state.</summary>
+/// <summary>Reads boards and their lists for one viewer. It sums small rows and never loads a case's state.</summary>
 public sealed class CampaignQueries(
     CampaignStore campaigns,
     CampaignAccess access,
@@ -32,7 +32,7 @@ public sealed class CampaignQueries(
         (directory, day, unit) => [.. directory.EverWithinAt(unit, day).Order()]
     );
 
-    /// <summary>Those in which the viewer has something to see, the latest first.</summary>
+    /// <summary>Lists the campaigns in which the viewer can see something, the latest first.</summary>
     public Task<Page<CampaignListView>> ListAsync(
         Viewer viewer,
         string? cursor,
@@ -62,7 +62,7 @@ public sealed class CampaignQueries(
         bool IsMain(CampaignHead head) => !IsRoutineQuestion(head) && !IsOfLowerUnit(head, reader);
     }
 
-    /// <summary>A campaign belongs to the unit that it covers. Its case may stand at a lower one.</summary>
+    /// <summary>A campaign belongs to the unit that it covers. Its launching case may belong to a lower unit.</summary>
     private bool IsOfLowerUnit(CampaignHead head, Viewer viewer)
     {
         var directory = referenceData.Current.Directory;
@@ -155,7 +155,7 @@ public sealed class CampaignQueries(
             );
         }
 
-        // whoever asks for a part of a unit asks for all campaigns of the page
+        // Count a part of a unit for all campaigns of the page at once.
         async Task<Tally> PartAsync(StoredCampaign stored, int? opens, string path)
         {
             if (!parts.TryGetValue(path, out var counts))
@@ -175,7 +175,7 @@ public sealed class CampaignQueries(
         );
     }
 
-    /// <param name="unit">where to look; null: as high as the viewer sees</param>
+    /// <param name="unit">the unit to show; null: the highest unit that the viewer sees</param>
     /// <returns>null when there is no such campaign, or none for this viewer</returns>
     public async Task<BoardView?> BoardAsync(
         Viewer viewer,
@@ -212,7 +212,7 @@ public sealed class CampaignQueries(
                 ? counted
                 : counted.Where(pair => filter.Holds(pair.Key, context.Organisations, context.Today)).ToDictionary();
         var units = Sum.Below(shown, within, context.Organisations, context.Today);
-        // below the grassroots nothing is summed up beforehand: a unit there has a handful of rows
+        // There are no stored sums below the grassroots level, because a unit there has only a few rows.
         var total =
             some is not null
             || all.Count > within.Count
@@ -253,7 +253,7 @@ public sealed class CampaignQueries(
             };
     }
 
-    /// <summary>The same units with how far the campaign's other procedures are in each.</summary>
+    /// <summary>Adds to each unit the progress of the campaign's other procedures.</summary>
     private async Task<IReadOnlyList<CampaignUnitView>> BesideAsync(
         SeenCampaign seen,
         int shown,
@@ -280,7 +280,7 @@ public sealed class CampaignQueries(
         return [.. units.Select(unit => unit with { Beside = beside[unit.Unit.Id] })];
     }
 
-    /// <summary>What is counted in a unit of those alone who have a milestone of their own, as far as the viewer sees it.</summary>
+    /// <summary>Counts only the sub-cases of a unit that have this milestone, as far as the viewer may see them.</summary>
     private async Task<Dictionary<OrganisationId, Tally>> OfMilestoneAsync(
         SeenCampaign seen,
         int milestone,
@@ -331,7 +331,7 @@ public sealed class CampaignQueries(
         if (context.Organisations.Find(shown) is null)
             return null;
         var path = context.Organisations.ReachAt(shown, context.Today);
-        // who sees only a part of the unit reads that part
+        // A viewer who sees only a part of the unit gets that part.
         var paths = viewer.Sees(path)
             ? [path]
             : viewer.Paths.Where(own => own.StartsWith(path, StringComparison.Ordinal)).Take(1).ToArray();
@@ -494,7 +494,7 @@ public sealed class CampaignQueries(
     }
 
     /// <summary>What is counted in the grassroots organisations that the viewer sees.</summary>
-    /// <param name="opens">of one of the procedures that are opened; null: of all</param>
+    /// <param name="opens">the index of one procedure of the campaign; null: all procedures</param>
     private async Task<Dictionary<OrganisationId, Tally>> OwnAsync(
         SeenCampaign seen,
         Viewer viewer,
@@ -524,7 +524,7 @@ public sealed class CampaignQueries(
     }
 
     /// <param name="all">by grassroots organisation</param>
-    /// <param name="part">counts a unit below one</param>
+    /// <param name="part">counts a unit below a grassroots organisation</param>
     private static async Task<Dictionary<OrganisationId, Tally>> OwnAsync(
         Dictionary<OrganisationId, Tally> all,
         bool knows,
@@ -540,7 +540,7 @@ public sealed class CampaignQueries(
                 && viewer.Sees(context.Organisations.PathAt(pair.Key, context.Today))
             )
             .ToDictionary();
-        // who sees a part of a grassroots organisation is told of that part
+        // A viewer who sees only a part of a grassroots organisation gets the counts of that part.
         foreach (
             var path in viewer.Paths.Where(path =>
                 !own.Keys.Any(key =>
@@ -560,13 +560,13 @@ public sealed class CampaignQueries(
     private static bool SeesWhole(SeenCampaign seen, Viewer viewer) =>
         seen.Knows || viewer.Sees(OrganisationDirectory.Everywhere);
 
-    /// <summary>Dissolved ones too: what they did is still counted.</summary>
+    /// <summary>Includes dissolved organisations, because their work is still counted.</summary>
     private static IEnumerable<OrganisationId> OwnOrganisations(ViewContext context) =>
         context.Viewer.Posts.SelectMany(post =>
             EverWithin.Get(context.Organisations, context.Today, post.Organisation)
         );
 
-    /// <summary>The launching organisation for who sees it, else his own.</summary>
+    /// <summary>Returns the launching organisation if the viewer sees it, otherwise the viewer's own organisation.</summary>
     private static OrganisationId TopFor(Viewer viewer, SeenCampaign seen, ViewContext context)
     {
         var top = ScopeFinder.TopOf(seen.Drawn, seen.Stored.Organisation, context.Organisations, context.Today);

@@ -15,7 +15,7 @@ namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>A letter to one unit.</summary>
 /// <param name="Lines">"17 chưa có lịch, hạn 15/03/2027"</param>
-/// <param name="Written">he was written to today or on the last working day, and is not again</param>
+/// <param name="Written">the receiver got a letter today or on the last working day, so no other is sent</param>
 public sealed record CampaignReminderView(
     OrganisationReference Unit,
     string To,
@@ -25,8 +25,8 @@ public sealed record CampaignReminderView(
 );
 
 /// <summary>
-/// Reminds units of what they have not reached: when somebody asks for it, after he has seen the letters; and by themselves on the days that a milestone's ladder says.
-/// One mail a unit and day, however many of its cases are behind.
+/// Reminds units of milestones that they have not reached. A user can send the letters after previewing them. They are also sent
+/// automatically on the days of a milestone's ladder. A unit gets one mail a day, however many of its cases are behind.
 /// </summary>
 public sealed class CampaignReminders(
     CampaignStore campaigns,
@@ -41,7 +41,9 @@ public sealed class CampaignReminders(
 {
     private readonly ConcurrentDictionary<(CaseId, string), DateOnly> reminded = [];
 
-    /// <summary>The letters to these units as they would go out now; null when the campaign is not there for the viewer. Units in which nothing is late get none.</summary>
+    /// <summary>
+    /// Previews the letters to these units; null if the viewer may not see the campaign. Units with nothing late get no letter.
+    /// </summary>
     public async Task<IReadOnlyList<CampaignReminderView>?> PreviewAsync(
         Viewer viewer,
         CaseId id,
@@ -68,7 +70,7 @@ public sealed class CampaignReminders(
         return letters;
     }
 
-    /// <summary>Sends them; answers how many went out.</summary>
+    /// <summary>Sends the letters and returns how many were sent.</summary>
     public async Task<(int Sent, Refusal? Refusal)> SendAsync(
         Viewer viewer,
         CaseId id,
@@ -92,7 +94,10 @@ public sealed class CampaignReminders(
         return (sent, null);
     }
 
-    /// <summary>What the ladders of all running campaigns say for today, and on the first working day of a week what has changed in them; answers how many mails were queued.</summary>
+    /// <summary>
+    /// Queues today's ladder reminders of all running campaigns. On the first working day of a week, also queues the mails about what has
+    /// changed. Returns how many mails were queued.
+    /// </summary>
     public async Task<int> RunDueAsync(Instant now, CancellationToken cancel = default)
     {
         var queued = 0;
@@ -170,7 +175,7 @@ public sealed class CampaignReminders(
     {
         var directory = referenceData.Current.Directory;
         var letters = new List<CampaignLetter>();
-        // a cell is reminded of what is its own to do, and of nothing that lies with a committee
+        // A cell is reminded only of its own work, not of work that is with a committee.
         bool IsConcerned(Milestone milestone, OrganisationId unit) =>
             milestone.IsOfCell || !OrganisationTypes.IsCell(directory.TypeAt(unit, today));
         foreach (
@@ -204,7 +209,7 @@ public sealed class CampaignReminders(
         return letters;
     }
 
-    /// <summary>Whoever keeps the campaign, and who leads a committee above the unit.</summary>
+    /// <summary>The keeper of the campaign may remind a unit. So may the leaders of a committee above that unit.</summary>
     private static bool MayRemind(Viewer viewer, SeenCampaign seen, string path, OrganisationId unit) =>
         seen.Keeps
         || viewer.Posts.Any(post =>
@@ -213,7 +218,7 @@ public sealed class CampaignReminders(
             && path.StartsWith(post.Path, StringComparison.Ordinal)
         );
 
-    /// <summary>Whether he may remind any unit on the board of this one; below a cell there is none but itself.</summary>
+    /// <summary>Whether the viewer may remind any unit on this unit's board. A cell's board has only the cell itself.</summary>
     internal static bool MayRemindBelow(Viewer viewer, SeenCampaign seen, OrganisationId unit, ViewContext context)
     {
         var (path, isCell) = (

@@ -23,7 +23,7 @@ public sealed record CampaignListView(
 
 /// <summary>A column of the board: a milestone or a result.</summary>
 /// <param name="LateName">what the milestone is called while it is missed; null for what is only counted</param>
-/// <param name="SameAs">the milestone before it that is reached by the same step: their numbers are one</param>
+/// <param name="SameAs">an earlier milestone that the same step reaches; both have the same numbers</param>
 public sealed record ColumnView(
     string Id,
     string Name,
@@ -35,21 +35,21 @@ public sealed record ColumnView(
     /// <summary>Only some sub-cases have this milestone.</summary>
     public bool IsOfSome { get; init; }
 
-    /// <summary>Whoever reaches it is done.</summary>
+    /// <summary>A sub-case that reaches this milestone is done.</summary>
     public bool IsDone { get; init; }
 
-    /// <summary>Of a column of the structure: people are counted, not cases.</summary>
+    /// <summary>For a column of the structure: it counts people, not cases.</summary>
     public bool IsOfPeople { get; init; }
 
-    /// <summary>Of a column of the table: the field of the sub-case ("step.field") that is typed there.</summary>
+    /// <summary>For a column of the table: the field of the sub-case ("step.field") that is entered in this column.</summary>
     public string? Typed { get; init; }
 }
 
 /// <summary>What is counted of some sub-cases.</summary>
-/// <param name="Share">done of the scope, cut off and never rounded: "0,57 %"</param>
+/// <param name="Share">the done share of the scope, truncated and never rounded: "0,57 %"</param>
 /// <param name="Reached">by the board's milestones</param>
-/// <param name="LateAt">the same: past their day, or reached after it</param>
-/// <param name="Missed">the same: past their day and not reached</param>
+/// <param name="LateAt">by milestone: overdue, or reached late</param>
+/// <param name="Missed">by milestone: overdue and not reached</param>
 /// <param name="Results">by the board's results</param>
 public sealed record CountsView(
     int Scope,
@@ -67,10 +67,10 @@ public sealed record CountsView(
     IReadOnlyList<int> Results
 )
 {
-    /// <summary>By the board's results: how many there may be; null where nothing bounds them.</summary>
+    /// <summary>The highest number allowed for each result of the board; null where there is no limit.</summary>
     public IReadOnlyList<int?> Most { get; init; } = [];
 
-    /// <summary>Of the done ones, by the board's structure.</summary>
+    /// <summary>The counts of done sub-cases for each column of the board's structure.</summary>
     public IReadOnlyList<int> Structure { get; init; } = [];
 }
 
@@ -124,39 +124,39 @@ public sealed record BoardView(
     /// <summary>The year whose ratings it brings; null: it brings none.</summary>
     public int? RatingYear { get; init; }
 
-    /// <summary>By what the units can be told apart.</summary>
+    /// <summary>The filters that can narrow the list of units.</summary>
     public IReadOnlyList<ChoiceView> Choices { get; init; } = [];
 
-    /// <summary>What the done ones are like.</summary>
+    /// <summary>The columns that break down the done sub-cases.</summary>
     public IReadOnlyList<ColumnView> Structure { get; init; } = [];
 
-    /// <summary>How many were done and are so no more, by the step after which.</summary>
+    /// <summary>How many sub-cases are no longer done, by the step that caused this.</summary>
     public IReadOnlyList<ReasonView> Undone { get; init; } = [];
 
-    /// <summary>What stands beside each sub-case where a unit sees its own.</summary>
+    /// <summary>The columns beside each sub-case when a unit sees its own sub-cases.</summary>
     public IReadOnlyList<ColumnView> Table { get; init; } = [];
 
-    /// <summary>On the button that completes what was typed in that table.</summary>
+    /// <summary>The label of the button that submits what was typed in that table.</summary>
     public string? Save { get; init; }
 
     /// <summary>Its cases are about people, not organisations.</summary>
     public bool OfPeople { get; init; }
 
-    /// <summary>The plan and what was reached; null: nothing is compared here.</summary>
+    /// <summary>The plan compared with what was reached; null if there is no comparison.</summary>
     public PlanView? Plan { get; init; }
 }
 
-/// <summary>How many should have come to a milestone by the days of their own, and how many have.</summary>
+/// <summary>Compares how many sub-cases should have reached a milestone by their own planned days with how many have.</summary>
 /// <param name="Name">of the milestone</param>
-/// <param name="Behind">fewer than planned by today; below zero: more</param>
+/// <param name="Behind">how many fewer than planned have reached it by today; negative if more have</param>
 /// <param name="Points">the last weeks, and today</param>
 public sealed record PlanView(string Name, int Behind, IReadOnlyList<PlanPointView> Points);
 
 public sealed record PlanPointView(DateOnly On, int Planned, int Reached);
 
-/// <summary>Somebody in the scope.</summary>
-/// <param name="Case">null: he has none</param>
-/// <param name="Words">how it stands: "Chưa có lịch, quá hạn 4 ngày"</param>
+/// <summary>One subject in the scope.</summary>
+/// <param name="Case">null if the subject has no case</param>
+/// <param name="Words">the status: "Chưa có lịch, quá hạn 4 ngày"</param>
 /// <param name="Waits">the step at which it is</param>
 /// <param name="Holder">who has it</param>
 public sealed record SubCaseView(
@@ -172,17 +172,17 @@ public sealed record SubCaseView(
     IReadOnlyList<MilestoneStateView> Milestones
 )
 {
-    /// <summary>By the columns of the board's table; only where a unit sees its own.</summary>
+    /// <summary>The values for the columns of the board's table. Filled only when a unit sees its own sub-cases.</summary>
     public IReadOnlyList<string> Shown { get; init; } = [];
 
-    /// <summary>The viewer's open work in it, and the shared sheet on which that stands.</summary>
+    /// <summary>The viewer's open work item in this sub-case, and the shared sheet that contains it.</summary>
     public string? Work { get; init; }
     public string? Sheet { get; init; }
 
-    /// <summary>Its organisation has not come to something whose day has passed, and can be reminded of it.</summary>
+    /// <summary>The organisation has missed a milestone and can be reminded of it.</summary>
     public bool IsBehind { get; init; }
 
-    /// <summary>Working days until something is late; null: it is, or nothing is due.</summary>
+    /// <summary>Working days until the next due day; null if the sub-case is late already, or nothing is due.</summary>
     public int? DaysLeft { get; init; }
 }
 

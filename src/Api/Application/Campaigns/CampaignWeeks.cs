@@ -11,7 +11,10 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>On the first working day of the week whoever keeps a campaign reads what has changed in it, unit by unit; where nothing has, no mail goes out.</summary>
+/// <summary>
+/// Mails the keepers of a campaign what has changed in each unit, on the first working day of the week. If nothing has changed, no mail is
+/// sent.
+/// </summary>
 public sealed class CampaignWeeks(
     CampaignStore campaigns,
     Outbox outbox,
@@ -98,7 +101,7 @@ public sealed class CampaignWeeks(
         return queued;
     }
 
-    /// <summary>How the units stood in his last mail.</summary>
+    /// <summary>Returns the units' figures from the last mail to this person.</summary>
     private async Task<IReadOnlyDictionary<OrganisationId, CampaignWeekUnit>> BeforeAsync(
         StoredCampaign campaign,
         PersonId person,

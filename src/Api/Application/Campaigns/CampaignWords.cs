@@ -11,7 +11,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>What boards and their lists say.</summary>
+/// <summary>The texts of boards and their lists.</summary>
 internal static class CampaignWords
 {
     public static string State(string state, ViewContext context) =>
@@ -24,7 +24,9 @@ internal static class CampaignWords
             _ => context.Say("Đã kết thúc", "Ended"),
         };
 
-    /// <summary>"Đến 17 giờ ngày 15/04/2027: 20/3.494 chi bộ hoàn thành đại hội, đạt 0,57 %"; between the hours "17 giờ 05".</summary>
+    /// <summary>
+    /// "Đến 17 giờ ngày 15/04/2027: 20/3.494 chi bộ hoàn thành đại hội, đạt 0,57 %". A time with minutes is written "17 giờ 05".
+    /// </summary>
     public static string Headline(Campaign drawn, Tally total, ViewContext context)
     {
         var (counted, moment) = (Counted(drawn), MomentOf(context));
@@ -34,7 +36,7 @@ internal static class CampaignWords
         );
     }
 
-    /// <summary>The same beside its figure: "chi bộ hoàn thành đại hội đến 17 giờ ngày 15/04/2027".</summary>
+    /// <summary>The headline without its figure: "chi bộ hoàn thành đại hội đến 17 giờ ngày 15/04/2027".</summary>
     public static string Counted(Campaign drawn, ViewContext context)
     {
         var (counted, moment) = (Counted(drawn), MomentOf(context));
@@ -85,7 +87,7 @@ internal static class CampaignWords
         );
     }
 
-    /// <summary>Days that are the same for all sub-cases stand in the head of their column.</summary>
+    /// <summary>A due day that is the same for all sub-cases is shown in the column's header.</summary>
     public static IReadOnlyList<ColumnView> Milestones(Campaign drawn, StoredCampaign stored, ViewContext context) =>
         [
             .. drawn.Milestones.Select(milestone => new ColumnView(
@@ -109,7 +111,7 @@ internal static class CampaignWords
             }),
         ];
 
-    /// <summary>The milestone reached by the step on which "done" hangs: where it stands, the done ones are counted.</summary>
+    /// <summary>Returns the milestone of the step on which the "done" condition depends. The board shows the done count in its place.</summary>
     private static Milestone? DoneAt(Campaign drawn)
     {
         string[] steps =
@@ -123,7 +125,7 @@ internal static class CampaignWords
         );
     }
 
-    /// <summary>Why fewer are done than were: the step after which they were so no more.</summary>
+    /// <summary>Lists why sub-cases are no longer done, by the step that caused it.</summary>
     public static IReadOnlyList<ReasonView> Undone(
         Campaign drawn,
         Tally total,
@@ -147,11 +149,14 @@ internal static class CampaignWords
                 )),
         ];
 
-    /// <summary>A day that the launching case alone gives.</summary>
+    /// <summary>Returns the due day if it depends only on the launching case.</summary>
     public static DateOnly? DueOf(Term? due, StoredCampaign stored) =>
         stored.Launch.PathOf(due) is { } path ? Value.From(stored.Launch.Given[path]).Day : null;
 
-    /// <summary>The results that are drawn; where none are, those with which cases have ended, as their procedure names them.</summary>
+    /// <summary>
+    /// Returns the results that the drawing defines. If there are none, returns the results with which cases have ended, as their procedure
+    /// names them.
+    /// </summary>
     public static IReadOnlyList<ColumnView> Results(
         Campaign drawn,
         Tally total,
@@ -176,7 +181,7 @@ internal static class CampaignWords
             ];
     }
 
-    /// <summary>Why somebody has no case, with the values of today's rules that it names.</summary>
+    /// <summary>Returns why a subject has no case, with today's rule values filled in.</summary>
     public static string ReasonOf(Named excluded, ViewContext context) =>
         context.Say(
             Merge.FillRules(excluded.Label, id =>
@@ -184,7 +189,9 @@ internal static class CampaignWords
             )
         );
 
-    /// <summary>Why there are rows without a case, the most frequent reason first. What differs from one to the next is told of each in the list.</summary>
+    /// <summary>
+    /// Lists why rows have no case, the most frequent reason first. Reasons that differ from row to row are shown only in the list.
+    /// </summary>
     public static IReadOnlyList<ReasonView> Reasons(Campaign drawn, Tally total, ViewContext context)
     {
         var known = drawn
@@ -250,13 +257,15 @@ internal static class CampaignWords
         };
     }
 
-    /// <summary>Where a case is; of a need-to-know step whoever does not know it reads its neutral name, where it has one.</summary>
+    /// <summary>
+    /// Returns the name of the case's step. A viewer who may not know a need-to-know step gets its neutral name, if it has one.
+    /// </summary>
     private static string? StepOf(OpenWork open, Definition definition, ViewContext context) =>
         !open.IsVeiled ? Words.Step(open.Step, definition, context).Name
         : (definition.Nodes.GetValueOrDefault(open.Step) as HumanStep)?.Neutral is { } neutral ? context.Say(neutral)
         : null;
 
-    /// <summary>One sentence: what is late and since when, else by when something is due, else what it came to.</summary>
+    /// <summary>Returns the status in one sentence: what is late and by how long, or when something is due, or the result.</summary>
     private static (string Words, string Tone) Standing(SubCaseRow row, Campaign drawn, ViewContext context)
     {
         switch (row.State)
@@ -280,7 +289,7 @@ internal static class CampaignWords
                 );
         }
         var calendar = context.CalendarOf(row.Organisation);
-        // what lies with the committee above is told there, not of the cell
+        // A milestone of the committee above is shown as late for that committee, not for the cell.
         var late = drawn
             .Milestones.Select((milestone, at) => (milestone, day: row.Milestones[at]))
             .Where(entry =>

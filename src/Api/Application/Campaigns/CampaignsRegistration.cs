@@ -5,7 +5,7 @@ namespace Procedures.Api.Application.Campaigns;
 
 internal static class CampaignsRegistration
 {
-    /// <summary>Launching cases for a whole scope, their boards, and what keeps them going. Needs the storage and the cases.</summary>
+    /// <summary>Registers launching, boards and the upkeep of campaigns. Needs the storage and the cases.</summary>
     public static IServiceCollection AddCampaigns(this IServiceCollection services)
     {
         services.AddSingleton<ScopeFinder>();
@@ -28,7 +28,7 @@ internal static class CampaignsRegistration
         return services;
     }
 
-    /// <summary>Where a host serves: what was launched is carried out beside the requests.</summary>
+    /// <summary>For a host that serves requests: carries out launches in the background.</summary>
     public static IServiceCollection AddCampaignService(this IServiceCollection services) =>
         services.AddHostedService<LaunchService>();
 }

@@ -4,8 +4,8 @@ using Procedures.Api.Storage.History;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>
-/// Looks every second whether something was launched, and goes on with what a host that died has left. On a clock that is moved the mails of campaigns are
-/// written day by day on its way, and while it is on its way everything else is too: see <see cref="CampaignDays"/>.
+/// Checks every second for new launches, and continues those that a crashed host left unfinished. With a movable clock, campaign mails are
+/// written day by day as the clock moves. While it moves, the other work is done that way too: see <see cref="CampaignDays"/>.
 /// </summary>
 internal sealed class LaunchService(
     Launching launching,
@@ -16,7 +16,9 @@ internal sealed class LaunchService(
     ILogger<LaunchService> log
 ) : WorkBeside
 {
-    /// <summary>Many running campaigns are looked at less often: so many for each second, but all once a minute.</summary>
+    /// <summary>
+    /// When many campaigns run, they are checked less often: one more second for every this many campaigns, but at least once a minute.
+    /// </summary>
     private const int CampaignsPerTick = 20;
     private const int MostTicksToSkip = 59;
 

@@ -12,8 +12,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>
-/// Carries out what somebody has launched: lays down the scope, once, then opens the cases in blocks, each committed with its rows. It may be stopped, die in the
-/// middle, and run on several hosts at once: whoever has a row that is still planned gets one case.
+/// Carries out a launch. It stores the scope once, then opens the cases in blocks and commits each block with its rows. It may be stopped,
+/// crash halfway, or run on several hosts at once: each row that is still planned gets exactly one case.
 /// </summary>
 public sealed class Launching(
     IDatabase database,
@@ -28,30 +28,30 @@ public sealed class Launching(
 {
     private const int LaidAtOnce = 2_000;
 
-    // while others write
+    // Scope rows in one commit while other users are writing.
     private const int FewLaid = 250;
 
-    // an official who has to wait for so many does not notice it
+    // Cases in one commit while other users are writing. An official does not notice a wait for so few.
     private const int Few = 25;
 
-    // between small commits it rests so many times as long as it has worked: its pages and its garbage hold up whoever comes next
+    // After a small commit, pause this many times as long as it took. Its database pages and garbage slow down the next request.
     private const int Rests = 2;
 
-    // milliseconds: a commit that had to wait itself has not worked all that time
+    // In milliseconds. The pause is limited because a slow commit may have been waiting rather than working.
     private const int LongestRest = 100;
 
-    // so many small commits without anybody waiting, about a second, and nobody is taken to be at work
+    // After this many small commits (about a second) in which nobody had to wait, assume that no other user is working.
     private const int Quiet = 50;
 
-    // so many cases change which way a database reads its tables, and ten times as many do so again
+    // This many new cases change the database's query plans. So does each tenfold increase.
     private const int Many = 2_000;
 
     private readonly SemaphoreSlim oneAtATime = new(1);
 
-    /// <summary>So many cases are decided and written together; fewer while somebody else has to wait for it.</summary>
+    /// <summary>How many cases are decided and written together. Blocks are smaller while other users have to wait.</summary>
     internal int Block { get; set; } = 200;
 
-    /// <summary>Goes on with everything that was launched and is not complete; answers how many cases were opened.</summary>
+    /// <summary>Continues all unfinished launches and returns how many cases were opened.</summary>
     public async Task<int> RunAsync(CancellationToken cancel = default)
     {
         await oneAtATime.WaitAsync(cancel);
@@ -127,7 +127,7 @@ public sealed class Launching(
         await written;
         await campaigns.LaidAsync(campaign, cancel);
 
-        // while some are being written the next are looked for
+        // Writes one block while the next block is being found.
         async Task WriteAsync()
         {
             await written;
@@ -142,7 +142,9 @@ public sealed class Launching(
         }
     }
 
-    /// <summary>Opens the cases of one procedure: how many, and whether it came to their end. It does not when somebody stops the campaign.</summary>
+    /// <summary>
+    /// Opens the cases of one procedure. Returns how many, and whether it finished. It does not finish if somebody stops the campaign.
+    /// </summary>
     private async Task<(int Opened, bool IsOver)> OpenAsync(
         StoredCampaign campaign,
         Campaign drawn,
@@ -214,7 +216,7 @@ public sealed class Launching(
     )
     {
         var directory = referenceData.Current.Directory;
-        // a member whose cell has ended goes on where its members went; an organisation that has ended gets no case
+        // If a member's cell has ended, the case opens in the cell's successor. An organisation that has ended gets no case.
         var place = row.Person is null
             ? row.Organisation
             : directory.SuccessorAt(row.Organisation, clock.Today) ?? row.Organisation;
@@ -242,7 +244,7 @@ public sealed class Launching(
         };
     }
 
-    /// <summary>Cases whose subjects were taken out of the scope end, whoever has work in them.</summary>
+    /// <summary>Ends the cases whose subjects were removed from the scope, even if somebody has work in them.</summary>
     private async Task CloseLeavingAsync(StoredCampaign campaign, Campaign drawn, CancellationToken cancel)
     {
         foreach (var (@case, ground) in await campaigns.LeavingAsync(campaign, cancel))

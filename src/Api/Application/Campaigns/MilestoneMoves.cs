@@ -8,7 +8,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>Tells the cases of a campaign that a milestone has another day, and writes to those who have not reached it.</summary>
+/// <summary>Notifies a campaign's cases that a milestone was moved, and mails the units that have not reached it.</summary>
 public sealed class MilestoneMoves(
     CampaignStore campaigns,
     CaseRunner runner,
@@ -17,7 +17,7 @@ public sealed class MilestoneMoves(
     CaseClock clock
 )
 {
-    /// <summary>Begun anew as often as needed: a case that knows it already gets no entry, a unit that was written to no other mail.</summary>
+    /// <summary>Can be repeated safely. A case that already has the new day gets no entry, and a unit gets no second mail.</summary>
     public async Task NotifyAsync(StoredCampaign campaign, Campaign drawn, int block, CancellationToken cancel)
     {
         var moves = await campaigns.MovesAsync(campaign, cancel);
@@ -40,7 +40,7 @@ public sealed class MilestoneMoves(
         await campaigns.MarkNotifiedAsync(campaign, cancel);
     }
 
-    /// <summary>Whoever answers for a unit that has not reached the milestone learns of its new day.</summary>
+    /// <summary>Mails the new day to the person responsible for each unit that has not reached the milestone.</summary>
     private async Task WriteAsync(
         StoredCampaign campaign,
         Campaign drawn,
@@ -67,7 +67,7 @@ public sealed class MilestoneMoves(
             );
     }
 
-    /// <summary>What milestones look at of all that the launching case has given.</summary>
+    /// <summary>Returns the values from the launching case that the milestones refer to.</summary>
     public static ImmutableSortedDictionary<string, System.Text.Json.JsonElement> GivenFor(
         StoredCampaign campaign,
         Campaign drawn

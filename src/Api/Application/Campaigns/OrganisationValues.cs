@@ -6,7 +6,7 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>What the condition of a scope sees of an organisation: the register, before there is a case.</summary>
+/// <summary>The values of an organisation that a scope's condition can read. They come from the register, because there is no case yet.</summary>
 internal sealed class OrganisationValues(
     Organisation organisation,
     OrganisationSnapshot facts,

@@ -5,14 +5,14 @@ using Procedures.Campaigns;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>Compares what was reached with the days that the sub-cases have set themselves.</summary>
+/// <summary>Compares what was reached with the days that the sub-cases planned for themselves.</summary>
 public sealed class PlanQueries(SubCaseStore subCases)
 {
     /// <summary>So many weeks are shown before today.</summary>
     private const int WeeksShown = SubCaseStore.PlanDays - 1;
 
     /// <param name="path">of the unit: "/1/12/"</param>
-    /// <returns>null while nothing was to be reached, and where the drawing compares nothing</returns>
+    /// <returns>null if nothing was planned up to today, or if the drawing defines no plan</returns>
     public async Task<PlanView?> OfAsync(
         StoredCampaign campaign,
         Campaign drawn,
@@ -36,12 +36,12 @@ public sealed class PlanQueries(SubCaseStore subCases)
         ];
         var counts = await subCases.PlanAsync(campaign, at, path, days, cancel);
         var points = days.Zip(counts, (day, count) => new PlanPointView(day, count.Planned, count.Reached)).ToList();
-        // the weeks before it was launched say nothing; two points make a line
+        // Drop the weeks before the launch, but keep at least two points for the line.
         points.RemoveRange(
             0,
             Math.Clamp(points.FindIndex(point => point.On >= campaign.LaunchedAt.Day), 0, Math.Max(0, points.Count - 2))
         );
-        // what is reached is called by the milestone that all have
+        // The label comes from the equivalent milestone that all sub-cases have.
         var reached = drawn.Milestones.First(other =>
             other == milestone || other.When is null && other.Reached.SequenceEqual(milestone.Reached)
         );

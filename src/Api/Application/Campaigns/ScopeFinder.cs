@@ -9,10 +9,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>Whom a step means by its drawing and the register of the counting day. The preview and the launch ask here alike.</summary>
+/// <summary>Finds the subjects of a step from its drawing and the register on the counting day. Both the preview and the launch use it.</summary>
 public sealed class ScopeFinder(ScopeStore scopes)
 {
-    /// <summary>What the columns say: for these nobody's whole record is read.</summary>
+    /// <summary>Whether the reference can be evaluated from the table's columns, without reading a member's whole record.</summary>
     private static bool IsPlain(Reference reference) =>
         reference.IsRule
         || reference.Name is "subject.person" or "subject.name" or "subject.state" or "subject.cell"
@@ -33,7 +33,7 @@ public sealed class ScopeFinder(ScopeStore scopes)
             .DefaultIfEmpty(organisation)
             .MinBy(place => directory.AncestorsAt(place, day).Count);
 
-    /// <param name="organisation">of the launching case: the scope lies in it and below, where the drawing names no other place</param>
+    /// <param name="organisation">the launching case's organisation; the scope lies within it, unless the drawing names another place</param>
     public async IAsyncEnumerable<InScope> FindAsync(
         Campaign campaign,
         CampaignLaunched launch,

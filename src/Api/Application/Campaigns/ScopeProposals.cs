@@ -7,7 +7,10 @@ using Procedures.Campaigns;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>What the register has changed since a launch: filled into the form of whoever adjusts the scope, never done by itself.</summary>
+/// <summary>
+/// Proposes changes of the scope from what has changed in the register since the launch. They prefill the form that adjusts the scope, and
+/// are never applied automatically.
+/// </summary>
 public sealed class ScopeProposals(
     SubCaseStore subCases,
     CampaignStore campaigns,
@@ -18,7 +21,7 @@ public sealed class ScopeProposals(
 {
     private const int Most = SubCaseStore.MostGone;
 
-    /// <summary>Rows of the adjusting form; null when nothing has changed. Asked for who may adjust.</summary>
+    /// <summary>Returns the rows for the adjusting form; null if nothing has changed. Call it only for a user who may adjust the scope.</summary>
     public async Task<JsonElement?> OfAsync(CaseId @case, string step, CancellationToken cancel = default)
     {
         if (
@@ -44,7 +47,7 @@ public sealed class ScopeProposals(
         return rows.Count == 0 ? null : JsonSerializer.SerializeToElement(rows.Take(Most));
     }
 
-    /// <summary>Organisations that came about after the launch and would have been meant.</summary>
+    /// <summary>Returns the organisations that were founded after the launch and match the scope.</summary>
     private async Task<List<OrganisationId>> FoundedAsync(
         StoredCampaign campaign,
         DateOnly today,

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Campaigns;
 /// <summary>Tallies of grassroots organisations, added up along the tree as it stands today.</summary>
 internal static class Sum
 {
-    /// <summary>For the paths of the launching case.</summary>
+    /// <summary>Returns the counts that the launching case reads through its paths.</summary>
     public static CampaignCounts Of(
         IReadOnlyDictionary<OrganisationId, Tally> tallies,
         Campaign campaign,
@@ -75,7 +75,9 @@ internal static class Sum
         ];
     }
 
-    /// <summary>The organisation directly below the unit through which another hangs on it; null when it hangs elsewhere.</summary>
+    /// <summary>
+    /// Returns the direct child of the unit that is or contains the organisation; null if the organisation is not below the unit.
+    /// </summary>
     private static OrganisationId? StepBelow(
         OrganisationId top,
         OrganisationId organisation,

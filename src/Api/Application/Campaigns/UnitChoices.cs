@@ -12,10 +12,10 @@ public sealed record ChoiceView(string Name, string Label, IReadOnlyList<OptionV
 
 internal static class UnitChoices
 {
-    // of all marks those by which results are compared
+    // The only marks by which results are compared.
     private static readonly string[] Marks = [OrganisationFlags.EthnicMinority, OrganisationFlags.Border];
 
-    /// <summary>What these organisations and their sub-cases can be told apart by.</summary>
+    /// <summary>Returns the filters that can narrow these organisations and their sub-cases.</summary>
     internal static IReadOnlyList<ChoiceView> Of(
         IReadOnlyCollection<OrganisationId> units,
         Campaign drawn,

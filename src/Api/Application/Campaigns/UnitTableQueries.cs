@@ -12,7 +12,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>What stands beside a unit's own sub-cases: the register as it is today, and what their rows say of them; never a case's state.</summary>
+/// <summary>Reads the columns beside a unit's own sub-cases, from today's register and the sub-cases' rows. Never loads a case's state.</summary>
 public sealed class UnitTableQueries(ScopeStore scopes, PersonStore persons, ReferenceDataCache referenceData)
 {
     /// <param name="path">of the unit: "/1/12/"</param>

@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing;
 
-/// <summary>Why a drawing is not taken, published or deleted.</summary>
+/// <summary>The reasons why a drawing is not accepted, published or deleted.</summary>
 public static class DefinitionRefusals
 {
     public static readonly Refusal NotJson = new(

@@ -12,15 +12,15 @@ namespace Procedures.Api.Application.Designing;
 /// <summary>A version with its drawing.</summary>
 public sealed record StoredDefinition(DefinitionVersion Version, string Json);
 
-/// <summary>What came of an act on a definition: the version it left, or a refusal.</summary>
+/// <summary>The result of an act on a definition: the resulting version, or a refusal.</summary>
 public sealed record DefinitionResult(StoredDefinition? Stored, Refusal? Refusal, bool Already = false)
 {
     public static implicit operator DefinitionResult(Refusal refusal) => new(null, refusal);
 }
 
 /// <summary>
-/// Saves, publishes, retracts and deletes drawings. Studio sends a write again when an answer was lost, so that every act finds out whether it has been done already;
-/// nobody saves over what he has not seen.
+/// Saves, publishes, retracts and deletes drawings. Studio repeats a write when the response was lost, so every act checks whether it has
+/// been done already. Nobody can overwrite a change that he has not seen.
 /// </summary>
 public sealed class DefinitionWork(
     DefinitionVersionStore versions,
@@ -43,9 +43,9 @@ public sealed class DefinitionWork(
         );
 
     /// <summary>Saves the drawing as the procedure's draft.</summary>
-    /// <param name="revision">what the editor has seen; null: the version id inside the drawing says it</param>
-    /// <param name="over">an import that was confirmed goes over whatever is there</param>
-    /// <param name="asDraft">a draft is wanted even where the latest version, published once, says the same</param>
+    /// <param name="revision">the revision that the editor has seen; null: use the version id inside the drawing</param>
+    /// <param name="over">overwrite whatever is stored, as a confirmed import does</param>
+    /// <param name="asDraft">create a draft even if the latest version was published and has the same content</param>
     public async Task<DefinitionResult> SaveAsync(
         IncomingDefinition incoming,
         int? revision,
@@ -58,7 +58,7 @@ public sealed class DefinitionWork(
         var procedure = incoming.DefinitionId is { Length: > 0 } given ? given : await FreeIdAsync(incoming, cancel);
         if (!ForeignIds.IsOurs(procedure))
             return DefinitionRefusals.BadId(procedure);
-        // who names the revision has seen what is there, whatever version his page was opened with
+        // A caller that gives the revision has seen the stored drawing, regardless of the version with which its page was opened.
         var onTop = revision is null ? incoming.VersionId : null;
         if (
             await versions.OfAsync(procedure, cancel) is [var latest, ..]
@@ -88,7 +88,7 @@ public sealed class DefinitionWork(
             : DefinitionRefusals.StaleDraft;
     }
 
-    /// <summary>Takes a file in as the draft. One that is there already stays unless the import over it was confirmed.</summary>
+    /// <summary>Imports a file as the draft. An existing draft is kept unless the user has confirmed overwriting it.</summary>
     public async Task<DefinitionResult> ImportAsync(
         IncomingDefinition incoming,
         int? revision,
@@ -115,7 +115,7 @@ public sealed class DefinitionWork(
         return await SaveAsync(incoming, null, viewer, over: true, cancel: cancel);
     }
 
-    /// <summary>Publishes a procedure's draft; one that is in force already stays so.</summary>
+    /// <summary>Publishes a procedure's draft. If the latest version is in force already, nothing changes.</summary>
     public async Task<DefinitionResult> PublishAsync(
         string procedure,
         string reason,
@@ -158,8 +158,8 @@ public sealed class DefinitionWork(
                 .Where(problem => problem.Severity == Severity.Error),
         ];
 
-    /// <summary>Nobody begins by the procedure any more; one that is not in use stays so.</summary>
-    /// <param name="reason">Studio asks for none: from where it was done</param>
+    /// <summary>Retires the procedure, so that it starts no new cases. If it is retired already, nothing changes.</summary>
+    /// <param name="reason">Studio asks for no reason, so this says where the act was done</param>
     public async Task<DefinitionResult> RetractAsync(
         string procedure,
         string reason,
@@ -224,14 +224,17 @@ public sealed class DefinitionWork(
     }
 
     /// <summary>
-    /// Such a version stays for good. Otherwise the answer would tell whether it has cases, and the procedure could be
-    /// drawn again without its secrets and without a second person.
+    /// A version with need-to-know content is never deleted. Otherwise the response would reveal whether it has cases, and the procedure
+    /// could be drawn again without its secrets and without a second person.
     /// </summary>
     private bool KeepsSecrets(string versionId) =>
         referenceData.Current.Definitions.Find(versionId) is { } published
         && (published.Class.IsNeedToKnow() || !published.SecretSteps().IsEmpty);
 
-    /// <summary>An id for a new procedure: its name without marks. A drawing that was created a moment ago and comes again is the same procedure.</summary>
+    /// <summary>
+    /// Makes an id for a new procedure from its name without diacritics. If a drawing that was just created is sent again, it gets the same
+    /// id.
+    /// </summary>
     private async Task<string> FreeIdAsync(IncomingDefinition incoming, CancellationToken cancel)
     {
         var all = await versions.AllAsync(cancel);
@@ -250,7 +253,7 @@ public sealed class DefinitionWork(
         }
     }
 
-    /// <summary>The id here of a procedure that Elsa calls otherwise: that under which it came before, else one made from its name.</summary>
+    /// <summary>Returns our id for a procedure that has an Elsa id: the id of its earlier import, or else one made from its name.</summary>
     private async Task<string> IdForAsync(string name, string foreign, CancellationToken cancel)
     {
         var made = IncomingDefinition.IdOf(name);

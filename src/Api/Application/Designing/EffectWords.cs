@@ -101,7 +101,7 @@ internal static class EffectWords
             )),
     ];
 
-    /// <summary>Where, when that is not the case's organisation.</summary>
+    /// <summary>Adds the optional organisation, for an effect outside the case's own organisation.</summary>
     private static IEnumerable<EffectValueView> Beside(Type kind) =>
         typeof(MemberEffect).IsAssignableFrom(kind)
             ? []
@@ -128,6 +128,6 @@ public sealed record EffectView(string Kind, Text Label, ImmutableArray<EffectVa
 
 public sealed record EffectValueView(string Name, string Type, Text Label, bool Required)
 {
-    /// <summary>Of a choice: the rule that lists its options.</summary>
+    /// <summary>For a choice: the rule that lists its options.</summary>
     public string? Options { get; init; }
 }

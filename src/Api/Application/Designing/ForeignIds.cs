@@ -4,8 +4,8 @@ using System.Text.Json.Nodes;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>
-/// Ids that Elsa's tools make up, like "Ab3-xYzQ9kLmN0pRsTuVwA". Nobody chose them, and here addresses, conditions and mails are made of ids: they give way to ids made
-/// from names. Elsa's id of the procedure stays in the drawing, so that the same file, changed and imported again, is the same procedure.
+/// Replaces the random ids of Elsa's tools, such as "Ab3-xYzQ9kLmN0pRsTuVwA", with ids made from names, because URLs, conditions and mails
+/// contain ids. The drawing keeps Elsa's id of the procedure, so that a changed file is imported as the same procedure.
 /// </summary>
 internal static class ForeignIds
 {
@@ -22,7 +22,7 @@ internal static class ForeignIds
         custom[OfProcedure] = foreign;
     }
 
-    /// <summary>Renames the steps of a drawing that this product has not made, with their connections; the new id and the label of each.</summary>
+    /// <summary>Renames the steps of a drawing from another tool and updates their connections. Returns each step's new id and label.</summary>
     public static ImmutableArray<(string Id, string Label)> ReplaceInSteps(JsonObject drawing)
     {
         if (
@@ -60,7 +60,7 @@ internal static class ForeignIds
         return told.ToImmutable();
     }
 
-    /// <summary>Small ASCII letters and figures, joined by hyphens.</summary>
+    /// <summary>Whether the id consists of lowercase ASCII letters and digits, joined by hyphens.</summary>
     public static bool IsOurs(string id) =>
         id.Length <= 100
         && id.Split('-') is var parts

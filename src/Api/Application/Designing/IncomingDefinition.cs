@@ -12,8 +12,8 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>
-/// A drawing as an editor or a file sends it. What we do not know is kept as it came; what only the answer of the server carries is taken off, and steps that were
-/// shown as placeholders become themselves again.
+/// A drawing that comes from an editor or a file. Unknown properties are kept. Properties that belong only to the server's response are
+/// removed. Placeholders are turned back into their original steps.
 /// </summary>
 public sealed class IncomingDefinition
 {
@@ -53,7 +53,7 @@ public sealed class IncomingDefinition
     public string Name { get; private init; } = "";
     public string? DefinitionId { get; private set; }
 
-    /// <summary>Steps that came with ids of Elsa's making.</summary>
+    /// <summary>The steps whose Elsa ids were replaced.</summary>
     private ImmutableArray<(string Id, string Label)> Renamed { get; init; } = [];
 
     /// <summary>The version that was edited.</summary>
@@ -73,7 +73,7 @@ public sealed class IncomingDefinition
                 return null;
             buffer.Write(piece, 0, read);
         }
-        // Windows' tools write a mark before the text, or UTF-16
+        // Windows tools may write a byte order mark, or UTF-16.
         buffer.Position = 0;
         using var text = new StreamReader(buffer, Strict, detectEncodingFromByteOrderMarks: true);
         try
@@ -86,7 +86,9 @@ public sealed class IncomingDefinition
         }
     }
 
-    /// <summary>Reads a drawing; a refusal says what is wrong with it. <paramref name="imported"/>: a file from outside, of which more is asked.</summary>
+    /// <summary>
+    /// Reads a drawing, or returns a refusal that says what is wrong. An <paramref name="imported"/> file is checked more strictly.
+    /// </summary>
     public static bool TryRead(
         string json,
         bool imported,
@@ -132,7 +134,7 @@ public sealed class IncomingDefinition
         return definition is not null;
     }
 
-    /// <summary>The drawing of a procedure that Elsa's tools call otherwise.</summary>
+    /// <summary>Gives the drawing our id, and keeps Elsa's id inside it.</summary>
     public void TakeId(string id)
     {
         ForeignIds.Keep(Json, DefinitionId!);
@@ -217,7 +219,7 @@ public sealed class IncomingDefinition
             : id[..60].TrimEnd('-');
     }
 
-    /// <summary>Whether two drawings say the same, whatever version they are stored as.</summary>
+    /// <summary>Whether two drawings have the same content, ignoring their version data.</summary>
     public static bool AreSame(string a, string b) => JsonNode.DeepEquals(Bare(a), Bare(b));
 
     private static JsonObject Bare(string json)
@@ -228,7 +230,7 @@ public sealed class IncomingDefinition
         return drawing;
     }
 
-    /// <summary>Studio drops a step without its defaults, wraps what stands bare and writes JSON as text: stored as the format has them.</summary>
+    /// <summary>Brings a step into the stored format. Studio omits a new step's defaults, wraps plain values, and writes JSON as text.</summary>
     private static void AsDrawn(JsonObject activity)
     {
         if (StepKinds.Of(Text(activity["type"]) ?? "") is not { } kind)
@@ -256,7 +258,7 @@ public sealed class IncomingDefinition
         }
     }
 
-    /// <summary>The value of an input that stands bare, out of the wrapping of Studio's JSON editor; null: its field was left empty.</summary>
+    /// <summary>Unwraps a plain input's value from the wrapper of Studio's JSON editor; null if its field was left empty.</summary>
     private static JsonNode? Bare(StepInput input, JsonNode value)
     {
         var inner =
@@ -269,7 +271,7 @@ public sealed class IncomingDefinition
         };
     }
 
-    /// <summary>A condition is an object, also when it was typed.</summary>
+    /// <summary>Parses a condition that was typed as text, so that it is stored as an object.</summary>
     private static void Unfold(StepInput input, JsonNode value)
     {
         if (
@@ -350,7 +352,7 @@ public static class NodeIds
 {
     public static string Root(JsonObject root) => $"Workflow1:{IncomingDefinition.Text(root["id"])}";
 
-    /// <summary>Names every place: Studio finds none that has no name, and files from elsewhere have none.</summary>
+    /// <summary>Gives every node a node id. Studio cannot find a node without one, and files from other tools have none.</summary>
     public static void Put(JsonObject root)
     {
         root["nodeId"] = Root(root);

@@ -5,8 +5,8 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>
-/// Gives places to the steps of a drawing that has none, as a file that a program wrote: one below the other in reading order, lettered steps to the right.
-/// The real layout runs in the designer. A drawing of which somebody placed a step is left as it is.
+/// Positions the steps of a drawing that has no positions, such as a generated file. Steps go one below the other in reading order, with
+/// lettered steps to the right. The real layout runs in the designer. If any step has a position, nothing changes.
 /// </summary>
 internal static class Placing
 {
@@ -38,7 +38,7 @@ internal static class Placing
         }
     }
 
-    /// <summary>A place for each node: no card over another, the first at the origin.</summary>
+    /// <summary>Returns a position for each node. Cards do not overlap, and the first is at the origin.</summary>
     public static IReadOnlyDictionary<string, Spot> Of(Definition definition)
     {
         var starts = definition.Nodes.Values.OfType<StartNode>().Select(start => (start.Id, IsMain: true));

@@ -4,8 +4,9 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>
-/// Studio knows the ports of a kind, not those of one step, unless a list of names stands in an input of its hint "dynamic-outcomes". Where outcomes are drawn, our answers
-/// carry that list beside them, and a step from Studio's palette begins with it; it belongs to no drawing and is taken off when one comes in.
+/// Studio knows only the ports of a kind of step, unless the step lists its own in an input with the hint "dynamic-outcomes". So our
+/// responses add that list to steps with drawn outcomes, and steps from Studio's palette start with it. The list is not part of the drawing
+/// and is removed when a drawing comes in.
 /// </summary>
 public static class PortLists
 {
@@ -25,7 +26,7 @@ public static class PortLists
             activity.Remove(Property);
     }
 
-    /// <summary>The list of a step with these outcomes; those of its kind when none are drawn.</summary>
+    /// <summary>Returns the port list for a step with these outcomes. If none are drawn, uses the outcomes of its kind.</summary>
     public static JsonObject Of(StepKind kind, JsonArray? outcomes)
     {
         string[] drawn =

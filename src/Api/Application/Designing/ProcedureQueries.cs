@@ -29,7 +29,10 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
         ];
     }
 
-    /// <summary>The procedure with its start form; null when there is none. <paramref name="organisation"/>: where the case would be opened, else the first place where the viewer may.</summary>
+    /// <summary>
+    /// Returns the procedure with its start form; null if there is none. <paramref name="organisation"/> is where the case would be opened.
+    /// The default is the first place where the viewer may open one.
+    /// </summary>
     public async Task<ProcedureView?> OneAsync(Viewer viewer, string id, Language language, int? organisation = null)
     {
         if (definitions.Latest(id) is not { } definition)
@@ -102,7 +105,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
             definition.SubjectKind == Subject.OrganisationKind ? place : null,
             ""
         );
-        // a member's form depends on the member: until he is chosen the drawn fields are shown as they are
+        // The form depends on the member. Until the member is chosen, the fields are shown as drawn.
         if (definition.SubjectKind == Subject.Member)
             return FieldViews.Of(intake.Fields, FormSources.None, context);
         if (
@@ -122,7 +125,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
         return FieldViews.Of(intake.Fields, sources, context);
     }
 
-    /// <summary>The first human step that a new case comes to.</summary>
+    /// <summary>The first human step that a new case reaches.</summary>
     private static HumanStep? Intake(Definition definition)
     {
         var seen = new HashSet<string>();

@@ -16,8 +16,8 @@ public sealed record ProcedureView(
 
 /// <param name="Roles">the posts that may open a case: "cell-secretary"</param>
 /// <param name="SubjectKind">applicant, member or organisation</param>
-/// <param name="MayStart">whether the asking viewer may</param>
-/// <param name="Organisations">where he may: the organisations of the tree at which one of the posts is his</param>
+/// <param name="MayStart">whether the viewer may open a case</param>
+/// <param name="Organisations">the organisations in which the viewer holds one of these posts</param>
 /// <param name="Form">the intake's fields with examples</param>
 public sealed record StartView(
     IReadOnlyList<string> Roles,

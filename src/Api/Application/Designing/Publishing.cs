@@ -19,7 +19,7 @@ namespace Procedures.Api.Application.Designing;
 public sealed record GroupStepView(string? Id, string Name);
 
 /// <param name="BecomeOverdue">how many have a deadline that the new version puts before today</param>
-/// <param name="Vanished">the step is not in the new version: it needs another in its place</param>
+/// <param name="Vanished">the step is not in the new version, so another step must replace it</param>
 public sealed record GroupView(
     string Version,
     int VersionNumber,
@@ -41,8 +41,8 @@ public sealed record PreviewView(
     public ScenarioReport? Scenarios { get; init; }
 }
 
-/// <param name="Total">how many cases were to move; those that the viewer may know of</param>
-/// <param name="UndoUntil">what ends the time for undoing it: the first act in one of its cases; null when it cannot be undone (any more)</param>
+/// <param name="Total">how many cases were chosen to move, counting only those that the viewer may know of</param>
+/// <param name="UndoUntil">the event that ends the chance to undo: the first act in one of its cases; null if it cannot be undone</param>
 public sealed record PublicationView(
     string Version,
     int VersionNumber,
@@ -55,8 +55,8 @@ public sealed record PublicationView(
 );
 
 /// <summary>
-/// Publishes a draft: says in words what changes and which running cases would be overdue, moves the groups that were chosen in blocks, and takes all of it back while
-/// nobody has acted. What it was asked is stored with the version, so that a move that was cut short goes on when the same request comes again.
+/// Publishes a draft. It describes the changes and which running cases would become overdue, and moves the chosen groups in blocks. All of
+/// this can be undone until somebody acts. The request is stored with the version, so repeating it continues an interrupted move.
 /// </summary>
 public sealed class PublishingWork(
     DefinitionWork work,
@@ -88,7 +88,7 @@ public sealed class PublishingWork(
         "There is no publication to undo."
     );
 
-    /// <summary>What publishing would do. Without a drawing it is the draft that is looked at.</summary>
+    /// <summary>Previews what publishing would do. If no drawing is given, uses the stored draft.</summary>
     public async Task<(PreviewView? View, Refusal? Refusal)> PreviewAsync(
         string procedure,
         string? drawing,
@@ -106,7 +106,7 @@ public sealed class PublishingWork(
             return (null, unread);
         var document = WorkflowDocument.Parse(json);
         var next = document.ToDefinition();
-        // a drawing from the page may still bear the id of the version it was begun on
+        // A drawing from the page may still have the id of the version from which it was started.
         if (next.Id != procedure || current.Definitions.Find(next.VersionId) is not null)
             next = next with { Id = procedure, VersionId = "draft" };
         var groups = new Dictionary<CaseGroup, (GroupView View, int Count, int Overdue)>();
@@ -171,7 +171,7 @@ public sealed class PublishingWork(
         );
     }
 
-    /// <summary>Fits some scenarios to the draft of this revision.</summary>
+    /// <summary>Updates the given scenarios to match the draft of this revision.</summary>
     public async Task<Refusal?> UpdateScenariosAsync(
         string procedure,
         int? revision,
@@ -190,7 +190,7 @@ public sealed class PublishingWork(
         return null;
     }
 
-    /// <summary>Publishes the draft of this revision and moves the groups. Coming again it goes on where it was cut short.</summary>
+    /// <summary>Publishes the draft of this revision and moves the groups. A repeated call continues an interrupted move.</summary>
     public async Task<(PublicationView? View, Refusal? Refusal)> PublishAsync(
         string procedure,
         int? revision,
@@ -265,7 +265,7 @@ public sealed class PublishingWork(
         );
     }
 
-    /// <summary>Puts the version before back into force and takes the cases back to it; the drawing becomes a draft again.</summary>
+    /// <summary>Puts the previous version back into force and moves the cases back to it. The drawing becomes a draft again.</summary>
     public async Task<(UndoneView? View, Refusal? Refusal)> UndoAsync(
         string procedure,
         Viewer viewer,
@@ -343,7 +343,10 @@ public sealed class PublishingWork(
         }
     }
 
-    /// <summary>Gives a command to many cases, some at a time: what waits for the writer shares a commit. Need-to-know cases are in no number and in no list.</summary>
+    /// <summary>
+    /// Runs a command on many cases, several at a time, so that waiting writes share a commit. Need-to-know cases are not counted or
+    /// listed.
+    /// </summary>
     private async Task<(int Done, ImmutableArray<StayedCase> Stayed)> EachAsync(
         IReadOnlyCollection<CaseState> cases,
         Func<CaseState, Command> command,
@@ -400,11 +403,11 @@ public sealed class PublishingWork(
                     || !move.Contains(GroupOf(state, from))
                 )
                     continue;
-                // a need-to-know case whose step is gone stays on its version, and the answer does not tell
+                // A need-to-know case whose step is gone stays on its version, and the response does not reveal it.
                 if (!shown)
                     continue;
                 total++;
-                // a secret step is asked for whether or not a case is there: the question must not tell
+                // Always ask for a replacement of a secret step, so that the question does not reveal whether a case is there.
                 var secret = from.SecretSteps();
                 foreach (
                     var node in state
@@ -440,7 +443,7 @@ public sealed class PublishingWork(
         );
     }
 
-    /// <summary>Only a secret step takes the cases of a secret step.</summary>
+    /// <summary>Cases at a secret step may move only to another secret step.</summary>
     private static bool CanTake(Definition next, string node, bool fromSecret) =>
         next.Nodes.ContainsKey(node) && (!fromSecret || next.Class.IsNeedToKnow() || next.SecretSteps().Contains(node));
 
@@ -488,7 +491,7 @@ public sealed class PublishingWork(
         }
         catch (Exception unreadable) when (unreadable is UnknownRule or InvalidCastException or KeyNotFoundException)
         {
-            // a drawing that still has errors; the checks beside the preview say which
+            // The drawing still has errors. The checks beside the preview list them.
             return false;
         }
     }
@@ -512,7 +515,7 @@ public sealed class PublishingWork(
         }
     }
 
-    /// <summary>Where a case counts: at the first of its steps that everybody may know of, else at the last one that it left.</summary>
+    /// <summary>Returns the case's group: its first current step that is not secret, or else the last such step that it left.</summary>
     private static CaseGroup GroupOf(CaseState state, Definition from)
     {
         var secret = from.SecretSteps();

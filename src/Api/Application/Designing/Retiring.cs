@@ -8,7 +8,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing;
 
-/// <summary>Stops using a procedure, and takes it back into use; both stand in the protocol. Cases that run go on either way.</summary>
+/// <summary>Retires a procedure or takes it back into use. Both acts are written to the audit log. Running cases continue either way.</summary>
 public sealed class Retiring(
     IDatabase database,
     DefinitionVersionStore versions,
@@ -49,8 +49,8 @@ public sealed class Retiring(
         return await MoveAsync(inForce, false, by, "procedure-stopped", reason.Trim()) ? null : NotInUse;
     }
 
-    /// <summary>The version that was in use last is so again, if what it names is still there.</summary>
-    /// <param name="reason">from where that was done, when it was not on the page of the procedures</param>
+    /// <summary>Puts the last used version back into force, if everything that it refers to still exists.</summary>
+    /// <param name="reason">where the act was done, if not on the page of the procedures</param>
     public async Task<Refusal?> UseAgainAsync(string procedure, ActingUser by, string? reason = null)
     {
         if (await versions.OfAsync(procedure) is not { IsEmpty: false } all)
@@ -73,7 +73,7 @@ public sealed class Retiring(
         return null;
     }
 
-    /// <summary>False: somebody else has done it by now.</summary>
+    /// <summary>Returns false if somebody else has already made this change.</summary>
     private async Task<bool> MoveAsync(
         DefinitionVersion version,
         bool inForce,

@@ -15,18 +15,18 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Designing;
 
-/// <summary>The papers of cases that never were: told as stories by the examples of their drawings, in the built-in scene.</summary>
+/// <summary>Prints the papers of simulated cases, which run in the built-in scene with the example values of their drawings.</summary>
 public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache referenceData, PaperPress press)
 {
     private const int MostKept = 60;
 
-    /// <summary>Who writes a template looks at the same paper again and again.</summary>
+    /// <summary>A cache, because the author of a template previews the same paper many times.</summary>
     private readonly ConcurrentDictionary<
         (string Version, string Code, DateOnly Today, long Register),
         Dictionary<string, object?>?
     > told = [];
 
-    /// <summary>What a paper would say of such a case; null: no story comes there by examples alone.</summary>
+    /// <summary>Returns the merge values of a paper in a simulated case; null if example values alone do not lead to that paper.</summary>
     public async Task<Dictionary<string, object?>?> WordsAsync(
         Definition definition,
         PrintedPaper paper,
@@ -70,7 +70,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
         return null;
     }
 
-    /// <summary>Every paper of every case of a story, or of one.</summary>
+    /// <summary>Returns the papers of all cases of a simulation, or of one case.</summary>
     public static IEnumerable<(string Procedure, CasePaper Paper, PaperWriter Writer)> Of(
         SimulatedProvince province,
         Citations citations,
@@ -115,7 +115,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
                                 Comments = PaperWriter.CommentsIn(@case.Entries, paper.Entry),
                                 Competence = province.CompetenceOfPaper(@case, state, paper.Date),
                             };
-                        // a paper for many cases has a row for this one
+                        // A paper that lists many cases gets one row, for this case.
                         return (@case.Definition.Id, paper, Writer(paper.Drawn.List ? [Writer([]).AsRow(1)] : []));
                     })
             );
@@ -125,7 +125,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
     {
         var daily = definition.Start.Daily is not null;
         var done = new JsonObject { ["do"] = "complete", ["step"] = step.Id };
-        // what the step finds out by itself nobody can ask for
+        // An outcome that the step computes cannot be requested.
         if (paper.Outcomes.FirstOrDefault(outcome => step.Outcome(outcome) is { Computed: false }) is { } outcome)
             done["outcome"] = outcome;
         var story = new JsonObject

@@ -11,8 +11,8 @@ namespace Procedures.Api.Application.Designing;
 
 /// <summary>A field that a template may merge.</summary>
 /// <param name="Mark">what is put into the text</param>
-/// <param name="Example">what it says in the case on which the template is tried; null: nothing, or it is only asked about</param>
-/// <param name="Columns">of rows: what each of them has, by the name within the rows</param>
+/// <param name="Example">its value in the trial case; null if it has none, or if the field is only used in conditions</param>
+/// <param name="Columns">for a field with rows: the columns, by their names within a row</param>
 public sealed record TemplateFieldView(
     string Path,
     string Name,
@@ -24,7 +24,7 @@ public sealed record TemplateFieldView(
 
 /// <summary>A template as it prints a paper.</summary>
 /// <param name="Html">null while there are mistakes in it</param>
-/// <param name="On">the case whose paper it is; null: one that never was</param>
+/// <param name="On">the case whose paper is printed; null for a simulated case</param>
 /// <param name="Faults">each with its line and what to do</param>
 public sealed record TemplateTrialView(
     string? Html,
@@ -36,7 +36,7 @@ public sealed record TemplateTrialView(
 /// <summary>A real case on which a template may be tried.</summary>
 public sealed record TrialCaseView(string Id, string Name);
 
-/// <summary>Tries the text of a template that somebody is writing on a paper of a case that he may see, or of one that never was. Nothing is written.</summary>
+/// <summary>Tries the text of a template on a paper of a case that the viewer may see, or of a simulated case. Nothing is written.</summary>
 public sealed class TemplateTrials(
     ReferenceDataCache referenceData,
     PaperQueries papers,
@@ -50,9 +50,9 @@ public sealed class TemplateTrials(
         MostStories = 3,
         LongestExample = 80;
 
-    /// <param name="key">null: a template that is new</param>
-    /// <param name="text">as it is being written; null: as it stands</param>
-    /// <param name="on">a case that has a paper printed by it; null: one that never was</param>
+    /// <param name="key">null for a new template</param>
+    /// <param name="text">the text that is being edited; null: the stored text</param>
+    /// <param name="on">a case that has a paper with this template; null: use a simulated case</param>
     public async Task<TemplateTrialView> OfAsync(
         Viewer viewer,
         string? key,
@@ -74,7 +74,7 @@ public sealed class TemplateTrials(
         var (paper, words, number) = await WordsAsync(viewer, uses, on, cancel);
         var fields = PaperFields.Of(uses, look.Rules);
         words ??= Labelled(fields);
-        // a part is seen on a paper that takes it in
+        // A shared part is previewed on a paper that includes it.
         var printed = paper?.Template ?? (uses.Length == 0 ? name : TemplateTexts.Plain);
         var (html, unprinted) = faults.IsEmpty ? new TemplateEngine(tried).Print(printed, words) : default;
         if (unprinted is not null)
@@ -87,7 +87,10 @@ public sealed class TemplateTrials(
         );
     }
 
-    /// <summary>The latest cases in which such a paper may have come about. Those of procedures that only a circle may know are left out: a template is no reason to look at them.</summary>
+    /// <summary>
+    /// Returns the latest cases that may have such a paper. Need-to-know procedures are left out, because editing a template is no reason
+    /// to read their cases.
+    /// </summary>
     public async Task<IReadOnlyList<TrialCaseView>> CasesAsync(
         Viewer viewer,
         string key,
@@ -116,7 +119,7 @@ public sealed class TemplateTrials(
         ];
     }
 
-    /// <summary>What several templates take in.</summary>
+    /// <summary>The shared parts that templates can include.</summary>
     public IReadOnlyList<(string Key, string Name)> Parts(Language language) =>
         [
             .. Called(referenceData.Current, clock.Today)
@@ -179,7 +182,7 @@ public sealed class TemplateTrials(
         return (uses.Select(use => use.Paper).FirstOrDefault(), null, null);
     }
 
-    /// <summary>Where no story comes to the paper each field says its own name.</summary>
+    /// <summary>If no simulation reaches the paper, each field prints its own name.</summary>
     private static Dictionary<string, object?> Labelled(IEnumerable<PaperField> fields)
     {
         var words = new Dictionary<string, object?>();

@@ -105,7 +105,7 @@ public sealed class VersionInForce(
         yield return UserAccess.Because(act.Reason);
     }
 
-    /// <summary>Null when the new drawing widens nothing.</summary>
+    /// <summary>Returns null if the new drawing widens nobody's access.</summary>
     private async Task<AccessChange?> ChangeAsync(Text title, string procedure, string json, IEnumerable<Text> details)
     {
         var current = referenceData.Current;

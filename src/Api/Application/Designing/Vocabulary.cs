@@ -21,11 +21,11 @@ public sealed record RecordKindView(string Id, Text Label, ImmutableArray<Effect
 /// <param name="Kind">fraction, count, duration, flag, list, date, extension, ladder, cap, grades, bands, gates or criteria</param>
 public sealed record RuleView(string Id, Text Label, string Kind, ImmutableArray<RuleValueView> Values)
 {
-    /// <summary>Of a rule that lists grades: their names.</summary>
+    /// <summary>For a rule that lists grades: their names.</summary>
     public ImmutableArray<WordView> Grades { get; init; } = [];
 }
 
-/// <param name="Short">what it holds in a few words: "60 ngày làm việc"; null when its sentence is all there is</param>
+/// <param name="Short">the value in a few words: "60 ngày làm việc"; null if it has only its full sentence</param>
 public sealed record RuleValueView(
     Text Words,
     Text? Short,
@@ -82,8 +82,8 @@ public sealed record Vocabulary(
         Converters = { new BothLanguages() },
     };
 
-    /// <param name="published">what a step may open for others</param>
-    /// <param name="templates">by which papers may be printed</param>
+    /// <param name="published">the procedures that a step may open as sub-cases</param>
+    /// <param name="templates">the templates with which papers may be printed</param>
     public static Vocabulary Of(
         PostBook known,
         RuleBook rules,
@@ -147,7 +147,7 @@ public sealed record Vocabulary(
         return new(kind.Id, kind.Name, [.. values]);
     }
 
-    /// <summary>What is no longer given stays readable where it is drawn.</summary>
+    /// <summary>A retired post or body stays in the list with a mark, so that drawings that use it remain readable.</summary>
     private static WordView Known(string id, Text name, bool retired) =>
         new(id, retired ? new($"{name.Vi} (thôi dùng)", $"{name.En} (retired)") : name);
 

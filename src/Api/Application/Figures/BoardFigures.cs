@@ -8,9 +8,9 @@ using Procedures.Figures;
 namespace Procedures.Api.Application.Figures;
 
 /// <summary>What is known of a unit in a period, and a year before.</summary>
-/// <param name="Register">what the register says of every organisation</param>
-/// <param name="AdmittedByMonth">in the months of the period that have come, in their order</param>
-/// <param name="AdmittedByMonthBefore">in all months of the year before; none where the register knows nothing of them</param>
+/// <param name="Register">the register's figures for every organisation</param>
+/// <param name="AdmittedByMonth">admissions in each month of the period so far, in order</param>
+/// <param name="AdmittedByMonthBefore">admissions in each month of the year before; empty if the register does not cover it</param>
 public sealed record UnitFigures(
     OrganisationId Unit,
     RegisterFigures Register,
@@ -25,7 +25,7 @@ public sealed record UnitFigures(
     public ImmutableArray<FigureLine> Lines(IEnumerable<Figure> figures) =>
         [.. Known.Lines(figures, Before, Entries).Select(WithPartialNotes)];
 
-    /// <summary>What happened to members before the register began is known in part only, unless somebody typed the number.</summary>
+    /// <summary>Marks a figure as incomplete if its period starts before the register began, unless somebody typed the number.</summary>
     private FigureLine WithPartialNotes(FigureLine line)
     {
         if (line.Figure is not { IsFlow: true, IsOfPeople: true })
@@ -37,7 +37,10 @@ public sealed record UnitFigures(
     }
 }
 
-/// <summary>The figures of an organisation and all below it, without asking who looks: the register in memory, what cases and records add to it, what was written down and what was locked.</summary>
+/// <summary>
+/// Computes the figures of an organisation and all below it, without checking the viewer's rights. The sources are the register in memory,
+/// cases and records, typed numbers and locked numbers.
+/// </summary>
 public sealed class BoardFigures(
     MemberBookCache members,
     FigureStore reads,
@@ -51,14 +54,14 @@ public sealed class BoardFigures(
 {
     private const string LeastOfficials = "cell.min-official";
 
-    /// <summary>All figures of a period that anybody knows, by id.</summary>
+    /// <summary>Returns all known figures of a period, by id.</summary>
     public async Task<IReadOnlyDictionary<string, FigureNumber>> OfAsync(
         OrganisationId unit,
         FigurePeriod period,
         CancellationToken cancel = default
     )
     {
-        // these are locked, so nothing kept goes into them
+        // These figures will be locked, so no cached data is used.
         var said = await reads.SaidAsync(period.Until(clock.Today).Last, cancel);
         var book = await RegisterAsync(period, cancel) with { Profiles = said.Profiles, Seats = said.Seats };
         return await LiveAsync(book, unit, period, null, cancel);
@@ -80,9 +83,9 @@ public sealed class BoardFigures(
         var (book, before) = (await RegisterAsync(period, cancel), period.Until(clock.Today).YearBefore);
         var (counts, countsBefore) = (book.CountsOf(unit, period.Until(clock.Today)), book.CountsOf(unit, before));
         var locked = await locks.OfAsync(unit, period, cancel);
-        // a year that was locked as a whole is compared with the whole
+        // Use last year's lock only when the whole period is compared.
         var lockedBefore = before == period.YearBefore ? await locks.OfAsync(unit, before, cancel) : null;
-        // what organisations say of themselves now they had not said a year ago
+        // For last year, use what the organisations had reported about themselves at that time.
         var bookBefore = await SaidAsync(book, before.Last, cancel);
         var live = await sums.OfUnitAsync(unit, period, () => LiveAsync(book, unit, period, counts, cancel));
         var liveBefore = await sums.OfUnitAsync(unit, (period, before), () =>
@@ -100,7 +103,7 @@ public sealed class BoardFigures(
         );
     }
 
-    /// <summary>The register in memory with what cells have said of themselves.</summary>
+    /// <summary>Returns the register in memory, with what cells have reported about themselves.</summary>
     public async Task<RegisterFigures> RegisterAsync(FigurePeriod period, CancellationToken cancel)
     {
         var (current, on) = (referenceData.Current, period.Until(clock.Today).Last);

@@ -11,8 +11,8 @@ namespace Procedures.Api.Application.Figures;
 /// <summary>The cases behind a number of the board, the earliest day first.</summary>
 public sealed class FigureCaseLists(FigureCaseStore cases)
 {
-    /// <param name="view">of which it is, without its lines</param>
-    /// <returns>null where nobody knows of that period</returns>
+    /// <param name="view">the list's view, still without its lines</param>
+    /// <returns>null if nothing is known about that period</returns>
     public async Task<FigureListView?> OfAsync(
         FigureListView view,
         OrganisationId unit,
@@ -35,7 +35,7 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
             ).TryGetValue(view.Figure, out var all)
         )
             return null;
-        // a text has a number of its own, and stands there whoever has heard it
+        // Each text has its own count of members, and is listed regardless of how many have heard it.
         var (ofParts, hasMissing) = (
             view.Figure == Figure.Informed,
             view.Figure is not (Figure.Informed or Figure.LateTransfers)

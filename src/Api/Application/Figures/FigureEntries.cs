@@ -14,7 +14,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Figures;
 
-/// <summary>Targets, and numbers that no register and no case gives. Rows are only added; the protocol says who wrote which.</summary>
+/// <summary>
+/// Stores targets, and numbers that come from neither the register nor cases. Rows are only added. The audit log records who wrote each.
+/// </summary>
 public sealed class FigureEntries(
     FigureEntryStore stored,
     IDatabase database,
@@ -42,12 +44,12 @@ public sealed class FigureEntries(
         CancellationToken cancel = default
     ) => stored.TargetsAsync(figure, year, cancel);
 
-    /// <summary>Whether somebody keeps the figures of an organisation.</summary>
+    /// <summary>Whether the viewer keeps the figures of an organisation.</summary>
     public bool May(Viewer viewer, OrganisationId organisation) =>
         referenceData.Current.Directory.Find(organisation) is not null
         && ReportingUnits.MayKeep(organisation, viewer.Person, referenceData.Current.Directory, clock.Today);
 
-    /// <param name="number">null: what stands there is taken back</param>
+    /// <param name="number">null: withdraws the stored number</param>
     /// <param name="source">where it comes from</param>
     public Task<Refusal?> AddAsync(
         Viewer by,

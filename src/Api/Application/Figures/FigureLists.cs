@@ -9,7 +9,7 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Figures;
 
-/// <summary>What a number of the board counts, one by one: people, organisations, villages or cases of a unit that the viewer sees.</summary>
+/// <summary>Lists what a number of the board counts: the people, organisations, villages or cases of a unit that the viewer sees.</summary>
 public sealed class FigureLists(
     BoardFigures board,
     FigureStore reads,
@@ -22,7 +22,8 @@ public sealed class FigureLists(
 {
     public const int Size = 50;
 
-    /// <param name="missing">those that could be counted and are not: cells of villages without a committee, proposals without an answer</param>
+    /// <param name="missing">list those that could be counted but are not, such as village cells without a committee or unanswered
+    /// proposals</param>
     /// <returns>null where there is no such list, or none for this viewer</returns>
     public async Task<FigureListView?> OfAsync(
         Viewer viewer,
@@ -117,7 +118,7 @@ public sealed class FigureLists(
         };
     }
 
-    /// <summary>By their day, then as the register numbers them: a page goes on where the last one ended, whoever came since.</summary>
+    /// <summary>Sorts by day, then by person id, so that a page continues where the last one ended even if people were added.</summary>
     private async Task<FigureListView> PeopleAsync(
         FigureListView view,
         RegisterFigures book,
@@ -168,7 +169,7 @@ public sealed class FigureLists(
         };
     }
 
-    /// <param name="others">those that could be counted and are not; null: that is no question</param>
+    /// <param name="others">those that could be counted but are not; null if this does not apply</param>
     private static FigureListView Organisations(
         FigureListView view,
         IEnumerable<OrganisationId> counted,
@@ -208,7 +209,7 @@ public sealed class FigureLists(
         };
     }
 
-    /// <summary>Villages stand with their cell, which no page parts from them.</summary>
+    /// <summary>Pages by cell, so that the villages of one cell stay on the same page.</summary>
     private static FigureListView Villages(
         FigureListView view,
         IReadOnlyCollection<(OrganisationId Cell, Village Village)> all,

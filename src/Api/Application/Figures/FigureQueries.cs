@@ -15,11 +15,13 @@ namespace Procedures.Api.Application.Figures;
 
 /// <summary>What the board is asked for.</summary>
 /// <param name="Unit">null: as high as the viewer sees</param>
-/// <param name="Period">2027, 2027-H1, 2027-01-01..2027-11-20; null, or what is none: this year</param>
+/// <param name="Period">2027, 2027-H1, 2027-01-01..2027-11-20; null or invalid: this year</param>
 /// <param name="By">how the members are split: one of <see cref="FigureSplit.Ways"/></param>
 public sealed record FigureQuery(int? Unit = null, string? Period = null, string? By = null);
 
-/// <summary>The board for one viewer: an organisation within his reach, and nothing that he could not count himself in the lists that he may open.</summary>
+/// <summary>
+/// Reads the board of an organisation that the viewer sees. It shows nothing that the viewer could not count in the lists open to him.
+/// </summary>
 public sealed class FigureQueries(
     BoardFigures board,
     FigureEntries entries,
@@ -30,7 +32,7 @@ public sealed class FigureQueries(
 {
     private const string SmallGroup = GuardedOverrides.SmallGroup;
 
-    /// <returns>null where he sees nothing of that unit</returns>
+    /// <returns>null if the viewer may not see that unit</returns>
     public async Task<FigureBoardView?> BoardAsync(
         Viewer viewer,
         FigureQuery query,
@@ -84,7 +86,7 @@ public sealed class FigureQueries(
             .Select(context.Organisation);
     }
 
-    /// <summary>The organisation asked for, or the highest that the viewer sees; null where he sees neither.</summary>
+    /// <summary>Returns the requested organisation, or by default the highest that the viewer sees; null if the viewer may not see it.</summary>
     public static OrganisationId? UnitOf(Viewer viewer, int? asked, ViewContext context) =>
         asked is { } id
             ? context.Organisations.Find(new(id)) is not null
@@ -108,7 +110,7 @@ public sealed class FigureQueries(
 
     private static bool IsOfKind(FigureLineView line) => line.Id.StartsWith(Figure.Kinds, StringComparison.Ordinal);
 
-    /// <summary>How much the number of members has grown since the base year; null: nobody has written one down.</summary>
+    /// <summary>How much the number of members has grown since the base year; null if nobody has entered a base year.</summary>
     private static FigureLineView? GrowthOf(UnitFigures found, ViewContext context)
     {
         if (
@@ -134,7 +136,7 @@ public sealed class FigureQueries(
         );
     }
 
-    /// <summary>Whether the register knows the members of a unit in a period; else their numbers are written down.</summary>
+    /// <summary>Whether the register covers the members of a unit in a period. If not, their numbers are typed in.</summary>
     public async Task<bool> IsKnownAsync(OrganisationId unit, FigurePeriod period, CancellationToken cancel) =>
         (await board.RegisterAsync(period, cancel)).IsKnown(unit, period);
 
@@ -142,7 +144,10 @@ public sealed class FigureQueries(
     public async Task<Text?> PartialNoteAsync(OrganisationId unit, FigurePeriod period, CancellationToken cancel) =>
         (await board.RegisterAsync(period, cancel)).PartialNote(unit, period);
 
-    /// <summary>A kind without any cell is no line, nor what never began here; neither is discipline below the province, for who is told of no sanction.</summary>
+    /// <summary>
+    /// Hides a kind without cells, and figures for which the unit has no data. Below the province, also hides discipline from viewers who
+    /// may not see sanctions.
+    /// </summary>
     private static bool IsShown(FigureLine line, OrganisationId unit, ViewContext context) =>
         line.Figure.Id switch
         {
@@ -185,7 +190,7 @@ public sealed class FigureQueries(
         };
         if (figure.Id != Figure.Disciplined || MaySeeSanctions(unit, context))
             return view;
-        // what is published of the province says no small number, and none that would give one away
+        // The province's published figure shows no small number, and no number from which a small one could be derived.
         var least = context.Rules.At(SmallGroup, context.Today).Count;
         string InWords(FigureNumber number) =>
             number.N is { } n
@@ -270,7 +275,7 @@ public sealed class FigureQueries(
             : [.. found.OrderByDescending(part => part.Members).ThenBy(part => part.Id, StringComparer.Ordinal)];
     }
 
-    /// <summary>Sums from month to month; what is still to come stays empty.</summary>
+    /// <summary>Returns the running totals by month. Future months stay empty.</summary>
     private static FigureMonthView[] Months(UnitFigures found, FigurePeriod period, DateOnly today)
     {
         var (months, sum, before) = (new List<FigureMonthView>(), 0, 0);
@@ -296,7 +301,10 @@ public sealed class FigureQueries(
         return [.. months];
     }
 
-    /// <summary>Whether the register is in memory within this time. A host that has just begun reads everybody once; that goes on afterwards.</summary>
+    /// <summary>
+    /// Whether the register is in memory within this time. A host that has just started reads all people once, and continues after the
+    /// timeout.
+    /// </summary>
     public async Task<bool> IsReadyWithinAsync(TimeSpan patience, CancellationToken cancel)
     {
         var reading = members.CurrentAsync(CancellationToken.None);

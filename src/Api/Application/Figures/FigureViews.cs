@@ -5,11 +5,11 @@ namespace Procedures.Api.Application.Figures;
 /// <summary>A line of the board, in words.</summary>
 /// <param name="Counts">what exactly is counted</param>
 /// <param name="Number">"787/1.800", "147.994", "chưa có"</param>
-/// <param name="Percent">cut off after two decimals; null: it is no part of anything</param>
-/// <param name="Before">the same days a year earlier; null: nobody knows</param>
+/// <param name="Percent">truncated after two decimals; null if the number is not a share</param>
+/// <param name="Before">the same days a year earlier; null if unknown</param>
 /// <param name="Change">"giảm 32"</param>
 /// <param name="Later">"nhập sau khi chốt: +2"</param>
-/// <param name="Source">who said it, where nobody counts it; the resolution of a target</param>
+/// <param name="Source">the source of a typed number, or the resolution that set a target</param>
 /// <param name="List">the list behind it; null: it has none, or none for this viewer</param>
 public sealed record FigureLineView(
     string Id,
@@ -28,7 +28,7 @@ public sealed record FigureLineView(
     public long? Of { get; init; }
 }
 
-/// <param name="Unit">it can be opened by itself</param>
+/// <param name="Unit">the id of the organisation, if this part has its own board</param>
 /// <param name="Target">how many are to be admitted this year</param>
 public sealed record FigurePartView(
     string Id,
@@ -44,14 +44,14 @@ public sealed record FigurePartView(
 );
 
 /// <summary>How many had been admitted by the end of a month, this year and the year before.</summary>
-/// <param name="Admitted">null: it has not come yet</param>
+/// <param name="Admitted">null for a future month</param>
 public sealed record FigureMonthView(DateOnly Until, int? Admitted, int? Before);
 
 /// <summary>The figures of an organisation and all below it.</summary>
 /// <param name="Period">"6 tháng đầu năm 2027"</param>
-/// <param name="On">of which day everything is that there is</param>
-/// <param name="LockedAt">when the organisation locked them; null: they go on changing</param>
-/// <param name="LockedBelow">how many of those directly below have, of all that report</param>
+/// <param name="On">the day to which the current totals refer</param>
+/// <param name="LockedAt">when the organisation locked the figures; null if they can still change</param>
+/// <param name="LockedBelow">how many of the reporting units directly below have locked their figures</param>
 public sealed record FigureBoardView(
     OrganisationReference Unit,
     DateOnly First,
@@ -71,8 +71,8 @@ public sealed record FigureBoardView(
 );
 
 /// <summary>Somebody, an organisation, a village or a case behind a number.</summary>
-/// <param name="Person">null: it is no person</param>
-/// <param name="On">when it happened, or is due; null of what there is</param>
+/// <param name="Person">null if the row is not a person</param>
+/// <param name="On">when it happened or is due; null for a figure that counts a current state</param>
 public sealed record FigureRowView(
     int? Person,
     string Name,
@@ -81,21 +81,21 @@ public sealed record FigureRowView(
     DateOnly? On
 )
 {
-    /// <summary>Null: it is no case.</summary>
+    /// <summary>Null if the row is not a case.</summary>
     public string? Case { get; init; }
 
-    /// <summary>What else is said of it: the number of the case, who heads the village, how many seats are vacant.</summary>
+    /// <summary>A further detail: the number of the case, the head of the village, or the number of vacant seats.</summary>
     public string? Said { get; init; }
 
     /// <summary>Its page.</summary>
     public required string Address { get; init; }
 }
 
-/// <summary>What stands above the columns of such a list; null: it has no such column.</summary>
+/// <summary>The column headers of such a list; null for a column that it does not have.</summary>
 public sealed record FigureHeadView(string Name, string Place, string? Said = null, string? On = null);
 
 /// <param name="Count">how many lines the figure counts</param>
-/// <param name="Missing">how many are not in it and could be; null: that is no question here</param>
+/// <param name="Missing">how many could be counted but are not; null if this does not apply</param>
 public sealed record FigureListView(
     string Figure,
     string Name,
@@ -110,9 +110,9 @@ public sealed record FigureListView(
 {
     public required FigureHeadView Head { get; init; }
 
-    /// <summary>How many were reported; null: as many as stand here, or nobody has locked the period.</summary>
+    /// <summary>The number that was locked; null if it equals the current count, or if the period is not locked.</summary>
     public int? Locked { get; init; }
 
-    /// <summary>What the lines come to, where each has a number of its own: "18.420/18.911".</summary>
+    /// <summary>The sum of the lines, if each has its own number: "18.420/18.911".</summary>
     public string? Sum { get; init; }
 }

@@ -52,7 +52,7 @@ internal static class HomeFigures
         return new("admitted", FigureNumber.Written(admitted), words, beside, target.Now.Address ?? "/figures");
     }
 
-    /// <summary>The one that needs attention most.</summary>
+    /// <summary>The campaign that needs attention most.</summary>
     public static HomeFigure? Campaign(OverviewView overview) =>
         overview.Campaigns is [var first, ..]
             ? new(
@@ -64,7 +64,7 @@ internal static class HomeFigures
             )
             : null;
 
-    /// <summary>Of the latest month that has cases.</summary>
+    /// <summary>The meetings of the latest month that has cases.</summary>
     public static HomeFigure? Meetings(Overview overview)
     {
         var (unit, book, _, context) = overview;

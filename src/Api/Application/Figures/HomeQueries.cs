@@ -9,18 +9,18 @@ namespace Procedures.Api.Application.Figures;
 /// <summary>One of the few figures of the first page.</summary>
 /// <param name="Number">"787", "20/3.494"</param>
 /// <param name="Words">what it is, after the number: "kết nạp năm nay, 43,72 % của 1.800"</param>
-/// <param name="Beside">what stands below it; null: nothing</param>
+/// <param name="Beside">the line below it; null if there is none</param>
 /// <param name="Address">the list behind it</param>
 public sealed record HomeFigure(string Id, string Number, string Words, string? Beside, string Address);
 
 /// <summary>A unit with late work below it.</summary>
 /// <param name="Holder">who holds most of it, with their post and their part of it</param>
-/// <param name="Days">working days that the latest is late</param>
+/// <param name="Days">by how many working days the oldest item is late</param>
 public sealed record LateUnitView(OrganisationReference Unit, string Holder, int Days, int Late, string Address);
 
-/// <summary>What a leader sees first: what is asked of him, a few figures that nobody reports, and who holds up what.</summary>
-/// <param name="Work">the most urgent of his own</param>
-/// <param name="MoreWork">so many more</param>
+/// <summary>A leader's first page: his own work, a few figures that are counted automatically, and who holds late work.</summary>
+/// <param name="Work">the leader's most urgent work items</param>
+/// <param name="MoreWork">how many more work items the leader has</param>
 public sealed record HomeView(
     OrganisationReference Unit,
     DateTimeOffset At,
@@ -31,14 +31,14 @@ public sealed record HomeView(
     int MoreLate
 )
 {
-    /// <summary>A host that has just begun still reads the register's people: what is counted of them comes in a moment.</summary>
+    /// <summary>The host has just started and is still reading the register. The figures about people follow in a moment.</summary>
     public bool IsReading { get; init; }
 
     /// <summary>Targets, campaigns, units and holders; null while the register is being read.</summary>
     public OverviewView? Overview { get; init; }
 }
 
-/// <summary>Puts the first page of a leader together. Of need-to-know cases he has what is his own work, and nothing else.</summary>
+/// <summary>Builds a leader's first page. From need-to-know cases it shows only the leader's own work.</summary>
 public sealed class HomeQueries(
     InboxQueries inbox,
     UnitQueries units,
@@ -47,18 +47,18 @@ public sealed class HomeQueries(
     Views views
 )
 {
-    /// <summary>Nobody waits longer for the register to be read.</summary>
+    /// <summary>The longest time that a request waits for the register to be read.</summary>
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(1);
 
     private const int MostWork = 5,
         MostUnits = 10,
         MostScanned = 100;
 
-    /// <summary>Whether it is his first page: he answers for an organisation that has others below it.</summary>
+    /// <summary>Whether the viewer gets this first page, as the leader of an organisation that has others below it.</summary>
     public static bool IsFor(Viewer viewer, OrganisationDirectory tree) =>
         Leadership.CommitteeOf(viewer, tree) is not null;
 
-    /// <returns>null for who leads nothing that has organisations below it</returns>
+    /// <returns>null if the viewer leads no organisation that has others below it</returns>
     public async Task<HomeView?> OfAsync(Viewer viewer, Language language, CancellationToken cancel = default)
     {
         var context = views.Context(viewer, language);

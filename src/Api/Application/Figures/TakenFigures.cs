@@ -5,7 +5,7 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Figures;
 
-/// <summary>The board as a workbook: each figure with what it is a part of, and the same days a year earlier.</summary>
+/// <summary>Exports the board as a workbook: each figure with its total, and with its value a year earlier.</summary>
 internal sealed class TakenFigures(FigureQueries figures) : ITakenList
 {
     public string Id => "figures";

@@ -5,14 +5,17 @@ using Procedures.Organisations.Matching;
 namespace Procedures.Api.Application.Imports;
 
 /// <summary>
-/// Sets the numbers of members that a list of organisations carries against the register, once there are members. The register never takes them over: it counts.
+/// Compares the member counts in a list of organisations with the register, once it has members. The counts are never imported, because the
+/// register counts for itself.
 /// </summary>
 internal static class ControlSums
 {
-    /// <summary>So many organisations are named; of more their number is told.</summary>
+    /// <summary>At most this many organisations are named. The rest are only counted.</summary>
     private const int Named = 5;
 
-    /// <summary>Of a list of organisations that was read or written, and of members that were written; null where there is nothing to compare.</summary>
+    /// <summary>
+    /// Compares after a list of organisations was read or written, or a list of members was written. Null if there is nothing to compare.
+    /// </summary>
     public static async Task<Text?> CompareAsync(
         ImportStore imports,
         Import import,
@@ -45,7 +48,7 @@ internal static class ControlSums
         var wrong = told.Where(entry => counted.GetValueOrDefault(entry.Id) != entry.Members).ToArray();
         if (wrong.Length == 0)
         {
-            // a committee's number holds those of its cells
+            // A committee's count includes the counts of its cells.
             var ids = told.Select(entry => entry.Id).ToHashSet();
             var all = told.Where(entry => !directory.AncestorsAt(entry.Id, today).Any(ids.Contains))
                 .Sum(entry => entry.Members);

@@ -19,8 +19,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Imports;
 
 /// <summary>
-/// What people do with a list: bring it, answer, choose, confirm, leave, undo. Confirming is one transaction with its entry in the protocol, all or nothing;
-/// asking for it twice gives the first answer.
+/// The commands of an import: upload, answer, choose, confirm, abandon, undo. Confirming is one transaction that includes its audit log
+/// entry. Confirming twice returns the first result.
 /// </summary>
 public sealed class ImportCommands(
     IDatabase database,
@@ -103,9 +103,10 @@ public sealed class ImportCommands(
             : null;
 
     /// <summary>
-    /// Answers questions of the file, which is then read again, and choices for single lines ("Đảng viên!20": keep, follow, new, person/12, cell/3), which hold at once.
+    /// Stores answers. After an answer about the file, the file is read again. A choice for a single line ("Đảng viên!20": keep, follow,
+    /// new, person/12, cell/3) applies at once.
     /// </summary>
-    /// <param name="version">of the preview that was looked at; null: as it is now</param>
+    /// <param name="version">the version of the preview that the user saw; null: the current one</param>
     public async Task<Refusal?> AnswerAsync(
         Viewer viewer,
         int number,
@@ -142,8 +143,8 @@ public sealed class ImportCommands(
         return null;
     }
 
-    /// <summary>Writes all of it that needs no choice into the register.</summary>
-    /// <param name="version">of the preview that was looked at; null: as it is now</param>
+    /// <summary>Writes all lines that need no choice into the register.</summary>
+    /// <param name="version">the version of the preview that the user saw; null: the current one</param>
     public async Task<(Import? Import, Refusal? Refusal)> ConfirmAsync(Viewer viewer, int number, int? version = null)
     {
         if (await FindAsync(viewer, number) is not { } import)
@@ -201,7 +202,9 @@ public sealed class ImportCommands(
         return (await imports.FindAsync(number), null);
     }
 
-    /// <summary>Says again what was said before. Whoever has a case, a post, an account or a correction since stays, and is named.</summary>
+    /// <summary>
+    /// Restores the data from before the import. People who have since got a case, a post, an account or a correction are kept and listed.
+    /// </summary>
     public async Task<(Import? Import, Refusal? Refusal)> UndoAsync(Viewer viewer, int number)
     {
         if (await FindAsync(viewer, number) is not { } import)
@@ -244,7 +247,7 @@ public sealed class ImportCommands(
         return (await imports.FindAsync(number), null);
     }
 
-    /// <summary>The lines that could not be taken, as they came, each with its reason; false when the file has gone.</summary>
+    /// <summary>Writes the rejected lines in their original form, each with its reason. Returns false if the file is gone.</summary>
     public async Task<bool> WriteErrorsAsync(
         Viewer viewer,
         int number,
@@ -273,7 +276,7 @@ public sealed class ImportCommands(
         );
     }
 
-    /// <summary>Nothing is written, and nothing of the file is kept.</summary>
+    /// <summary>Abandons the import. Nothing is written, and nothing of the file is kept.</summary>
     public async Task<Refusal?> LeaveAsync(Viewer viewer, int number)
     {
         if (await FindAsync(viewer, number) is not { } import)
@@ -281,7 +284,7 @@ public sealed class ImportCommands(
         return await imports.LeaveAsync(import) || import.State == ImportStates.Left ? null : Gone;
     }
 
-    /// <summary>One transaction under the rule of two people. It answers whether open work has to follow.</summary>
+    /// <summary>Runs one transaction under the two-person rule. Also returns whether open work must be re-routed.</summary>
     private Task<(Refusal?, bool)> GuardedAsync(
         Viewer viewer,
         Func<ITransaction, AccessGuard, Task<(Refusal?, bool)>> write
@@ -294,7 +297,7 @@ public sealed class ImportCommands(
                 alone: true
             ));
 
-    /// <summary>Looks at what the transaction has written so far.</summary>
+    /// <summary>Checks what the transaction has written so far against the two-person rule.</summary>
     private static async Task<Refusal?> CheckAsync(
         ITransaction session,
         AccessGuard guard,
@@ -335,7 +338,7 @@ public sealed class ImportCommands(
             new(First: import.AsOf, Other: $"{import.Number}: {import.FileName}", Detail: detail.Vi)
         );
 
-    /// <summary>What open work has to follow, written with the change itself.</summary>
+    /// <summary>Returns the re-routing requests, which are committed together with the change.</summary>
     private IEnumerable<Call> Routes(OrganisationDirectory before, OrganisationDirectory? after) =>
         after is null
             ? []
@@ -356,7 +359,7 @@ public sealed class ImportCommands(
         await rerouting.SoonAsync();
     }
 
-    /// <summary>Lines for which somebody has chosen are matched again, each by itself.</summary>
+    /// <summary>Matches each line again for which the user has made a choice.</summary>
     private async Task ChooseAsync(Import import, KeyValuePair<string, string>[] given)
     {
         await numbers.LoadAsync();
@@ -378,7 +381,7 @@ public sealed class ImportCommands(
                         staged,
                         new PersonId(await ImportLineStore.ReservePersonIdsAsync(database, 1, default))
                     );
-                // what was asked stays beside it, so that one can choose again
+                // Keep the question with the line, so that the user can choose again.
                 var told = staged.RemarksJson is { } words ? ImportJson.Read<LineRemarks>(words) : LineRemarks.Nothing;
                 calls.Add(
                     (

@@ -22,12 +22,12 @@ public sealed record ImportChoiceView(string Id, string Words);
 /// <summary>How many members a cell has and would have.</summary>
 public sealed record ImportEffectView(string Cell, int Was, int Will);
 
-/// <summary>An import as it stands. <c>State</c>: reading, read, refused, confirmed, undone, left.</summary>
+/// <summary>The current state of an import. <c>State</c>: reading, read, refused, confirmed, undone, left.</summary>
 /// <param name="Lines">lines of the file, by what becomes of them in <paramref name="Counts"/></param>
 /// <param name="ToWrite">what confirming would write</param>
 /// <param name="Refused">why nothing of the file can be used</param>
 /// <param name="FirstRows">where no header row was found: the first rows, to choose it by the answer "header-row"</param>
-/// <param name="Posts">who leaves a cell in which he holds a post; answered like a question</param>
+/// <param name="Posts">questions about people who leave a cell in which they hold a post</param>
 public sealed record ImportView(
     int Number,
     string Kind,
@@ -57,7 +57,7 @@ public sealed record ImportView(
     public string? Sums { get; init; }
 }
 
-/// <summary>A value that the file says otherwise. Numbers of cards are whole only for whoever may import.</summary>
+/// <summary>A value that differs in the file. Only users who may import see card numbers in full.</summary>
 public sealed record ImportChangeView(string Field, string Name, string? Old, string? New);
 
 /// <summary>A line and what becomes of it. It is answered by its <c>Place</c>.</summary>
@@ -144,7 +144,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         );
     }
 
-    /// <summary>Lines for which somebody has chosen already; they can be chosen again until the import is confirmed.</summary>
+    /// <summary>Returns the lines for which a choice was made. The choices can be changed until the import is confirmed.</summary>
     public async Task<IReadOnlyList<ImportRowView>> ChosenAsync(Viewer viewer, int number, Language language)
     {
         if (await acts.FindAsync(viewer, number) is not { State: ImportStates.Read } import)

@@ -11,7 +11,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Imports;
 
-/// <summary>Reads what was uploaded and writes the preview beside the register. Begun anew by any host after one has died: nothing was written yet.</summary>
+/// <summary>Reads an uploaded file and stores its preview, without changing the register. If a host crashes, any host can start again.</summary>
 public sealed class ImportReader(
     IDatabase database,
     ImportStore imports,
@@ -47,7 +47,7 @@ public sealed class ImportReader(
             await ReadAsync(import, cancel);
     }
 
-    /// <summary>Does something with the file as it was uploaded; false when it has gone.</summary>
+    /// <summary>Runs an action on the uploaded file. Returns false if the file is gone.</summary>
     public async Task<bool> WithFileAsync(Import import, Func<IListFile, Task> use, CancellationToken cancel)
     {
         if (
@@ -55,7 +55,7 @@ public sealed class ImportReader(
             || await files.FindAsync(new ReadScope(import.By, [], false), id, cancel) is not { } file
         )
             return false;
-        // nobody else on the machine may look into it
+        // A private folder, so that no other user of the machine can read the file.
         var folder = Directory.CreateTempSubdirectory("procedures-import-");
         try
         {
@@ -100,7 +100,7 @@ public sealed class ImportReader(
         catch (Exception e) when (e is not OperationCanceledException && !database.IsPassing(e))
 #pragma warning restore CA1031
         {
-            // the message may hold what a cell says
+            // Do not log the exception's message: it may contain data from the file.
             log.LogError(
                 "Import {Number} could not be read: {Kind} at {Place}",
                 import.Number,
@@ -144,7 +144,7 @@ public sealed class ImportReader(
     public RegisterPeople People() =>
         new(database, procedure => referenceData.Current.Definitions.Latest(procedure)?.Name.Vi ?? procedure);
 
-    /// <summary>Of a file that is refused nothing is kept but the reason. One without a header row stays for a day, so that the row can be chosen.</summary>
+    /// <summary>Of a refused file only the reason is kept. A file without a header row stays for a day, so that the row can be chosen.</summary>
     private async Task RefuseAsync(Import import, ImportHead head, CancellationToken cancel)
     {
         await imports.DropLinesAsync(import.Number, cancel);
@@ -168,7 +168,7 @@ public sealed class ImportReader(
     }
 }
 
-/// <summary>Starts reading as soon as a file has come, and looks now and then whether another host has left one behind.</summary>
+/// <summary>Starts reading as soon as a file is uploaded, and checks regularly for files that another host left unfinished.</summary>
 public sealed class ImportService(ImportReader reader, ImportStore imports, ILogger<ImportService> log) : WorkBeside
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(20),
@@ -186,7 +186,7 @@ public sealed class ImportService(ImportReader reader, ImportStore imports, ILog
             try
             {
                 await reader.RunAsync(stopping);
-                // a file that nobody has confirmed within a week is no longer looked at
+                // Abandon imports that nobody has confirmed within a week.
                 foreach (var old in await imports.OlderThanAsync(Kept, stopping))
                     await imports.LeaveAsync(old, stopping);
             }

@@ -5,15 +5,15 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Application.Imports;
 
-/// <summary>Who may bring lists into the register, and how far they reach: the same people who may change it by hand.</summary>
+/// <summary>Decides who may import lists, and for which organisations. They are the same people who may edit the register by hand.</summary>
 internal static class ImportRights
 {
-    /// <summary>The organisation below which somebody may import; null: he may not.</summary>
+    /// <summary>Returns the organisation within which the viewer may import; null if the viewer may not import.</summary>
     public static OrganisationId? ReachOf(Viewer viewer, ListKind kind, OrganisationDirectory directory)
     {
         if (viewer.May(PostRight.KeepRegister))
             return directory.Root;
-        // members belong to the organisation officers; until there is one, whoever sets the system up brings them in
+        // Organisation officers import members. Until the province has one, the administrator may do it.
         if (
             viewer.Administrator
             && (
@@ -31,7 +31,7 @@ internal static class ImportRights
             .FirstOrDefault();
     }
 
-    /// <summary>Whether an import is his to look at and to act on.</summary>
+    /// <summary>Whether the viewer may see this import and act on it.</summary>
     public static bool Covers(Viewer viewer, Import import, OrganisationDirectory directory) =>
         ReachOf(viewer, import.Kind, directory) is { } reach
         && (reach == directory.Root || directory.IsWithin(import.Reach, reach, viewer.Today));

@@ -5,7 +5,7 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Application.Imports;
 
-/// <summary>What imports say to people.</summary>
+/// <summary>The messages of imports.</summary>
 internal static class ImportWords
 {
     public static Text Written(ListKind kind, int written, ImportCounts counts) =>

@@ -14,8 +14,8 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Imports;
 
 /// <summary>
-/// Members as the workbook that the import reads again: what comes back unchanged is “the same”, line by line. Officers of the way up take any list of theirs, a
-/// secretary that of his cell.
+/// Exports members as a workbook that the import can read again. Every unchanged line is then reported as “the same”. Officers can export
+/// any list within their organisation, and a cell secretary can export the cell's list.
 /// </summary>
 public sealed class MemberList(
     ReferenceDataCache referenceData,
@@ -32,7 +32,7 @@ public sealed class MemberList(
     public string Id => Members;
     public Text Lines { get; } = new("đảng viên", "members");
 
-    /// <summary>Whether he may take any list; a list of people who are no members is none that the import reads.</summary>
+    /// <summary>Whether the viewer may export a list. Only members can be exported, because the import reads no list of other people.</summary>
     public bool May(Viewer viewer, string? state) =>
         state is null or MemberStates.Official or MemberStates.Probationary && PostsOf(viewer).Any();
 
@@ -60,7 +60,7 @@ public sealed class MemberList(
             ? new OrganisationId(at)
             : PostsOf(viewer).MinBy(post => post.Path.Length)!.Organisation;
         var found = new MemberFilter(asked is null ? null : of, filter[ListFilter.Words], state);
-        // the number of a card is for the officers who keep the cards
+        // Only the officers who keep the cards get card numbers.
         var cards = viewer.Posts.Any(post => Keeps(viewer, post));
         return new(
             new TakenList(
@@ -112,7 +112,7 @@ public sealed class MemberList(
             yield return row;
         }
 
-        // the people are found once: a cursor is a place among them
+        // The people are found only once. The cursor is an index into that array.
         async Task<Page<ListedMemberRow>?> FromAsync(string? cursor)
         {
             var first = cursor is null ? 0 : int.Parse(cursor, CultureInfo.InvariantCulture);
@@ -157,7 +157,7 @@ public sealed class MemberList(
         row[at] = listed.Email;
     }
 
-    /// <summary>State and marks as lists say them.</summary>
+    /// <summary>Returns the state and the marks in the words that lists use.</summary>
     internal static string StateWords(MemberRecord member) =>
         string.Join(
             ", ",
@@ -172,7 +172,7 @@ public sealed class MemberList(
             }.OfType<string>()
         );
 
-    /// <summary>His post in the cell, else in the committee above it: what a list can say.</summary>
+    /// <summary>Returns the member's post in the cell or in the committee above it. A list can name no other posts.</summary>
     private static string? PostWords(
         MemberRecord member,
         OrganisationId? above,
@@ -196,11 +196,11 @@ public sealed class MemberList(
             .OfType<string>()
             .FirstOrDefault();
 
-    /// <summary>The posts by which he takes lists.</summary>
+    /// <summary>Returns the posts that allow the viewer to export lists.</summary>
     private IEnumerable<ViewerPost> PostsOf(Viewer viewer) =>
         viewer.Posts.Where(post => post.Role == Roles.CellSecretary || Keeps(viewer, post));
 
-    /// <summary>Whether it is he who keeps the members' records there.</summary>
+    /// <summary>Whether the viewer keeps the members' records in that post's organisation.</summary>
     private bool Keeps(Viewer viewer, ViewerPost post) =>
         RegisterRights.MayEditMembersOf(
             post.Organisation,

@@ -6,7 +6,7 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Application.Imports;
 
-/// <summary>Sets a list of members against the register, block by block, and writes beside it what would become of every line.</summary>
+/// <summary>Compares a list of members with the register, block by block, and stores a preview of what each line would do.</summary>
 internal sealed class MemberPreview(
     IDatabase database,
     RegisterPeople people,
@@ -17,14 +17,14 @@ internal sealed class MemberPreview(
 {
     private const int Block = 500;
 
-    // who is missing is only asked of a list that names nearly everybody
+    // Missing members are reported only for a list that names nearly everybody.
     private const int MostMissing = 20;
 
     private readonly HashSet<string> unclearCells = [];
     private readonly List<ReadQuestion> posts = [];
     private readonly List<(int Earlier, StagedLine Later)> twice = [];
 
-    /// <summary>Null: the import was left, or another host has taken it over.</summary>
+    /// <summary>Returns null if the import was abandoned, or another host has taken it over.</summary>
     public async Task<(ImportCounts Counts, ImportHead Head, long Seen)?> RunAsync(
         IListFile file,
         Func<int, Task<bool>> progress,
@@ -53,7 +53,7 @@ internal sealed class MemberPreview(
         var head = ImportHeads.Of(file.Head) with
         {
             Posts = [.. posts],
-            // whoever is found by his number is asked nothing about his cell
+            // Do not ask about an ambiguous cell if its members were identified by their numbers.
             Questions =
             [
                 .. file.Head.Questions.Where(question =>
@@ -127,7 +127,7 @@ internal sealed class MemberPreview(
         counts[RowState.Missing.Id()] = missing.Length;
     }
 
-    /// <summary>Two lines for one person: neither is "the first", so the earlier one waits too.</summary>
+    /// <summary>When two lines are about one person, neither has priority. So the earlier line is marked as a conflict too.</summary>
     private async Task SetApartAsync(int earlier, StagedLine later, CancellationToken cancel)
     {
         var remarks = new LineRemarks([], MemberRows.Twice(later.At), MemberRows.OneOfTwo);

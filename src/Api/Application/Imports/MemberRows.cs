@@ -10,7 +10,7 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Application.Imports;
 
-/// <summary>A line of a list of members, and whom it means.</summary>
+/// <summary>A line of a list of members, and the person to whom it refers.</summary>
 /// <param name="Cell">the cell in the words of the file</param>
 internal sealed record TakenLine(
     int Number,
@@ -29,7 +29,7 @@ internal sealed record TakenLine(
     public Text? Skipped { get; init; }
     public ImmutableArray<Text> Notes { get; init; } = [];
 
-    /// <summary>People of the register who are needed to decide.</summary>
+    /// <summary>The people who must be loaded from the register to decide about this line.</summary>
     public IEnumerable<PersonId> Means =>
         Fault is not null || Skipped is not null ? []
         : Found.By is FoundBy.Guess or FoundBy.Several ? Found.Candidates
@@ -37,8 +37,8 @@ internal sealed record TakenLine(
         : [Found.Person];
 }
 
-/// <summary>Makes of a line of members what is written beside the register.</summary>
-/// <param name="reach">whose people may be changed</param>
+/// <summary>Turns a line of a member list into a staged line of the preview.</summary>
+/// <param name="reach">the organisation whose people may be changed</param>
 /// <param name="asOf">the day of the list</param>
 internal sealed class MemberRows(
     ReferenceData referenceData,
@@ -48,7 +48,7 @@ internal sealed class MemberRows(
     DateOnly today
 )
 {
-    /// <summary>Without one of these somebody cannot be entered.</summary>
+    /// <summary>A person cannot be entered if one of these fields is missing.</summary>
     private static readonly string[] Needed =
     [
         Comparison.Name,
@@ -82,7 +82,7 @@ internal sealed class MemberRows(
         return below.Contains;
     }
 
-    /// <summary>Takes a line as the reader gives it, and looks whom it means.</summary>
+    /// <summary>Takes a line from the reader and looks up the person to whom it refers.</summary>
     public TakenLine Take(int number, MemberLine line, KnownPeople known)
     {
         var listed = new ListedMember(
@@ -102,7 +102,7 @@ internal sealed class MemberRows(
         );
         var (personal, card) = (numbers.Personal(line.PersonalId), numbers.Card(line.CardNumber));
         var keys = PersonNumbers.Keys(line.Name, line.BirthDate, line.MemberNumber, personal, card);
-        // the same row twice was looked for the first time
+        // A duplicate row is not looked up again.
         var found = line.Skipped is Skips.Twice or Skips.Example
             ? FoundPerson.Nobody
             : known.Find(number, keys, line.Cells);
@@ -225,7 +225,10 @@ internal sealed class MemberRows(
         };
     }
 
-    /// <summary>On the day of the list. A probationer is known from his admission, as far as the register reaches back.</summary>
+    /// <summary>
+    /// The history begins on the day of the list. For a probationary member it begins at admission, but not before the register's first
+    /// day.
+    /// </summary>
     private DateOnly HistoryBegins(MemberRecord record)
     {
         if (record is not { State: MemberStates.Probationary, JoinDate: { } joined })
@@ -244,7 +247,7 @@ internal sealed class MemberRows(
     public static Text Twice(LinePlace at) =>
         new($"Dòng {at.Row} cũng về đồng chí này.", $"Row {at.Row} is about the same person.");
 
-    /// <summary>Posts at the cell that somebody leaves.</summary>
+    /// <summary>Returns a question for each post that the member holds in the cell that he leaves.</summary>
     public IEnumerable<ReadQuestion> PostsLeft(MemberRecord was, MemberRecord now) =>
         was.Cell == now.Cell
             ? []
@@ -298,7 +301,7 @@ internal sealed class MemberRows(
         var card = compared.Changes.Any(change => change.Field is Comparison.CardNumber or Comparison.PersonalId);
         return staged with
         {
-            // somebody whom an import brought and its undoing took off the lists comes back as he was
+            // A person who was removed by undoing an import comes back with the earlier record.
             State =
                 known.Known.Record.State == MemberStates.Out
                 && known.History.All(row => row.Record.IsMember || row.Record.State == MemberStates.Out)
@@ -343,7 +346,7 @@ internal sealed class MemberRows(
             )
         );
 
-    /// <summary>A cell with the organisation above: two may bear one name.</summary>
+    /// <summary>Returns a cell's name with its parent's name, because two cells may have the same name.</summary>
     private Text Named(OrganisationId cell)
     {
         var above = directory.Find(cell) is null ? null : directory.ParentAt(cell, today);
@@ -383,7 +386,7 @@ internal sealed class MemberRows(
     private static string Lower(string words) =>
         words.Length == 0 ? words : char.ToLowerInvariant(words[0]) + words[1..];
 
-    /// <summary>The line as it was taken from the file, with those whom it may mean.</summary>
+    /// <summary>Restores the line as it was taken from the file, with the people to whom it may refer.</summary>
     public static TakenLine Taken(ImportLine line)
     {
         PersonId[] candidates =

@@ -9,7 +9,10 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Application.Imports;
 
-/// <summary>Sets a list of organisations against the tree, and writes beside it what would become of every line. A province has six thousand: they fit into memory.</summary>
+/// <summary>
+/// Compares a list of organisations with the tree, and stores a preview of what each line would do. A province has about 6,000
+/// organisations, so they fit into memory.
+/// </summary>
 public sealed class OrganisationPreview(IDatabase database, CaseClock clock)
 {
     private const int Block = 500;

@@ -28,7 +28,7 @@ internal sealed class BriefWriter(Overview overview, IReadOnlyList<RunningCampai
     public Brief Write(PersonId reader, IReadOnlyList<BriefLine> tasks, int allTasks)
     {
         BriefLine[] below = [.. NeedsBelow(reader).Take(MostNeeds)];
-        // own work comes first, but it leaves one place for what is wrong below
+        // The reader's own work comes first, but one place is left for a problem in a lower unit.
         BriefLine[] own = [.. tasks.Take(below.Length > 0 ? MostNeeds - 1 : MostNeeds)];
         ImmutableArray<BriefLine> needs = [.. own.Concat(below).Take(MostNeeds)];
         ImmutableArray<BriefLine> changes =
@@ -97,7 +97,7 @@ internal sealed class BriefWriter(Overview overview, IReadOnlyList<RunningCampai
         );
     }
 
-    /// <summary>A figure that last week did not have is news unless it is zero.</summary>
+    /// <summary>A figure that was not in last week's brief counts as a change, unless it is zero.</summary>
     private IEnumerable<BriefLine> Changes()
     {
         foreach (var figure in Figures())

@@ -10,7 +10,7 @@ using Procedures.Digests;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>The weekly brief of those who lead a committee. It tells nothing of need-to-know work, even to its circle.</summary>
+/// <summary>The weekly brief for leaders of committees. It never mentions need-to-know work, even to a reader in its circle.</summary>
 public sealed class Briefs(
     UnitQueries units,
     UnitBooks books,
@@ -22,7 +22,7 @@ public sealed class Briefs(
     Views views
 )
 {
-    /// <summary>As it stands now. Null for somebody who leads no committee.</summary>
+    /// <summary>Returns the brief with the current figures. Null for somebody who leads no committee.</summary>
     public async Task<Brief?> OfAsync(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);

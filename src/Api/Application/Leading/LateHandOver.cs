@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <param name="IsCut">the holder has more than one act takes</param>
+/// <param name="IsCut">the holder has more late work than one act can hand over</param>
 public sealed record LateHandOverView(
     string Holder,
     IReadOnlyList<LateRowView> Items,
@@ -65,7 +65,7 @@ public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner
     private static HeldWork? HeldOf(LateWork work, LateFilter filter, ViewContext context) =>
         filter.Holder is null ? null : HeldWork.Of(context.ToActOn(work.List(filter), filter)).SingleOrDefault();
 
-    /// <summary>Who has a post in the holder's organisation or directly above it, as far as the viewer leads.</summary>
+    /// <summary>Returns the people with a post in the holder's organisation or its parent, if the viewer leads that organisation.</summary>
     private static IEnumerable<PersonId> Colleagues(HeldWork held, ViewContext context)
     {
         var tree = context.Organisations;

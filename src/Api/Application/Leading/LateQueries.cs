@@ -68,13 +68,13 @@ public sealed class LateQueries(
             item.Holders.First(holder => holder.Person == person).Name;
     }
 
-    /// <summary>For pages. That of a large province is kept for a minute, or until some of it ends.</summary>
+    /// <summary>For pages. The late work of a large province is cached for a minute, or until some of it ends.</summary>
     internal async Task<LateWork> ShownAsync(OrganisationId unit) =>
         unit == referenceData.Current.Directory.Root
             ? await sums.GetAsync(unit, () => ReadAsync(unit, clock.Today), await store.VersionAsync(clock.Today))
             : await ReadAsync(unit, clock.Today);
 
-    /// <summary>For acts and mails, which never rely on what was kept.</summary>
+    /// <summary>For acts and mails, which never use the cache.</summary>
     internal async Task<LateWork> ReadAsync(OrganisationId unit, DateOnly today)
     {
         var current = referenceData.Current;

@@ -9,7 +9,7 @@ internal sealed record HeldWork(LateHolder Holder, IReadOnlyList<LateItem> Items
 {
     public PersonId Person => Holder.Person;
 
-    /// <summary>Who holds most comes first. Work in a shared queue counts for each of its holders.</summary>
+    /// <summary>The person who holds most comes first. Work in a shared queue counts for each of its holders.</summary>
     public static HeldWork[] Of(IEnumerable<LateItem> items) =>
         [
             .. from item in items
@@ -50,7 +50,7 @@ internal sealed class LateWork(IEnumerable<LateItem> items, ReferenceData refere
         return [.. groups.OrderByDescending(group => (group.Items.Count, group.Days))];
     }
 
-    /// <summary>In working days. Work that is late over days off alone is one day late.</summary>
+    /// <summary>In working days. Work that is late only by days off counts as one day late.</summary>
     public int DaysLate(LateItem item) =>
         Math.Max(1, referenceData.CalendarOf(item.Case.Organisation, today).WorkingDaysBetween(item.Due, today));
 

@@ -44,7 +44,9 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
 
     public UnitFigureView View(UnitFigure figure) => UnitFigureView.From(figure, Context);
 
-    /// <summary>The units directly below that have a reason. Those with more reasons come first, then those with more late work.</summary>
+    /// <summary>
+    /// Returns the units directly below that need attention. Those with more reasons come first, then those with more late work.
+    /// </summary>
     public UnitAttentionView[] Attention() =>
         [
             .. from child in Below

@@ -7,10 +7,10 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>What the register and the cases say of a unit and of each unit below it. It does not depend on who asks.</summary>
+/// <summary>The figures of a unit and of each unit below it, from the register and the cases. They are the same for every viewer.</summary>
 internal sealed class UnitBook(RegisterFigures register, DateOnly today)
 {
-    /// <summary>All books share these, as long as the register keeps the period and the tree stays the same.</summary>
+    /// <summary>A cache that all books share. It is valid while the register caches the period and the tree is unchanged.</summary>
     private static readonly ConditionalWeakTable<PeriodMembers, Ceremonies> Kept = [];
 
     private readonly ConcurrentDictionary<OrganisationId, UnitFigure[]> figures = [];
@@ -28,7 +28,7 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
     /// <summary>This year's admissions where somebody typed or locked them. They win over the register, as on the board.</summary>
     public required IReadOnlyDictionary<OrganisationId, (long? Number, Text Source)> Reported { get; init; }
 
-    /// <summary>Of the last twelve months, by the way of each unit.</summary>
+    /// <summary>The open proposals of the last twelve months, by each unit's path.</summary>
     public required ILookup<string, FigureCase> OpenProposals { get; init; }
 
     public required UnitRatings Ratings { get; init; }
@@ -44,7 +44,7 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
     /// <summary>The days of the ceremonies. A cell counts where it belonged on that day.</summary>
     public IEnumerable<DateOnly> Admissions(OrganisationId unit, FigurePeriod period) => AdmissionsByUnit(period)[unit];
 
-    /// <param name="count">where the caller has counted them already</param>
+    /// <param name="count">the number of admissions, if the caller has counted them already</param>
     public UnitFigure Admitted(OrganisationId unit, FigurePeriod period, int? count = null)
     {
         var begins = beginnings.GetOrAdd(unit, id => register.Begins(id, YearSoFar));

@@ -23,7 +23,7 @@ public sealed class UnitBooks(
     CaseClock clock
 )
 {
-    /// <summary>For pages. That of a large province is kept for a minute, or until somebody enters a target.</summary>
+    /// <summary>For pages. The book of a large province is cached for a minute, or until somebody enters a target.</summary>
     /// <param name="allMonths">false: only the meetings of recent months are read</param>
     internal async Task<UnitBook> ShownAsync(OrganisationId top, bool allMonths = true) =>
         top == referenceData.Current.Directory.Root
@@ -68,7 +68,7 @@ public sealed class UnitBooks(
     private async Task<UnitRatings> RatingsAsync(OrganisationId top, ReferenceData current, DateOnly today)
     {
         var tree = current.Directory;
-        // a campaign notes who is not rated long before anybody has a grade
+        // A campaign records who is not rated long before anybody has a grade. So check for real grades.
         var noted = (await ratings.OfMembersAsync(today.Year)).Grades;
         var hasGrades =
             RatingFigures.RuleOf(today.Year, current.Rules)?.Grades.Any(grade => noted.Contains(grade.Id)) == true;

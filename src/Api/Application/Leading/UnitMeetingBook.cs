@@ -46,7 +46,7 @@ internal sealed class UnitMeetingBook(
         return byPath[referenceData.Directory.PathAt(unit, today)];
     }
 
-    /// <summary>The cells that met, of those that owed it. It is unknown for a month without cases.</summary>
+    /// <summary>Counts the cells that met, out of those that had to meet. The figure is unknown for a month without cases.</summary>
     public UnitFigure Met(OrganisationId unit, Period month)
     {
         var meetings = Owed(unit, month).ToArray();

@@ -8,8 +8,8 @@ namespace Procedures.Api.Application.Leading;
 
 /// <summary>The members' ratings of the latest year that has any.</summary>
 /// <param name="Grades">the best first</param>
-/// <param name="Counts">by the way of each unit</param>
-/// <param name="Before">the same of the year before</param>
+/// <param name="Counts">by each unit's path</param>
+/// <param name="Before">the same counts for the year before</param>
 internal sealed record UnitRatings(
     int Year,
     ImmutableArray<(string Id, Text Name)> Grades,

@@ -49,7 +49,7 @@ public sealed record TargetView(
     DateOnly Today
 )
 {
-    /// <summary>By today; null without a target.</summary>
+    /// <summary>The number planned up to today; null without a target.</summary>
     public long? Planned { get; init; }
 
     /// <summary>On 31 December at this pace; null where the register does not know the pace.</summary>
@@ -61,7 +61,7 @@ public sealed record TargetView(
     /// <summary>The running total at the end of each month that is over.</summary>
     public IReadOnlyList<int> Months { get; init; } = [];
 
-    /// <summary>The same of last year.</summary>
+    /// <summary>The same totals for last year.</summary>
     public IReadOnlyList<int> MonthsBefore { get; init; } = [];
 }
 
@@ -89,7 +89,7 @@ public sealed record OverviewView
     /// <summary>The units directly below that need attention most.</summary>
     public required IReadOnlyList<UnitAttentionView> Attention { get; init; }
 
-    /// <summary>So many more have a reason.</summary>
+    /// <summary>How many more units need attention.</summary>
     public required int MoreAttention { get; init; }
 
     public required int UnitsBelow { get; init; }
@@ -100,8 +100,8 @@ public sealed record OverviewView
     public required IReadOnlyList<LateHolderView> Holders { get; init; }
 }
 
-/// <param name="Above">the same of the parent; null where the viewer does not see it</param>
-/// <param name="Rank">"3/28" among its sisters, the best first</param>
+/// <param name="Above">the parent's figure; null if the viewer does not see the parent</param>
+/// <param name="Rank">"3/28" among the units with the same parent, the best first</param>
 public sealed record ComparedFigureView(UnitFigureView Own, UnitFigureView? Above, string? Rank);
 
 public sealed record UnitMonthView(DateOnly Start, UnitFigureView Met, UnitFigureView Admitted);

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Leading;
 /// <summary>Somebody who would be urged, with the work that it is about.</summary>
 public sealed record UrgingReceiver(LateHolderView Holder, IReadOnlyList<LateRowView> Items);
 
-/// <param name="IsCut">more is late than one urging takes</param>
+/// <param name="IsCut">there is more late work than one urging can cover</param>
 public sealed record UrgingPreview(IReadOnlyList<UrgingReceiver> Receivers, bool IsCut);
 
 /// <summary>An urging as its receiver sees it, with the work that is still late and still theirs.</summary>
@@ -22,7 +22,7 @@ public sealed class UrgingQueries(
     Views views
 )
 {
-    /// <summary>One act writes into so many cases at most, because other acts wait for it.</summary>
+    /// <summary>One act writes to at most this many cases, because other acts wait for it.</summary>
     public const int MostItems = 200;
 
     public async Task<UrgingPreview> PreviewAsync(Viewer viewer, LateFilter filter, Language language)
@@ -42,7 +42,7 @@ public sealed class UrgingQueries(
         return new([.. receivers], IsCut: waiting.Sum(held => held.Items.Count) > MostItems);
     }
 
-    /// <summary>The latest first. Work that was urged twice stands under the later urging.</summary>
+    /// <summary>The latest first. Work that was urged twice is listed under the later urging.</summary>
     public async Task<IReadOnlyList<OwnUrging>> OwnAsync(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
@@ -73,7 +73,9 @@ public sealed class UrgingQueries(
                 .Contains((holder.Role, holder.Organisation));
     }
 
-    /// <summary>Whole holders as long as their work fits into one act. Of one who has more, the oldest work.</summary>
+    /// <summary>
+    /// Takes holders with all their work while it fits into one act. For a holder who alone has too much, takes the oldest work.
+    /// </summary>
     internal static IEnumerable<HeldWork> Fitting(IEnumerable<HeldWork> holders)
     {
         var room = MostItems;

@@ -7,7 +7,7 @@ using Procedures.Api.Storage.Mail;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>What an urging says: in lists, in the history of its cases, and in its mail.</summary>
+/// <summary>The texts of an urging: in lists, in the history of its cases, and in its mail.</summary>
 public static class UrgingWords
 {
     public static readonly IReadOnlyList<string> AllAsks = [UrgingAsks.Nothing, UrgingAsks.Reason, UrgingAsks.NewDay];

@@ -25,7 +25,7 @@ public sealed class CalendarFeeds(
 
     public Task<bool> HasAsync(Viewer viewer) => store.HasAsync(viewer.Person);
 
-    /// <summary>Ends the earlier address. Only a hash of the new one is stored.</summary>
+    /// <summary>Creates a new address and revokes the earlier one. Only a hash of the new one is stored.</summary>
     public async Task<string> RenewAsync(Viewer viewer)
     {
         var token = RandomNumberGenerator.GetHexString(TokenLength, lowercase: true);

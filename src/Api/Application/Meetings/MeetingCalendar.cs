@@ -23,7 +23,7 @@ internal static class MeetingCalendar
             Description = meeting.Agenda,
             Status = meeting.IsCancelled ? EventStatus.Cancelled : EventStatus.Confirmed,
             Organizer = new Organizer { Value = Address(organiser), CommonName = organiser.Name ?? organiser.Address },
-            // excuses are given to the secretary, not to the mailbox of a machine
+            // No reply is requested: excuses go to the secretary, not to the system's mailbox.
             Attendees =
             [
                 new Attendee(Address(invited))
@@ -44,7 +44,7 @@ internal static class MeetingCalendar
         );
     }
 
-    /// <summary>A calendar to subscribe to. What is no longer in it disappears from the subscriber's.</summary>
+    /// <summary>Writes a calendar to subscribe to. Entries that are no longer in it disappear from the subscriber's calendar.</summary>
     public static string Feed(IEnumerable<CalendarMeeting> entries)
     {
         var calendar = new Calendar { Method = "PUBLISH", ProductId = "-//Procedures//Feed//VI" };

@@ -12,15 +12,15 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Meetings;
 
 /// <summary>A share as reports print it: "4.103/4.558 = 90,01 %".</summary>
-/// <param name="Percent">cut off after two decimals; null of nothing</param>
+/// <param name="Percent">truncated after two decimals; null if the whole is zero</param>
 public sealed record ShareView(int Part, int Whole, string? Percent)
 {
     internal static ShareView Of(int part, int whole) =>
         new(part, whole, whole == 0 ? null : Procedures.Percent.Of(part, whole));
 }
 
-/// <param name="IsOver">it can no longer be entered, and counts</param>
-/// <param name="Held">of the cells that owed it</param>
+/// <param name="IsOver">the period can no longer be entered, so it counts</param>
+/// <param name="Held">the cells that met, out of those that had to meet</param>
 public sealed record PeriodFigureView(
     string Period,
     string Name,
@@ -39,9 +39,9 @@ public sealed record CellMeetingsView(
     IReadOnlyDictionary<string, string?> Results
 );
 
-/// <summary>How the cells within one's reach keep their meetings.</summary>
-/// <param name="Keeping">cells that met in every month, with a topic in every quarter, of those that owed all of them</param>
-/// <param name="Attendance">who came, of who was expected, over all meetings</param>
+/// <summary>How regularly the cells that the viewer sees hold their meetings.</summary>
+/// <param name="Keeping">cells that held every monthly and every quarterly thematic meeting, out of those that had to hold them all</param>
+/// <param name="Attendance">members present, out of those expected, over all meetings</param>
 public sealed record MeetingFiguresView(
     int Year,
     ShareView Keeping,
@@ -50,7 +50,7 @@ public sealed record MeetingFiguresView(
     IReadOnlyList<CellMeetingsView> Cells
 );
 
-/// <summary>Counts what cells have entered of their meetings in a year; nobody reports it.</summary>
+/// <summary>Counts the meetings that cells have entered in a year, so that nobody has to report them.</summary>
 public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache referenceData, ProvinceSums sums, Views views)
 {
     /// <param name="within">null: as high as the viewer sees</param>
@@ -134,7 +134,7 @@ public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache refere
                         keeping.Contains(cell.Cell),
                         cell.Meetings.ToDictionary(pair => pair.Key, pair => pair.Value.Outcome)
                     ))
-                    // what is missing is looked for first
+                    // Cells that missed meetings come first, because readers look for them first.
                     .OrderBy(cell => cell.Keeps)
                     .ThenBy(cell => cell.Above, StringComparer.Ordinal),
             ]

@@ -9,7 +9,9 @@ namespace Procedures.Api.Application.Meetings;
 /// <summary>How each cell kept its meetings in a year, as a workbook.</summary>
 public sealed class MeetingList(MeetingFigures figures) : ITakenList
 {
-    /// <summary>Only cells that kept all their meetings; else a period: those that met in it.</summary>
+    /// <summary>
+    /// The filter value for cells that held all their meetings. Any other value is a period, and selects the cells that met in it.
+    /// </summary>
     public const string Kept = "kept";
 
     public string Id => "meetings";

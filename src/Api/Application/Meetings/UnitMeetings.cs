@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Meetings;
 
 /// <summary>The meetings of all cells of a unit.</summary>
 /// <param name="Keeping">its cells that kept every meeting</param>
-/// <param name="Held">by period, of the cells that owed it</param>
+/// <param name="Held">by period: the cells that met, out of those that had to meet</param>
 public sealed record UnitMeetings(OrganisationReference Unit, ShareView Keeping, IReadOnlyList<ShareView> Held)
 {
     /// <summary>Up to this many cells are listed one by one.</summary>

@@ -5,7 +5,7 @@ using Procedures.Api.OfficeFiles.Excel;
 
 namespace Procedures.Api.Application.Ratings;
 
-/// <summary>Who may be due for an award for years running, as a workbook.</summary>
+/// <summary>Exports the members who may be due for an award for consecutive years.</summary>
 internal sealed class DueAwardList(RatingLists lists, Views views) : ITakenList
 {
     public string Id => "awards-due";

@@ -4,7 +4,7 @@ using Procedures.Api.OfficeFiles.Excel;
 
 namespace Procedures.Api.Application.Ratings;
 
-/// <summary>Who stands behind a number of the ratings, as a workbook.</summary>
+/// <summary>Exports the members or organisations behind a number of the ratings.</summary>
 internal sealed class RatedList(RatingLists lists, RatingFigures figures) : ITakenList
 {
     public string Id => "rated";

@@ -7,9 +7,9 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Application.Ratings;
 
-/// <summary>What the figures, and the lists behind them, are narrowed to.</summary>
+/// <summary>The filter of the figures and of the lists behind them.</summary>
 /// <param name="Object">member, leader, collective or organisation</param>
-/// <param name="Unit">in it and below; null: as high as the viewer sees</param>
+/// <param name="Unit">this unit and all below it; null: the highest unit that the viewer sees</param>
 /// <param name="Only">kind, area or level of the organisation, as <see cref="RatingFigures"/> names its rows: "kind:commune"</param>
 public sealed record RatingQuery(int Year, string Object = RatingQuery.Member, int? Unit = null, string? Only = null)
 {
@@ -23,7 +23,7 @@ public sealed record RatingQuery(int Year, string Object = RatingQuery.Member, i
     ];
 }
 
-/// <summary>Counts the ratings that the register has, within one's reach: by unit, or by what kind of place, area and level the organisations are of. Nobody reports them.</summary>
+/// <summary>Counts the register's ratings that the viewer may see: by unit, or by the kind, area or level of the organisations.</summary>
 public sealed class RatingFigures(RatingStore reads, Views views)
 {
     public const string ByUnit = "unit",
@@ -91,7 +91,7 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         };
     }
 
-    /// <summary>How many of these ratings somebody is looking at again.</summary>
+    /// <summary>Counts the ratings that are under review.</summary>
     public async Task<int> UnderReviewAsync(Viewer viewer, RatingQuery query, CancellationToken cancel)
     {
         var context = views.Context(viewer, Language.Vietnamese);
@@ -125,7 +125,7 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         ];
     }
 
-    /// <summary>Where the figures are of; null for who sees nothing there.</summary>
+    /// <summary>Returns the unit whose figures are shown; null if the viewer sees nothing there.</summary>
     internal static OrganisationId? TopOf(Viewer viewer, RatingQuery query, ViewContext context)
     {
         if (query.Unit is { } unit)
@@ -144,7 +144,7 @@ public sealed class RatingFigures(RatingStore reads, Views views)
     private static bool IsNear(string first, string other) =>
         first.StartsWith(other, StringComparison.Ordinal) || other.StartsWith(first, StringComparison.Ordinal);
 
-    /// <summary>The grades of the rating year, best first, then the reasons that occur.</summary>
+    /// <summary>The grades of the rating year, best first, then the reasons for having no grade that occur in the counts.</summary>
     internal static GradeView[] GradesOf(
         int year,
         IEnumerable<(string Path, RatingCount Count)> counts,
@@ -168,7 +168,7 @@ public sealed class RatingFigures(RatingStore reads, Views views)
     internal static GradesRule? RuleOf(int year, RuleBook rules) =>
         rules.TryAt(Grades, new DateOnly(year, 12, 31), out var rule) ? rule.Content as GradesRule : null;
 
-    /// <summary>A year with far fewer results than the last is still being rated. Its shares are compared with nothing.</summary>
+    /// <summary>A year with far fewer results than the year before is still being rated, so its shares are not compared.</summary>
     internal static bool IsPartial(int rated, int ratedBefore, int comparablePercent) =>
         rated > 0 && rated * 100L < ratedBefore * (long)comparablePercent;
 
@@ -215,7 +215,7 @@ public sealed class RatingFigures(RatingStore reads, Views views)
             _ => null,
         };
 
-    /// <summary>A cell is of the kind and area of its grassroots organisation where it has none of its own.</summary>
+    /// <summary>A cell without its own kind or area takes those of its grassroots organisation.</summary>
     private static (string? Kind, string? Area) Grassroots(OrganisationId place, ViewContext context)
     {
         var all = context

@@ -7,12 +7,12 @@ using Procedures.Votes.Grades;
 
 namespace Procedures.Api.Application.Ratings;
 
-/// <summary>How a group of a committee stands to its places at the best grade.</summary>
-/// <param name="Base">those at the next lower grade or better</param>
-/// <param name="Raised">how many are over the places because a review has raised them</param>
+/// <summary>Compares a group of a committee with its quota for the best grade.</summary>
+/// <param name="Base">how many have the second-best grade or better</param>
+/// <param name="Raised">how many exceed the quota because a review raised their grade</param>
 public sealed record GroupPlacesView(int Count, int Places, int Base, int Raised, string Words);
 
-/// <summary>Counts the groups of a committee by the ratings that the register has, whatever has changed them since its list was decided.</summary>
+/// <summary>Counts the groups of a committee from the register's current ratings, including changes made after its list was decided.</summary>
 internal static class RatingGroups
 {
     private const string Quota = "rating.quota",
@@ -45,7 +45,7 @@ internal static class RatingGroups
             return [];
 
         var rated = await reads.InGroupsAsync(query.Year, query.Object, path, cancel);
-        // a review raises nobody at another's cost: who was raised stands behind all others, one after the other
+        // A grade raised by a review displaces nobody. So raised ratings are ranked after all others, one by one.
         var rows = rated.Select(
             (rating, at) =>
                 new QuotaRow($"{at}", rating.Group, rating.Grade, -at, 0, 0)

@@ -7,15 +7,18 @@ using Procedures.Ratings;
 
 namespace Procedures.Api.Application.Ratings;
 
-/// <summary>The people and organisations behind the figures, place by place in the order of the tree; and among them who is due for an award for years running.</summary>
+/// <summary>
+/// Lists the people and organisations behind the figures, in the order of the tree. Also lists who is due for an award for consecutive
+/// years.
+/// </summary>
 public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views views)
 {
     private const int Size = 50;
 
-    // so many are looked at for one page: few of them may be due
+    // This many ratings are scanned for one page, because only a few of them may be due.
     private const int MostScanned = 500;
 
-    // ratings of one place; of more, those that a page needs are read alone
+    // A place with more ratings than this is read separately, and only as far as the page needs.
     private const int Large = 1000;
     private const string Run = "award.run";
 
@@ -59,7 +62,9 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
         );
     }
 
-    /// <summary>Members who are excellent in the year and may be due; those of whom the register lacks a year stand there with it.</summary>
+    /// <summary>
+    /// Lists the members who are rated excellent in the year and may be due. If the register lacks a year, the row names that year.
+    /// </summary>
     public async Task<Page<DueAwardView>?> DueAsync(
         Viewer viewer,
         RatingQuery query,
@@ -117,7 +122,7 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
             _ => context.Say($"{running.Years} năm liền xuất sắc", $"excellent for {running.Years} years running"),
         };
 
-    /// <summary>The ways of the places that have such ratings, in the order of today's tree, each with how many.</summary>
+    /// <summary>Returns the paths of the places that have such ratings, with their counts, in the order of today's tree.</summary>
     private async Task<((string Path, int Count)[] Places, (string, RatingCount)[] All)?> PlacesAsync(
         Viewer viewer,
         RatingQuery query,
@@ -151,7 +156,7 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
         );
     }
 
-    /// <summary>Reads as many places at once as it takes; a large one alone, as far as there is room.</summary>
+    /// <summary>Reads as many places in one query as the page needs. A large place is read separately, until the page is full.</summary>
     private async Task<List<(string Path, StoredRating Rating)>> ReadAsync(
         (string Path, int Count)[] places,
         RatingQuery query,
@@ -168,7 +173,7 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
                 ? (path, last)
                 : null;
         var found = new List<(string, StoredRating)>();
-        // a place that has gone since the last page was read begins the list anew
+        // If the cursor's place has disappeared since the last page, the list starts again.
         for (
             var at = from is { } ended ? Math.Max(0, Array.FindIndex(places, place => place.Path == ended.Path)) : 0;
             at < places.Length && found.Count < count;

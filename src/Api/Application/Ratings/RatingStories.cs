@@ -8,8 +8,8 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Ratings;
 
-/// <summary>How somebody was rated in one year: what holds now, and how it came about.</summary>
-/// <param name="ByPost">as the holder of a post, beside his rating as a member</param>
+/// <summary>A person's rating in one year: the current result and its history.</summary>
+/// <param name="ByPost">the rating as the holder of a post, which is separate from the rating as a member</param>
 /// <param name="Result">the grade, or why there is none</param>
 /// <param name="Story">plain sentences, the earliest first</param>
 public sealed record RatedYearView(
@@ -20,12 +20,12 @@ public sealed record RatedYearView(
     IReadOnlyList<string> Story
 );
 
-/// <summary>Tells how somebody was rated year by year, from what the register noted and, of his latest year, from the votes.</summary>
+/// <summary>Describes a person's ratings year by year from the register's records. The latest year also shows the votes.</summary>
 public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views views)
 {
     private const string ByPost = "leader";
 
-    /// <summary>A person's page with his ratings: who may see the one may read the other.</summary>
+    /// <summary>Adds the ratings to a person's page. Whoever may see the page may read the ratings.</summary>
     public async Task<MemberPageView> WithAsync(
         Viewer viewer,
         MemberPageView page,
@@ -43,7 +43,7 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
             var (told, before, all) = (new List<string>(), (NotedRating?)null, rows.ToArray());
             foreach (var row in all)
             {
-                // how people voted in earlier years stands in their cases
+                // The votes of earlier years can be read in their cases.
                 var votes =
                     row.Year == noted[0].Year && IsDecided(row, before)
                         ? await VotesAsync(viewer, page, row, language)
@@ -76,7 +76,7 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
             ? [.. @case.Votes.Where(vote => !vote.Lapsed)]
             : [];
 
-    /// <summary>The row brings a grade of its own; else it only says how far a review has come.</summary>
+    /// <summary>Whether the row records a new grade. Otherwise it only records the progress of a review.</summary>
     private static bool IsDecided(NotedRating row, NotedRating? before) =>
         row is { State: null, NotRated: false }
         && !(
@@ -128,7 +128,7 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
             ? context.Say($"quyết định {number}", $"decision {number}")
             : context.Say("quyết định", "decision");
         var decided = $"{context.Day(row.DecidedOn ?? row.RecordedOn)}: {paper}";
-        // one sentence beside the result does not say it again
+        // If this is the only sentence, it does not repeat the result that is shown beside it.
         if (alone && row is { Self: null, Cell: null } && votes.Count == 0)
         {
             yield return decided + ".";

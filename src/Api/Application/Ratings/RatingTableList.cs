@@ -74,7 +74,7 @@ internal sealed class RatingTableList(RatingFigures figures) : ITakenList
         };
     }
 
-    /// <summary>By the names of the page's address.</summary>
+    /// <summary>The filter uses the parameter names of the page's URL.</summary>
     internal static RatingQuery QueryOf(Viewer viewer, ListFilter filter) =>
         new(
             Math.Clamp(filter.Number("year") ?? viewer.Today.Year, 2, 9998),

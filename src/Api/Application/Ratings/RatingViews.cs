@@ -4,16 +4,16 @@ using Procedures.Api.Application.Viewing;
 namespace Procedures.Api.Application.Ratings;
 
 /// <summary>A grade, or a reason why somebody is not rated, as a column.</summary>
-/// <param name="IsGrade">else a reason</param>
+/// <param name="IsGrade">false: it is a reason</param>
 public sealed record GradeView(string Id, string Name, bool IsGrade);
 
 /// <summary>How many have a grade, and how many had it the year before.</summary>
-/// <param name="Share">of those who are rated, cut off after two decimals; null of nobody</param>
+/// <param name="Share">the share of those who are rated, truncated after two decimals; null if nobody is rated</param>
 public sealed record GradeCountView(int Count, string? Share, int Before, string? ShareBefore);
 
 /// <param name="Id">of an organisation, a kind, an area or a level</param>
 /// <param name="Unit">it has units below it</param>
-/// <param name="Rated">who has a grade</param>
+/// <param name="Rated">how many have a grade</param>
 /// <param name="Grades">by the columns</param>
 public sealed record RatingRowView(
     string Id,
@@ -29,7 +29,7 @@ public sealed record RatingRowView(
     public bool IsPartial { get; init; }
 }
 
-/// <summary>Ratings of a year within one's reach, beside the year before.</summary>
+/// <summary>The ratings of a year that the viewer may see, compared with the year before.</summary>
 /// <param name="Object">member, leader, collective or organisation</param>
 /// <param name="By">unit, kind, area or level</param>
 /// <param name="Unit">where it is counted</param>
@@ -43,7 +43,7 @@ public sealed record RatingFiguresView(
     IReadOnlyList<RatingRowView> Rows
 )
 {
-    /// <summary>Of a committee that decides a list: how its groups stand to their places at the best grade.</summary>
+    /// <summary>For a committee that decides a list: its groups compared with their quotas for the best grade.</summary>
     public IReadOnlyList<GroupPlacesView> Groups { get; init; } = [];
 }
 
@@ -62,7 +62,7 @@ public sealed record RatingView(
     bool IsUnderReview
 );
 
-/// <summary>Somebody who may be due for an award for years running.</summary>
+/// <summary>A member who may be due for an award for consecutive years.</summary>
 /// <param name="Standing">due, waits or incomplete</param>
 /// <param name="Words">"6 năm liền xuất sắc", "thiếu kết quả năm 2024"</param>
 public sealed record DueAwardView(

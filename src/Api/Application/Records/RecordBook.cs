@@ -10,7 +10,7 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Application.Records;
 
-/// <summary>The unit and the period that somebody looks at.</summary>
+/// <summary>The unit and the period that are shown.</summary>
 internal sealed record RecordScope(
     ReferenceData Register,
     OrganisationId Unit,
@@ -37,7 +37,7 @@ internal sealed class RecordBook(RecordScope scope, string id, RecordRule kind, 
     public ImmutableArray<RecordCount> Counts =>
         field.IsDefault ? field = [.. kind.Figures.Select(figure => counter.Count(figure, records))] : field;
 
-    /// <summary>A unit that has no such record, and owes none, sees no row of zeros.</summary>
+    /// <summary>False if the unit has no such record and needs none. It then gets no row of zeros.</summary>
     public bool IsInUse => !records.IsEmpty || Counts.Any(count => !count.Parts.IsEmpty);
 
     /// <summary>The records of the period, or those that have not ended by its last day.</summary>
@@ -46,7 +46,7 @@ internal sealed class RecordBook(RecordScope scope, string id, RecordRule kind, 
             ? records.Where(kept => scope.Counted.Covers(kept.Record.From))
             : records.Where(kept => !kept.HasEnded(scope.Counted.Last));
 
-    // the last day would tell the day of the sanction
+    // The last day would reveal the date of the sanction.
     private bool ShowsLastDay => !kind.ListsEvents && kind.EndedBy != RecordKinds.Sanction;
 
     public IEnumerable<string> Columns()
@@ -117,7 +117,7 @@ internal sealed class RecordBook(RecordScope scope, string id, RecordRule kind, 
                 ?? value.Print(),
         };
 
-    /// <summary>Every commune has a "Chi bộ thôn 1", so a unit further below stands with its parent.</summary>
+    /// <summary>Every commune has a "Chi bộ thôn 1", so a unit further below is named together with its parent.</summary>
     private string NameOf(OrganisationId organisation)
     {
         var directory = scope.Register.Directory;

@@ -83,7 +83,7 @@ public sealed class RecordQueries(
         };
     }
 
-    /// <summary>Only years and half-years: a free range would find the day on which a sanction ended a record.</summary>
+    /// <summary>Allows only years and half-years. With a free range, a viewer could find the day on which a sanction ended a record.</summary>
     private RecordScope? ScopeOf(Viewer viewer, OrganisationId unit, string? period, Language language)
     {
         var current = referenceData.Current;

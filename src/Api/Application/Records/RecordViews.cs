@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Records;
 /// <param name="Address">the page with its records</param>
 public sealed record RecordBookView(string Kind, string Name, string Address, IReadOnlyList<RecordFigureView> Figures);
 
-/// <param name="Whole">of a share: the number that it is taken of</param>
+/// <param name="Whole">for a share: the total</param>
 /// <param name="Words">"4/21 (19,04 %)"</param>
 public sealed record RecordFigureView(string Name, decimal Number, decimal? Whole, string Words)
 {
@@ -18,7 +18,7 @@ public sealed record RecordFigureView(string Name, decimal Number, decimal? Whol
 }
 
 /// <summary>The records of a kind, or those behind one of its figures.</summary>
-/// <param name="Columns">what stands after the subject in each row</param>
+/// <param name="Columns">the headers of the columns after the subject</param>
 public sealed record RecordListView(
     RecordBookView Book,
     OrganisationReference Unit,

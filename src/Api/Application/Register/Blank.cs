@@ -2,7 +2,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Register;
 
-/// <summary>What a form begins with where there is nothing yet.</summary>
+/// <summary>The initial values of the forms for a new member or organisation.</summary>
 public static class Blank
 {
     public static readonly MemberRecord Member = new(default, "", null, "", "", MemberStates.Official, default);

@@ -10,8 +10,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Register;
 
 /// <summary>
-/// While a campaign runs, everybody has a case: that keeps nobody from being transferred, excused or suspended. What is noted of a member is then told to his case, which moves
-/// or ends as its drawing says; a drawing that says nothing leaves the case where it is.
+/// Passes changes of a member's record to the member's sub-cases. During a campaign everybody has a case, and this must not block a
+/// transfer, exemption or suspension. The case moves or ends as its drawing says. If the drawing says nothing, it is unchanged.
 /// </summary>
 public sealed class CampaignFollowing(
     OpenCaseStore openCases,
@@ -30,11 +30,11 @@ public sealed class CampaignFollowing(
     )
     {
         var ground = GroundOf(before, after);
-        // every case follows a death by itself
+        // A death is passed to all cases separately.
         if (after.State == MemberStates.Deceased || ground is null && before.Cell == after.Cell)
             return;
         var cases = await openCases.SubCasesAboutAsync(after.Id, cancel);
-        // the right was asked where the register was changed
+        // The user's right was checked when the register was changed.
         var by = new Actor(
             viewer.Person,
             viewer.Name,
@@ -66,7 +66,7 @@ public sealed class CampaignFollowing(
             : [new MoveCase(after.Cell, "Chuyển sinh hoạt theo danh sách đảng viên", clock.Today) { By = by }];
     }
 
-    /// <summary>Why nothing goes on about him; null: it does.</summary>
+    /// <summary>Returns why the member's cases cannot continue; null if they can.</summary>
     private static string? GroundOf(MemberRecord before, MemberRecord after) =>
         before.IsMember && !after.IsMember ? "gone"
         : after.Suspended && !before.Suspended ? "suspended"

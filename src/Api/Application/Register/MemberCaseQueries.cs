@@ -28,7 +28,7 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
         var rows = readable.Select(state => Row(state, context));
         if (member.Id == viewer.Person.Value)
         {
-            // He learns how his ordinary cases stand. Their pages hold what others wrote, and stay closed.
+            // A member sees the status of his own ordinary cases, but cannot open them: their pages contain what others wrote.
             var ordinary = new ReadScope(viewer.Person, [OrganisationDirectory.Everywhere], Administrator: false)
             {
                 IsOpenOnly = true,

@@ -8,7 +8,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Register;
 
-/// <summary>What a search for members is narrowed to. Sent as a body, so that names of people stay out of addresses and logs.</summary>
+/// <summary>The filter of a search for members. It is sent in the request body, so that people's names stay out of URLs and logs.</summary>
 public sealed record MemberQuery(
     int? Organisation = null,
     string? State = null,
@@ -50,7 +50,7 @@ public sealed class MemberQueries(
             ? record
             : null;
 
-    /// <summary>The day of each event of a person that can be put right.</summary>
+    /// <summary>Returns the day of each of a person's events that can be corrected.</summary>
     public async Task<IReadOnlyDictionary<MemberEvent, DateOnly>> AmendableAsync(Viewer viewer, PersonId id)
     {
         var days = new Dictionary<MemberEvent, DateOnly>();
@@ -75,10 +75,10 @@ public sealed class MemberQueries(
             viewer.Today
         );
 
-    /// <summary>Whether he may add members at all; to which cells, the act says.</summary>
+    /// <summary>Whether the viewer may add members at all. The act itself checks the cell.</summary>
     public bool MayAdd(Viewer viewer) => viewer.Posts.Any(post => MayEdit(viewer, post.Organisation));
 
-    /// <summary>A person with his history and the cases about him that the viewer may see; null when he is out of reach.</summary>
+    /// <summary>Returns a person with the history and the cases that the viewer may see; null if the viewer may not see the person.</summary>
     public async Task<MemberPageView?> MemberAsync(Viewer viewer, PersonId id, Language language)
     {
         if (await members.FindAsync(viewer.ForReads(), id, viewer.Today) is not { } found)
@@ -99,7 +99,7 @@ public sealed class MemberQueries(
                 );
         return new MemberPageView(
             View(found.Record, context),
-            // what came of a case of which he may not know is a row only where everybody sees what it did
+            // A row from a case that the viewer may not know is shown only if everybody can see its effect: the membership ended.
             [
                 .. Standing(found.History)
                     .Where(row => !restricted.Contains(row.Cause) || MemberStates.HasEnded(row.Record.State))
@@ -118,11 +118,11 @@ public sealed class MemberQueries(
         );
     }
 
-    /// <summary>How much of the sanctions of a cell's members he is told.</summary>
+    /// <summary>How much the viewer may see of the sanctions of a cell's members.</summary>
     private static SanctionsTold VisibilityOfSanctions(OrganisationId cell, ViewContext context) =>
         SanctionRights.Of(cell, context.Viewer.Person, context.Organisations, context.Today);
 
-    /// <summary>Of the rows that one step wrote over the same days only the last one stands.</summary>
+    /// <summary>If one step wrote several rows with the same first day, only the last one counts.</summary>
     private static IEnumerable<MemberRow> Standing(IEnumerable<MemberRow> history) =>
         history.GroupBy(row => (row.ValidFrom, row.RecordedAt)).Select(written => written.Last());
 

@@ -21,7 +21,9 @@ public sealed record SanctionView(
     string StateWords
 );
 
-/// <summary>Puts somebody's sanctions on his page, for those who are told of them; for everybody else the page is as if there were none.</summary>
+/// <summary>
+/// Adds a person's sanctions to the page for viewers who may see them. For everybody else the page looks as if there were none.
+/// </summary>
 public sealed class MemberSanctions(SanctionStore reads, Views views)
 {
     public async Task<MemberPageView> WithAsync(
@@ -32,7 +34,7 @@ public sealed class MemberSanctions(SanctionStore reads, Views views)
     )
     {
         var context = views.Context(viewer, language);
-        // read for everybody: nobody learns from the time it takes
+        // Read the sanctions for every viewer, so that the response time reveals nothing.
         var noted = await reads.OfPersonAsync(new PersonId(page.Member.Id), cancel);
         var visibility = SanctionRights.Of(
             new OrganisationId(page.Member.Cell.Id),
@@ -60,7 +62,7 @@ public sealed class MemberSanctions(SanctionStore reads, Views views)
             };
     }
 
-    /// <summary>A row that only notes when it was announced says nothing new of its own.</summary>
+    /// <summary>A replaced row is shown only if the grade changed. A row that only adds the day of announcement is not a new sanction.</summary>
     private static bool IsShown(
         RegisterRecord sanction,
         RegisterRecord? after,

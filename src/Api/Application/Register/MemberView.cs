@@ -7,8 +7,8 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Register;
 
 /// <summary>A person of the register on the case clock's day.</summary>
-/// <param name="BirthKnown">day, month or year: how much of the date of birth is known; the rest of it is a first day</param>
-/// <param name="JoinKnown">the same of the join date</param>
+/// <param name="BirthKnown">day, month or year: how much of the date of birth is known; an unknown day or month is stored as 1</param>
+/// <param name="JoinKnown">the same for the join date</param>
 public sealed record MemberView(
     int Id,
     string Name,
@@ -46,10 +46,10 @@ public sealed record MemberPageView(
     IReadOnlyList<CaseRowView> Cases
 )
 {
-    /// <summary>How he was rated, the latest year first.</summary>
+    /// <summary>The person's ratings, the latest year first.</summary>
     public IReadOnlyList<RatedYearView> Ratings { get; init; } = [];
 
-    /// <summary>His sanctions, the latest first, as far as the viewer is told of them.</summary>
+    /// <summary>The person's sanctions that the viewer may see, the latest first.</summary>
     public IReadOnlyList<SanctionView> Sanctions { get; init; } = [];
 }
 

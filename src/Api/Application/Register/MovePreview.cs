@@ -12,7 +12,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Register;
 
-/// <summary>Says what goes along when an organisation moves.</summary>
+/// <summary>Previews how many members, cases and work items move with an organisation.</summary>
 public sealed class MovePreview(
     RegisterEditStore edits,
     OpenCaseStore openCases,
@@ -21,7 +21,7 @@ public sealed class MovePreview(
     CaseClock clock
 )
 {
-    /// <summary>Above this many cases, the preview does not try which work changes hands.</summary>
+    /// <summary>Above this many cases, the preview does not simulate which work gets new assignees.</summary>
     private const int MostTried = 200;
 
     /// <summary>"312 đảng viên, 7 hồ sơ đang mở chuyển theo; 2 việc đổi người nhận."</summary>

@@ -14,7 +14,7 @@ using Procedures.Votes;
 
 namespace Procedures.Api.Application.Register;
 
-/// <summary>A cell as its secretary sees it first: its meetings, and who needs attention.</summary>
+/// <summary>The first page of a cell's secretary: the cell's meetings, and the members who need attention.</summary>
 public sealed class MyCellQueries(
     SubjectCaseStore cases,
     MemberStore members,
@@ -25,7 +25,7 @@ public sealed class MyCellQueries(
 {
     private const int MeetingsShown = 5;
 
-    /// <summary>The cell of which he is the secretary or the deputy.</summary>
+    /// <summary>The cell of which the viewer is the secretary or the deputy.</summary>
     public static OrganisationId? CellOf(Viewer viewer) =>
         viewer.Posts.FirstOrDefault(post => post.Role is Roles.CellSecretary or Roles.CellDeputy)?.Organisation;
 
@@ -59,7 +59,7 @@ public sealed class MyCellQueries(
         return new MyCellView(context.OrganisationWords(cell), coming, held, [.. rows]);
     }
 
-    /// <summary>Others may look at a first page, so it shows no need-to-know case, even to its circle.</summary>
+    /// <summary>Other people may see a first page on the screen, so it shows no need-to-know case, even to a viewer in its circle.</summary>
     private Task<CaseState[]> OfLastYearAsync(
         OrganisationId cell,
         IEnumerable<string> procedures,

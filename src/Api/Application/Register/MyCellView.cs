@@ -11,7 +11,7 @@ public sealed record MyCellView(
     IReadOnlyList<CellMember> Members
 );
 
-/// <param name="Address">of its form if the viewer holds it, otherwise of its case</param>
+/// <param name="Address">the meeting's form if the viewer holds its work item, otherwise its case</param>
 public sealed record ComingMeeting(string Address, DateOnly On, string Time, string Place);
 
 /// <param name="Roll">each member's state, an id of <see cref="RollStates"/></param>

@@ -10,7 +10,9 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Register;
 
-/// <summary>Organisations as the workbook that the import reads again, in the order of the tree, with who is counted there and who leads.</summary>
+/// <summary>
+/// Exports organisations in the order of the tree, with member counts and secretaries, as a workbook that the import can read again.
+/// </summary>
 internal sealed class OrganisationList(
     OrganisationQueries organisations,
     MemberStore members,
@@ -18,7 +20,7 @@ internal sealed class OrganisationList(
     Views views
 ) : ITakenList
 {
-    // of all marks those that a list brings
+    // The only marks that a list can import.
     private static readonly string[] Marks = [OrganisationFlags.EthnicMinority, OrganisationFlags.Border];
 
     public string Id => "organisations";

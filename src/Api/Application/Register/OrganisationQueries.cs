@@ -8,7 +8,9 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Register;
 
-/// <summary>Reads the tree for one viewer: his own organisations and below; above them the names alone that a case needs.</summary>
+/// <summary>
+/// Reads the tree for one viewer: the viewer's organisations and all below them. Of those above, only the names that a case needs.
+/// </summary>
 public sealed class OrganisationQueries(
     ReferenceDataCache referenceData,
     MemberStore members,
@@ -30,7 +32,7 @@ public sealed class OrganisationQueries(
     /// <summary>Whether it was dissolved or merged into another.</summary>
     public bool HasEnded(OrganisationId id) => referenceData.Current.Directory.Find(id)?.Dissolved is not null;
 
-    /// <summary>What forms show to be edited.</summary>
+    /// <summary>The values that the edit forms show.</summary>
     public OrganisationProfile Profile(OrganisationId id, DateOnly today) =>
         OrganisationProfile.Of(referenceData.Current.Directory.Get(id), today);
 
@@ -39,7 +41,7 @@ public sealed class OrganisationQueries(
         && directory.Find(id) is not null
         && RegisterRights.MayEdit(directory.TypeAt(id, viewer.Today), id, viewer.Person, directory, viewer.Today);
 
-    /// <summary>Whether he may add any organisation at all; where, the act says.</summary>
+    /// <summary>Whether the viewer may add any organisation at all. The act itself checks the place.</summary>
     public bool MayAdd(Viewer viewer) =>
         viewer.Posts.Any(post =>
             RegisterRights.MayEdit(
@@ -58,18 +60,18 @@ public sealed class OrganisationQueries(
                 .OrderBy(post => post.Id),
         ];
 
-    /// <summary>Who sits in the committee of a cell today; of other organisations nobody is named.</summary>
+    /// <summary>Returns the members of a cell's committee today. Empty for other organisations.</summary>
     public IReadOnlyList<BodyMember> CellCommittee(OrganisationId id, DateOnly today) =>
         [.. referenceData.Current.Directory.Body(id, Bodies.CellCommittee, today)];
 
-    /// <summary>From which day on those elected lead without being ratified yet; null: nobody waits for that.</summary>
+    /// <summary>Returns the day since which the elected committee has been leading without ratification; null if none is pending.</summary>
     public Task<DateOnly?> UnratifiedAsync(OrganisationId id) => members.UnratifiedAsync(id);
 
-    /// <summary>How many seats of a cell's committee are empty today. Whoever left one, why is on no page of the organisation.</summary>
+    /// <summary>How many seats of a cell's committee are empty today. The organisation's pages never show why somebody left a seat.</summary>
     public async Task<int> VacantAsync(OrganisationId id, int sitting) =>
         await members.SeatsAsync(id) is { } seats ? Math.Max(0, seats - sitting) : 0;
 
-    /// <summary>What people did to it by hand, latest first.</summary>
+    /// <summary>The manual changes to the organisation, the latest first.</summary>
     public async Task<IReadOnlyList<RegisterEntryView>> HistoryAsync(
         Viewer viewer,
         OrganisationId id,
@@ -123,7 +125,7 @@ public sealed class OrganisationQueries(
         if (words.Length == 0)
             return ids;
         OrganisationId[] named = [.. ids.Where(id => HasAllWords(Folded.Of(directory.NameOf(id))))];
-        // "thôn 3 xã Mẫu 77" also names what stands above
+        // A query such as "thôn 3 xã Mẫu 77" also names the organisations above.
         return named.Length > 0
             ? named
             : ids.Intersect(OrganisationSearch.Find(ids, q, views.Context(viewer, Language.Vietnamese)));

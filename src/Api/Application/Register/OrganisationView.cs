@@ -4,11 +4,11 @@ namespace Procedures.Api.Application.Register;
 
 /// <summary>A node of the tree on the case clock's day.</summary>
 /// <param name="Members">members counted in it and below</param>
-/// <param name="Above">the way up, nearest first</param>
+/// <param name="Above">the ancestors, nearest first</param>
 /// <param name="Kind">loại hình, by its id</param>
 /// <param name="Place">the place that its papers name</param>
-/// <param name="Symbol">what stands after the type in the numbers of its papers</param>
-/// <param name="ProvisionalCode">the code was made up, another may take its place</param>
+/// <param name="Symbol">the text after the type in the numbers of its papers</param>
+/// <param name="ProvisionalCode">the code was generated and may be replaced</param>
 /// <param name="Path">"Chi bộ thôn 3, Đảng bộ xã A"</param>
 public sealed record OrganisationView(
     int Id,

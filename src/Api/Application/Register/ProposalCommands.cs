@@ -9,7 +9,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Register;
 
-/// <summary>A correction that somebody proposes who may not make it himself.</summary>
+/// <summary>A correction proposed by somebody who may not make it.</summary>
 /// <param name="Words">what would change, old → new</param>
 /// <param name="State">open, accepted or declined</param>
 /// <param name="Mine">the viewer is asked to answer it</param>
@@ -30,9 +30,8 @@ public sealed record ProposalView(
 );
 
 /// <summary>
-/// “Đề nghị sửa”: a member, or his cell's secretary, proposes the right value; the secretary also reports a death. The organisation
-/// officers above accept or decline it. Accepting is the officer's own
-/// correction of the register, in one commit with the answer.
+/// “Đề nghị sửa”: a member or the cell's secretary proposes the right value. The secretary can also report a death. The organisation
+/// officers above accept or decline. Accepting corrects the register in the officer's name, in one commit with the answer.
 /// </summary>
 public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands acts, CaseClock clock, Views views)
 {
@@ -42,7 +41,7 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
         "This proposal has been answered."
     );
 
-    /// <summary>Whether he proposes corrections of members there, instead of making them.</summary>
+    /// <summary>Whether the viewer may only propose corrections of that cell's members, and not make them.</summary>
     public bool May(Viewer viewer, OrganisationId cell) =>
         views.Context(viewer, Language.Vietnamese).Organisations is var directory
         && RegisterRights.MayPropose(cell, viewer.Person, directory, viewer.Today)
@@ -58,16 +57,16 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
         return looked;
     }
 
-    /// <summary>What waits for his answer, the oldest first.</summary>
+    /// <summary>Returns the proposals that wait for the viewer's answer, the oldest first.</summary>
     public async Task<IReadOnlyList<ProposalView>> WaitingAsync(Viewer viewer, Language language) =>
-        // nobody else is ever asked
+        // Only users with these rights are ever asked to answer.
         viewer.May(PostRight.KeepMembers)
         || viewer.May(PostRight.KeepRegister)
         || viewer.Administrator
             ? [.. ViewsOf(await proposals.OpenAsync(), viewer, language).Where(proposal => proposal.Mine)]
             : [];
 
-    /// <summary>About one person: what waits for the viewer's answer, and what he has proposed himself.</summary>
+    /// <summary>Returns the proposals about one person that the viewer has to answer or has made.</summary>
     public async Task<IReadOnlyList<ProposalView>> AboutAsync(Viewer viewer, PersonId person, Language language) =>
         [.. ViewsOf(await proposals.AboutAsync(person, viewer.Person), viewer, language)];
 
@@ -87,7 +86,7 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
         return await proposals.DeclineAsync(proposal, why, by.Person, by.Name, clock.Now) ? null : Answered;
     }
 
-    /// <summary>What would be done; null for whoever may not do it.</summary>
+    /// <summary>Returns the proposed act; null if the viewer may not perform it.</summary>
     private async Task<MemberAct?> FindAsync(Viewer by, long proposal)
     {
         if (await proposals.FindAsync(proposal) is not var (act, cell))

@@ -17,10 +17,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Register;
 
-/// <summary>What came of an act on the register, or would come of it.</summary>
+/// <summary>The actual or previewed result of an act on the register.</summary>
 /// <param name="Detail">what changes, old → new</param>
-/// <param name="Touches">whom and what it touches, in sentences</param>
-/// <param name="Person">whom it is about; of a refusal: who is there already</param>
+/// <param name="Touches">who and what is affected, in sentences</param>
+/// <param name="Person">the person concerned; for a refusal: the person who is already in the register</param>
 /// <param name="Repeated">the same request was answered before; nothing was done again</param>
 public sealed record RegisterActResult(
     Refusal? Refusal,
@@ -31,15 +31,15 @@ public sealed record RegisterActResult(
     bool Repeated = false
 )
 {
-    /// <summary>The member as he was and as he is now.</summary>
+    /// <summary>The member's record before and after the act.</summary>
     internal (MemberRecord Before, MemberRecord After)? Changed { get; init; }
 
     internal static RegisterActResult No(Refusal refusal, PersonId? person = null) => new(refusal, new(""), [], person);
 }
 
 /// <summary>
-/// Acts on organisations and members by hand, one at a time over all hosts. What is written, the entry in the protocol and the note that open work has to
-/// follow are one commit; then the work follows.
+/// Changes organisations and members by hand, one act at a time across all hosts. One commit stores the change, its audit log entry and a
+/// request to re-route open work. The re-routing runs afterwards.
 /// </summary>
 public sealed class RegisterCommands(
     MovePreview moves,
@@ -52,8 +52,8 @@ public sealed class RegisterCommands(
     TwoPersonRule rule
 )
 {
-    /// <summary>What would come of it: the refusal, or what changes and whom it touches. Changes nothing.</summary>
-    /// <param name="proposes">he would only propose it to those who may do it</param>
+    /// <summary>Returns the refusal, or what would change and who would be affected. Changes nothing.</summary>
+    /// <param name="proposes">the user would only propose the act to those who may perform it</param>
     public async Task<RegisterActResult> PreviewAsync(Viewer by, RegisterAct act, bool proposes = false)
     {
         var (result, after) = await RunAsync(by, act, null, write: false, proposes: proposes);
@@ -69,8 +69,8 @@ public sealed class RegisterCommands(
         };
     }
 
-    /// <summary>Does it. The same request with the same key does it once.</summary>
-    /// <param name="proposal">which proposal is followed by it; refused when somebody has answered that already</param>
+    /// <summary>Performs the act. A repeated request with the same key has no further effect.</summary>
+    /// <param name="proposal">the proposal that this act accepts; the act is refused if the proposal was answered already</param>
     public async Task<RegisterActResult> DoAsync(
         Viewer by,
         RegisterAct act,
@@ -193,7 +193,7 @@ public sealed class RegisterCommands(
             if (!add.Another && wanted.Born is { } born)
             {
                 var same = await RegisterEditStore.FindSameAsync(session, wanted.Name, born);
-                // a member, or somebody who was one, is met as he is; of a sympathiser the history goes on
+                // A current or former member is reported as a duplicate. A sympathiser's existing record is continued.
                 if (
                     same.FirstOrDefault(entry =>
                         MemberStates.IsMember(entry.State) || MemberStates.HasEnded(entry.State)
@@ -363,7 +363,9 @@ public sealed class RegisterCommands(
             ReroutingStore.Adding(new(RoutingChangeKind.Joined, null, [person, kept], new(""))),
         ];
 
-    /// <summary>Nobody is moved, and nobody's membership ends, past a case about him that is open; who has died has died.</summary>
+    /// <summary>
+    /// Whether the act moves a member or ends a membership. An open review of the member blocks such an act. A death is never blocked.
+    /// </summary>
     private static bool Leaves(MemberAct act) =>
         act
             is MoveMember
@@ -408,7 +410,7 @@ public sealed class RegisterCommands(
         var decision = OrganisationActs.Decide(act, facts);
         if (decision.Refusal is { } refusal)
             return (RegisterActResult.No(refusal), null);
-        // nobody would have its case any more
+        // There are open cases that the user cannot see. Nobody would be responsible for them any more.
         if (act is EndOrganisation { Into: null } && open > known)
             return (RegisterActResult.No(Refusal.SpeakFirst), null);
         var after = directory.Replacing(decision.Organisations, decision.Posts);
@@ -484,7 +486,7 @@ public sealed class RegisterCommands(
         return act switch
         {
             EditOrganisation edit => Edits(edit.Wanted.Type, organisation.Id),
-            // where it goes is his too, or does not exist: then the decision says so
+            // The user must also be allowed to edit the destination. If it does not exist, the decision refuses the act later.
             MoveOrganisation move => directory.Find(move.Parent) is null
                 || Edits(directory.TypeAt(organisation.Id, today), move.Parent),
             EndOrganisation { Into: { } into } => directory.Find(into) is null

@@ -7,13 +7,15 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Register;
 
-/// <summary>What is typed or sent to edit the register, the same of a page and of the API. A field that is not given stays as it is; an empty one is cleared.</summary>
+/// <summary>
+/// Reads the input that edits the register, from a page or from the API. A field that is not given is unchanged. An empty field is cleared.
+/// </summary>
 /// <param name="given">the value of a field: null when it is not given</param>
 public sealed partial class RegisterForm(Func<string, string?> given)
 {
     private readonly SortedDictionary<string, ImmutableArray<Text>> errors = new(StringComparer.Ordinal);
 
-    /// <summary>What could not be read; asked after the act was made.</summary>
+    /// <summary>The errors in the input. Read this after building the act.</summary>
     public Refusal? Refusal =>
         errors.Count == 0
             ? null
@@ -23,7 +25,7 @@ public sealed partial class RegisterForm(Func<string, string?> given)
     /// add, correct, propose (what somebody else is to correct), change, move, recognise, end, report-death,
     /// redate-end, undo-end, redate-move, undo-move, join, remove or undo-removal
     /// </param>
-    /// <param name="seen">the record as it stands; of somebody new an empty one</param>
+    /// <param name="seen">the current record; an empty record for a new person</param>
     public MemberAct? Member(string act, MemberRecord seen, DateOnly today) =>
         act switch
         {
@@ -128,7 +130,7 @@ public sealed partial class RegisterForm(Func<string, string?> given)
                 : null,
         };
 
-    /// <summary>All of them as one list, or each by a tick of its own.</summary>
+    /// <summary>Reads the flags either from one list or from a checkbox for each.</summary>
     private string Flags(string seen) =>
         given("flags") is { } all
             ? OrganisationProfile.Joined(OrganisationProfile.Split(all))
@@ -138,7 +140,7 @@ public sealed partial class RegisterForm(Func<string, string?> given)
                     .Where(flag => Yes(FlagField + flag) ?? OrganisationProfile.Split(seen).Contains(flag))
             );
 
-    /// <summary>Begins the name of the tick of a flag.</summary>
+    /// <summary>The prefix of the name of a flag's checkbox.</summary>
     public const string FlagField = "flag-";
 
     private string? Word(string field, string? otherwise = null) =>

@@ -8,10 +8,10 @@ namespace Procedures.Api.Application.Register;
 /// <param name="Words">"Sửa ngày 17/12/2026, Trần Thị Bình: gõ nhầm tên"</param>
 public sealed record RegisterEntryView(DateOnly On, string Words, string? Detail);
 
-/// <summary>Says what people did to the register.</summary>
+/// <summary>Describes manual changes to the register in words.</summary>
 internal static class RegisterWords
 {
-    /// <summary>For the protocol; null for an act that is none on the register.</summary>
+    /// <summary>The sentence for the audit log; null if the act is not about the register.</summary>
     public static string? Sentence(AuditLogRow row, ViewContext context)
     {
         if (What(row.Act) is not { } what)
@@ -22,7 +22,7 @@ internal static class RegisterWords
         return $"{context.Say(what)}: {row.PersonName}{since}{(row.OtherName is { } paper ? context.Say($", theo {paper}", $", by {paper}") : "")}. {row.Detail}".TrimEnd();
     }
 
-    /// <summary>For the history of whom or what it is about.</summary>
+    /// <summary>The sentence for the history of the member or organisation.</summary>
     public static string Cause(AuditLogRow row, ViewContext context)
     {
         var head =

@@ -11,9 +11,9 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Register;
 
 /// <summary>
-/// Lets open work follow the people. Every morning at five, before anything else of the day: posts that changed hands overnight, absences that began or
-/// ended, a tree that is another today. Besides, right after every change that an administrator makes. It may be called late, twice or by several hosts:
-/// a case gets an entry only when its work goes to somebody else.
+/// Re-routes open work to the right people. It runs every morning at five, before the day's other jobs, for posts, absences and tree
+/// changes that took effect overnight. It also runs right after every change by an administrator. It may run late, twice or on several
+/// hosts: a case gets an entry only when its work goes to somebody else.
 /// </summary>
 public sealed class Rerouting(
     CaseRunner runner,
@@ -29,31 +29,31 @@ public sealed class Rerouting(
     internal const int Block = 500;
     private const int AtOnce = 4;
 
-    // a reason is read in one go; who wants all looks into the protocol
+    // Keeps the reason short. The audit log has all the changes.
     private const int MostReasons = 3;
     private static readonly TimeSpan Early = TimeSpan.FromHours(5);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     private readonly SemaphoreSlim oneAtATime = new(1);
 
-    /// <summary>When the next day's routing is due; null before the first time, which is at once.</summary>
+    /// <summary>When the next daily run is due; null before the first run, which is due at once.</summary>
     public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
 
-    /// <summary>Notes what the day changes, when it has come, and lets work follow everything that is noted.</summary>
+    /// <summary>Records the day's changes if the daily run is due. Then re-routes work for all recorded changes.</summary>
     /// <returns>how many cases got an entry</returns>
     public async Task<int> RunDueAsync(Instant now, CancellationToken cancel = default)
     {
         var due = await NextAsync(cancel);
         if (due is null || due <= now)
         {
-            // what lies below whom is written anew before anybody looks
+            // Update the stored paths of the organisations first, before anything reads them.
             await paths.RewriteAsync(now.Day, cancel);
             var today = Instant.StartOf(now.Day) + Early;
             var next = now < today ? today : Instant.StartOf(now.Day.AddDays(1)) + Early;
             if (due is { } was)
             {
                 var directory = (await referenceData.RefreshAsync(cancel)).Directory;
-                // work was last routed by the day before the one that is due: hosts may have been down since
+                // Hosts may have been down for days. So compare today with the day before the due run, when work was last routed.
                 await pending.AddDayAsync(
                     Schedule,
                     was,
@@ -70,7 +70,7 @@ public sealed class Rerouting(
         return await FollowAsync(cancel);
     }
 
-    /// <summary>After a change: waits a moment for the work to follow, and no longer; what is not done by then goes on behind.</summary>
+    /// <summary>Starts re-routing after a change and waits a few seconds for it. The rest continues in the background.</summary>
     public async Task SoonAsync()
     {
         var following = Task.Run(async () =>
@@ -89,7 +89,7 @@ public sealed class Rerouting(
         await Task.WhenAny(following, Task.Delay(Patience));
     }
 
-    /// <summary>Lets open work follow every change that is noted.</summary>
+    /// <summary>Re-routes open work for every recorded change.</summary>
     /// <returns>how many cases got an entry</returns>
     public async Task<int> FollowAsync(CancellationToken cancel = default)
     {
@@ -142,10 +142,10 @@ public sealed class Rerouting(
         }
     }
 
-    /// <summary>What the cases about a person are told; null: the change only routes work anew.</summary>
+    /// <summary>Returns the command for the cases about the person; null if the change only re-routes work.</summary>
     private static Command? CommandOf(RoutingChange change)
     {
-        // the right was asked where the register was changed
+        // The user's right was checked when the register was changed.
         var register = Actor.Clock with { Administrator = true };
         return change.Kind switch
         {

@@ -6,8 +6,8 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Register;
 
 /// <summary>
-/// A place in the tree of organisations as it is read, from above: the numbers on the way down. It stays a place when nobody is there any more, so that the
-/// next page of a list begins right after it.
+/// A position in the tree of organisations: the ids on the path from the top. It stays valid when the organisation is gone, so the next
+/// page of a list can begin right after it.
 /// </summary>
 internal static class TreePlace
 {
@@ -27,7 +27,7 @@ internal static class TreePlace
 
     public static string Write(int[] place) => Cursor.Write(string.Join('/', place));
 
-    /// <summary>Null for what is no place: the first page.</summary>
+    /// <summary>Returns null for a missing or invalid cursor, which means the first page.</summary>
     public static int[]? Read(string? cursor)
     {
         if (Cursor.Read(cursor, 1) is not [var way])

@@ -31,7 +31,7 @@ public sealed class CalendarCommands(
         "You change the calendar of your own organisation and below only."
     );
 
-    /// <summary>A year as it counts for an organisation; null for an unknown one.</summary>
+    /// <summary>Returns the calendar of a year that applies to an organisation; null for an unknown organisation.</summary>
     public async Task<CalendarView?> YearAsync(
         Viewer viewer,
         int year,
@@ -66,7 +66,7 @@ public sealed class CalendarCommands(
                 From(row.Day, out var here),
                 here
             ));
-        // what is taken away stays to be seen, so that it can be brought back
+        // Removed days stay visible, so that they can be restored.
         var removed = current
             .Calendars.Edits.Where(edit => edit.Row is null && edit.Organisation == unit && edit.Day.Year == year)
             .Select(edit => new CalendarRowView(
@@ -102,7 +102,7 @@ public sealed class CalendarCommands(
         }
     }
 
-    /// <summary>What was entered for a day, to be changed.</summary>
+    /// <summary>Returns the entry of a day, for editing.</summary>
     public async Task<CalendarEntry?> EntryAsync(int? organisation, DateOnly day, CancellationToken cancel = default) =>
         await store.EntryAsync(Unit(organisation), day, cancel);
 
@@ -113,7 +113,7 @@ public sealed class CalendarCommands(
                 : referenceData.Current.Calendars.Province
         ).RowOf(day);
 
-    /// <summary>What the entry would move; nothing is written.</summary>
+    /// <summary>Previews which deadlines the entry would move. Nothing is written.</summary>
     public async Task<(CalendarPreview? Preview, Refusal? Refusal)> PreviewAsync(
         Viewer viewer,
         CalendarRequest request,
@@ -139,7 +139,7 @@ public sealed class CalendarCommands(
             );
     }
 
-    /// <summary>What taking the day away would move.</summary>
+    /// <summary>Previews which deadlines removing the day would move.</summary>
     public async Task<(CalendarPreview? Preview, Refusal? Refusal)> PreviewRemovalAsync(
         Viewer viewer,
         int? organisation,
@@ -186,7 +186,7 @@ public sealed class CalendarCommands(
             );
     }
 
-    /// <summary>Takes back what was entered for a day, or takes away what stands there from above; starts the recount.</summary>
+    /// <summary>Withdraws the entry of a day, or removes a day that is inherited from above. Starts the recount.</summary>
     public async Task<(CalendarChangeView? Change, Refusal? Refusal)> RemoveAsync(
         Viewer viewer,
         int? organisation,

@@ -1,7 +1,7 @@
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>What somebody typed about a day. Dates as 2026-01-02.</summary>
-/// <param name="Organisation">for it and below; null for the whole province</param>
+/// <param name="Organisation">applies to this organisation and below; null for the whole province</param>
 /// <param name="Kind">off or working</param>
 /// <param name="State">confirmed, reported or assumed</param>
 public sealed record CalendarRequest(
@@ -18,7 +18,7 @@ public sealed record CalendarRequest(
     string? Reason
 );
 
-/// <param name="Provisional">the yearly notice is not out</param>
+/// <param name="Provisional">the yearly notice has not been issued yet</param>
 public sealed record CalendarView(
     int Year,
     int? Organisation,
@@ -29,9 +29,9 @@ public sealed record CalendarView(
     IReadOnlyList<CalendarChangeView> Changes
 );
 
-/// <param name="Kind">off, working, or removed: what stands there from above does not hold</param>
+/// <param name="Kind">off, working, or removed (the day inherited from above does not apply)</param>
 /// <param name="From">where it comes from: "file", or the name of the organisation for which it was entered</param>
-/// <param name="Own">entered exactly here: taking it back brings back what stands above</param>
+/// <param name="Own">entered for this organisation itself; withdrawing it restores the inherited day</param>
 public sealed record CalendarRowView(
     DateOnly Day,
     string Kind,
@@ -55,7 +55,7 @@ public sealed record CalendarChangeView(
 );
 
 /// <param name="Count">deadlines that move</param>
-/// <param name="Cases">cases of which they are</param>
+/// <param name="Cases">how many cases these deadlines belong to</param>
 /// <param name="Overdue">those that are late with the new day and are not with the old</param>
 /// <param name="Items">the first of them</param>
 public sealed record CalendarPreview(

@@ -3,7 +3,7 @@ using DiffPlex.DiffBuilder.Model;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <param name="Number">in the later text; null: it is gone there</param>
+/// <param name="Number">the line number in the later text; null if the line was removed</param>
 public sealed record ComparedLine(int? Number, string Text, LineChange Change);
 
 public enum LineChange

@@ -16,7 +16,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <summary>Enters what an office writes over what comes with the program. An entry, its line in the protocol and the register's new version are one commit; then running deadlines follow.</summary>
+/// <summary>
+/// Stores an office's overrides of shipped content. One commit stores the entry, its audit log entry and the register's new version.
+/// Running deadlines are recounted afterwards.
+/// </summary>
 public sealed class OverrideCommands(
     IDatabase database,
     ReferenceDataCache referenceData,
@@ -46,8 +49,8 @@ public sealed class OverrideCommands(
         "The office made this itself: nothing came with the program."
     );
 
-    /// <summary>The form of a thing as it is to be changed on a day, filled in with what holds then.</summary>
-    /// <param name="variant">of a new thing</param>
+    /// <summary>Returns the form for changing an item from a given day, filled with the content that applies on that day.</summary>
+    /// <param name="variant">the variant of a new item</param>
     public (ImmutableArray<Field> Fields, JsonElement? Filled)? Form(
         OwnKind kind,
         string? key,
@@ -196,7 +199,7 @@ public sealed class OverrideCommands(
         return refused is null ? (entry.Key, null) : (null, refused);
     }
 
-    /// <summary>Notes that somebody has looked at what a later release brought, and stays with what the office wrote.</summary>
+    /// <summary>Records that the office has reviewed a later release's change and keeps its own override.</summary>
     public async Task<Refusal?> KeepAsync(
         Viewer viewer,
         string kind,
@@ -223,8 +226,8 @@ public sealed class OverrideCommands(
         );
     }
 
-    /// <summary>All of them or none.</summary>
-    /// <param name="seen">the last entry about the first of them that the writer knew; null: he did not look</param>
+    /// <summary>Stores all entries or none.</summary>
+    /// <param name="seen">the last entry about the first item that the writer has seen; null: do not check</param>
     internal async Task<Refusal?> AddAsync(
         Viewer viewer,
         IReadOnlyList<OwnEntry> entries,
@@ -234,7 +237,7 @@ public sealed class OverrideCommands(
     {
         if (!viewer.KeepsRules())
             return Refusal.NotAllowed;
-        // without the time, the same request is stored once
+        // Leave out the time, so that a repeated request is recognised and stored once.
         var act = new GuardedAct.Override([.. entries.Select(entry => entry with { At = default })], seen);
         var change = OverrideAccess.ChangeOf(entries, referenceData.Current, clock.Today);
         return await rule.GuardAsync(ActingUser.Of(viewer), async guard =>
@@ -254,7 +257,7 @@ public sealed class OverrideCommands(
             async session =>
             {
                 await guard.BeginAsync(session);
-                // whoever else enters something waits here, and sees this
+                // Takes the lock. Other writers wait here and then see these entries.
                 var number = await AuditLog.NextAsync(session, entries.Count);
                 var layer = referenceData.Current.Own;
                 var later = new List<OwnEntry>();

@@ -7,12 +7,12 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <summary>A line of a file that is looked at before it is taken.</summary>
+/// <summary>A line of a file in the preview of an import.</summary>
 /// <param name="Id">its place in the file, from 0</param>
-/// <param name="Words">what it says; null: what comes with the program holds again</param>
-/// <param name="Known">it stands here as it is</param>
+/// <param name="Words">its content; null: the shipped content applies again</param>
+/// <param name="Known">the same entry exists here already</param>
 /// <param name="Replaces">what was entered here for the same day</param>
-/// <param name="Fault">why it cannot be taken</param>
+/// <param name="Fault">why it cannot be imported</param>
 public sealed record OverrideLineView(
     int Id,
     string Kind,
@@ -27,10 +27,12 @@ public sealed record OverrideLineView(
     string? Fault
 );
 
-/// <summary>Hands what an office wrote to another installation as one file, and takes such a file, or files of the program that were changed by hand.</summary>
+/// <summary>
+/// Exports an office's overrides as one file for another installation. Imports such a file, or shipped files that were edited by hand.
+/// </summary>
 public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock clock, OverrideCommands acts)
 {
-    /// <summary>More than all templates and rules together, and what a form carries.</summary>
+    /// <summary>More than all templates and rules together, plus the overhead of a form.</summary>
     public const int MostBytes = 3 * 1024 * 1024;
 
     private static readonly Refusal Unreadable = new(
@@ -56,7 +58,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         );
     }
 
-    /// <summary>What a file would bring; nothing is written.</summary>
+    /// <summary>Previews what a file would import. Nothing is written.</summary>
     public async Task<(IReadOnlyList<OverrideLineView>? Lines, Refusal? Refusal)> PreviewAsync(
         Viewer viewer,
         string name,
@@ -74,9 +76,9 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
             : (null, Unreadable);
     }
 
-    /// <summary>Enters the chosen lines, all of them or none; answers how many.</summary>
-    /// <param name="chosen">their places; null: everything that is new and can be taken</param>
-    /// <param name="reason">for those that bring none</param>
+    /// <summary>Enters the chosen lines, all of them or none. Returns how many.</summary>
+    /// <param name="chosen">their positions in the file; null: all lines that are new and valid</param>
+    /// <param name="reason">the reason; required if a line has none of its own</param>
     public async Task<(int Taken, Refusal? Refusal)> TakeAsync(
         Viewer viewer,
         string name,
@@ -127,7 +129,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         );
     }
 
-    /// <summary>Bytes of a file as text, whatever editor wrote it; null: it is none.</summary>
+    /// <summary>Decodes a file as text, using its byte order mark if it has one; null if it is not valid text.</summary>
     public static string? TextOf(byte[] bytes)
     {
         using var reader = new StreamReader(

@@ -7,7 +7,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <summary>The form of a thing as pages and the API show the forms of steps.</summary>
+/// <summary>Shows the form of an item in the same way as the forms of steps, for pages and the API.</summary>
 public static class OverrideFields
 {
     public static IReadOnlyList<FieldView> Of(ImmutableArray<Field> fields, JsonElement? filled, ViewContext context) =>

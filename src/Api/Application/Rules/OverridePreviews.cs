@@ -11,7 +11,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <summary>Says what an entry would do before it is made: what holds then and what after it, the open cases and deadlines that it reaches, and what the checks would find in the procedures that use it.</summary>
+/// <summary>
+/// Previews an entry: the content before and after, the open cases and deadlines that it affects, and the problems that the checks would
+/// find in the procedures that use it.
+/// </summary>
 public sealed class OverridePreviews(
     ReferenceDataCache referenceData,
     CaseClock clock,
@@ -144,7 +147,7 @@ public sealed class OverridePreviews(
                 : move.Of;
     }
 
-    /// <summary>What the checks find on its first day when it is entered, and do not find there now.</summary>
+    /// <summary>Returns the problems that the checks find on the entry's first day with the entry, but not without it.</summary>
     private static IEnumerable<DefinitionProblem> Found(UsingProcedure use, CheckFacts now, CheckFacts after)
     {
         var known = DefinitionChecks.Run(use.Drawing.Document, now).ToHashSet();

@@ -12,8 +12,8 @@ namespace Procedures.Api.Application.Rules;
 
 /// <param name="Kind">null: every kind</param>
 /// <param name="State">confirmed, reported, assumed</param>
-/// <param name="Only">own: what the office wrote; changed: what a later release changed, too</param>
-/// <param name="Procedure">only what it uses</param>
+/// <param name="Only">own: the office's overrides; changed: overrides whose shipped content a later release changed</param>
+/// <param name="Procedure">only the items that this procedure uses</param>
 public sealed record OverrideFilter(
     string? Kind = null,
     string? Query = null,
@@ -29,7 +29,9 @@ public sealed record OverrideFilter(
     public bool Filters => Query is not null || State is not null || Only is not null || Procedure is not null;
 }
 
-/// <summary>Shows what an office may write over: what holds, since when, by which document, who entered it, and where it is used.</summary>
+/// <summary>
+/// Shows the items that an office may override: the content in force, since when, its legal basis, who entered it, and where it is used.
+/// </summary>
 public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUses uses, OverrideImpactStore reach)
 {
     private const int Size = 50;
@@ -57,7 +59,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
                 .OrderBy(entry => entry.Item2, StringComparer.InvariantCultureIgnoreCase),
         ];
 
-    /// <summary>The things that fit, by kind and key.</summary>
+    /// <summary>Lists the items that match the filter, by kind and key.</summary>
     public async Task<Page<OverrideItemView>> ListAsync(
         Viewer viewer,
         OverrideFilter filter,
@@ -131,7 +133,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         );
     }
 
-    /// <summary>What the office wrote and a later release has changed as well, with what came with the program then and now.</summary>
+    /// <summary>Lists the overrides whose shipped content a later release has changed, with the old and the new shipped content.</summary>
     public IReadOnlyList<OverrideChangedView> Changed(Viewer viewer, Language language)
     {
         var look = referenceData.Current.ContextOn(viewer.Today);
@@ -270,9 +272,9 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
 }
 
 /// <summary>Something that both the office and a later release have changed.</summary>
-/// <param name="Own">what the office wrote, which holds</param>
-/// <param name="Before">what came with the program when it was written</param>
-/// <param name="Now">what comes with it now</param>
+/// <param name="Own">the office's override, which is in force</param>
+/// <param name="Before">the shipped content when the override was written</param>
+/// <param name="Now">the shipped content of this release</param>
 public sealed record OverrideChangedView(
     string Kind,
     string KindName,
@@ -284,7 +286,7 @@ public sealed record OverrideChangedView(
     int Entry
 )
 {
-    /// <summary>Of long texts, the two that came with the program, to be compared line by line.</summary>
+    /// <summary>For long texts: the old and the new shipped text, for a comparison line by line.</summary>
     public string? TextBefore { get; init; }
     public string? TextNow { get; init; }
 }

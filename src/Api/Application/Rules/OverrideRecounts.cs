@@ -11,8 +11,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>
-/// Counts the running deadlines again that a new rule reaches, each case a step of its own with a line in its history. How far it has come is a setting of the installation: whichever
-/// host goes on finds what is left, and a case that has been recounted gives the same day again.
+/// Recounts the running deadlines that a new rule affects. Each case gets its own command and a line in its history. The progress is stored
+/// as a setting, so any host can continue. Recounting a case twice gives the same day.
 /// </summary>
 public sealed class OverrideRecounts(
     ReferenceDataCache referenceData,
@@ -51,7 +51,7 @@ public sealed class OverrideRecounts(
         }
     }
 
-    /// <summary>Carries everything that was entered into the cases; answers how many were recounted.</summary>
+    /// <summary>Applies all new entries to the cases and returns how many cases were recounted.</summary>
     internal async Task<int> RunAsync(CancellationToken cancel = default)
     {
         await oneAtATime.WaitAsync(cancel);

@@ -6,14 +6,14 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Rules;
 
-/// <summary>The rows that a thing holds beside its sentence: grades, criteria, reminders.</summary>
+/// <summary>The rows that an item has in addition to its sentence: grades, criteria, reminders.</summary>
 public sealed record OverrideTableView(
     string Label,
     IReadOnlyList<string> Columns,
     IReadOnlyList<IReadOnlyList<string>> Rows
 );
 
-/// <summary>Shows the rows of a thing as its form asks for them, in words.</summary>
+/// <summary>Shows the rows of an item in words, with the columns of its form.</summary>
 internal static class OverrideTables
 {
     public static IReadOnlyList<OverrideTableView> Of(
@@ -41,7 +41,7 @@ internal static class OverrideTables
                 field.Fields.Select(column => Words(column, row?[column.Id], language)).ToArray()
             )
             .ToArray();
-        // a column that is empty, or says what the first one says, tells nothing
+        // Leave out columns that are empty or only repeat the first column.
         int[] told =
         [
             .. Enumerable

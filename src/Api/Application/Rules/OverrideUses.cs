@@ -15,7 +15,10 @@ public sealed record UsingProcedure(Drawing Drawing, ImmutableArray<UsedAt> Plac
     public IEnumerable<string> Steps => Places.Select(place => place.Node).OfType<string>().Distinct();
 }
 
-/// <summary>Where the procedures in force, also those that wait for an order to be switched on, use what an office may write over. Read again when one of them, or the office's own layer, has changed.</summary>
+/// <summary>
+/// Finds where procedures use an item that an office may override. It covers the procedures in force and those that wait for an order. The
+/// result is cached until a procedure or an override changes.
+/// </summary>
 public sealed class OverrideUses(ReferenceDataCache referenceData, DefinitionVersionStore versions)
 {
     private sealed record Known(

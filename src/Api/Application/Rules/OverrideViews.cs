@@ -4,8 +4,8 @@ using Procedures.Api.Application.WorkItems;
 namespace Procedures.Api.Application.Rules;
 
 /// <param name="Id">rule, competence, post, template, mail …</param>
-/// <param name="Count">how many things there are of it</param>
-/// <param name="New">what its button for a new one says; null: there is none</param>
+/// <param name="Count">how many items of this kind there are</param>
+/// <param name="New">the label of the button that adds an item; null if there is no such button</param>
 public sealed record OverrideKindView(
     string Id,
     string Name,
@@ -14,9 +14,9 @@ public sealed record OverrideKindView(
     IReadOnlyList<OptionView> Variants
 );
 
-/// <summary>A thing of the list: what it says today.</summary>
-/// <param name="Own">the office wrote it, or something over what comes with the program</param>
-/// <param name="Changed">a later release brought something else than that over which the office wrote</param>
+/// <summary>An item of the list, with its content today.</summary>
+/// <param name="Own">the office created or overrode it</param>
+/// <param name="Changed">a later release changed the shipped content that the office overrode</param>
 public sealed record OverrideItemView(
     string Kind,
     string Key,
@@ -40,8 +40,8 @@ public sealed record OverrideUseView(
     int Running
 );
 
-/// <summary>What it says from a day to a day.</summary>
-/// <param name="Holds">it holds today</param>
+/// <summary>An item's content during one period.</summary>
+/// <param name="Holds">it is in force today</param>
 /// <param name="Entry">who entered it; null: it comes with the program</param>
 public sealed record OverridePeriodView(
     DateOnly? From,
@@ -56,7 +56,7 @@ public sealed record OverridePeriodView(
     OverrideEntryView? Entry
 );
 
-/// <param name="Words">what it says; null: what comes with the program holds again</param>
+/// <param name="Words">its content; null: the shipped content applies again</param>
 public sealed record OverrideEntryView(
     int Number,
     DateOnly From,
@@ -69,7 +69,7 @@ public sealed record OverrideEntryView(
 
 /// <param name="Stretches">the latest first</param>
 /// <param name="Tables">the rows that it holds today</param>
-/// <param name="HasShipped">something of it comes with the program</param>
+/// <param name="HasShipped">the item has shipped content</param>
 /// <param name="Entries">everything that was entered, also what was replaced, the latest first</param>
 public sealed record OverrideDetailView(
     OverrideItemView Item,
@@ -80,15 +80,15 @@ public sealed record OverrideDetailView(
     IReadOnlyList<OverrideTableView> Tables
 );
 
-/// <summary>The document that something stands on.</summary>
+/// <summary>The document that is the legal basis of an entry.</summary>
 public sealed record BasisRequest(string? Type, string? Issuer, string? Number, string? Date, string? Article);
 
 /// <summary>Something that somebody wants to enter. Days as 2026-09-01.</summary>
-/// <param name="To">last day; null: until something else begins, that which is known already too</param>
-/// <param name="Open">it also covers what is to begin later</param>
-/// <param name="Shipped">what comes with the program shall hold again; nothing is typed</param>
+/// <param name="To">the last day; null: until the next period begins, including one that is already known</param>
+/// <param name="Open">it also replaces the periods that begin later</param>
+/// <param name="Shipped">return to the shipped content; nothing is typed</param>
 /// <param name="Typed">the fields of its form</param>
-/// <param name="Seen">the number of the last entry about it that the writer knew; null: he did not look</param>
+/// <param name="Seen">the number of the item's last entry that the writer has seen; null: do not check</param>
 public sealed record OverrideRequest(
     string? From,
     string? To,
@@ -102,13 +102,13 @@ public sealed record OverrideRequest(
 );
 
 /// <summary>What an entry would do.</summary>
-/// <param name="Before">what holds on its first day now</param>
+/// <param name="Before">the content that would apply on its first day without the entry</param>
 /// <param name="Until">last day; null: it stays open</param>
 /// <param name="Next">what begins after it</param>
 /// <param name="Running">open cases of the procedures that use it</param>
-/// <param name="There">those that stand at a step that uses it</param>
+/// <param name="There">how many of them are at a step that uses it</param>
 /// <param name="Moves">deadlines that get another day</param>
-/// <param name="Problems">what the checks find in these procedures then, and do not find now</param>
+/// <param name="Problems">the new problems that the checks would find in these procedures</param>
 public sealed record OverridePreview(
     string? Before,
     string? After,
@@ -124,8 +124,8 @@ public sealed record OverridePreview(
     IReadOnlyList<OverrideProblemView> Problems
 );
 
-/// <param name="Step">the step that waits and uses it; null: it does so later, or did so before</param>
-/// <param name="Change">what becomes different for it alone: who decides</param>
+/// <param name="Step">the current step, if it uses the item; null if only a later or earlier step does</param>
+/// <param name="Change">what changes for this case in particular: who decides</param>
 public sealed record OverrideCaseView(
     string Case,
     string Number,

@@ -4,7 +4,7 @@ namespace Procedures.Api.Application.Rules;
 
 internal static class OverridesRegistration
 {
-    /// <summary>What an office writes over the rules, competence, posts and templates that come with the program.</summary>
+    /// <summary>Registers an office's overrides of the shipped rules, competence, posts and templates.</summary>
     public static IServiceCollection AddOverrides(this IServiceCollection services)
     {
         services.AddSingleton<OverrideUses>();

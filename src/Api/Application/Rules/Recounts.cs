@@ -7,8 +7,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>
-/// Carries a calendar's change into the cases: block by block, each case a step of its own with a line in its history. What has been recounted gives the
-/// same day again and is left alone, so that it may be run twice, by several hosts at once, or go on after a host has died.
+/// Applies a calendar change to the cases, block by block. Each case gets its own command and a line in its history. A case that was
+/// recounted already is left alone, so this can run twice, on several hosts at once, or continue after a crash.
 /// </summary>
 public sealed class Recounts(
     CalendarStore store,
@@ -23,7 +23,7 @@ public sealed class Recounts(
 
     private readonly SemaphoreSlim oneAtATime = new(1);
 
-    /// <summary>Carries out every change that is not done yet; answers how many cases were recounted.</summary>
+    /// <summary>Applies every unfinished change and returns how many cases were recounted.</summary>
     public async Task<int> RunAsync(CancellationToken cancel = default)
     {
         await oneAtATime.WaitAsync(cancel);
@@ -54,7 +54,7 @@ public sealed class Recounts(
                 clock.Today,
                 cancel
             );
-            // a step that was under way with the old calendar may have written since; a case that cannot be recounted is tried once
+            // Check again, because a command may have written with the old calendar meanwhile. A case that fails is tried only once.
             var left = moves
                 .Where(move => !tried.Contains(move.Case))
                 .GroupBy(move => move.Case)

@@ -18,17 +18,17 @@ namespace Procedures.Api.Application.Setup;
 
 /// <summary>From which day on a procedure opens cases by itself, and how many it would open that morning.</summary>
 /// <param name="FirstDay">null: it opens nothing by itself</param>
-/// <param name="On">the day that is looked at</param>
+/// <param name="On">the day of the preview</param>
 /// <param name="Opens">how many cases it would open on the morning of <paramref name="On"/>, as the register stands now</param>
 public sealed record FirstDayView(string Procedure, string Name, DateOnly? FirstDay, DateOnly On, int Opens)
 {
     /// <summary>Its cases belong to periods, so that it can begin with the next one.</summary>
     public bool HasPeriods { get; init; }
 
-    /// <summary>As it is set: a period that began before the first day gets no case.</summary>
+    /// <summary>The stored setting: a period that began before the first day gets no case.</summary>
     public bool FromNextPeriod { get; init; }
 
-    /// <summary>As it is set: the ids of the pilot organisations. Empty: the whole province.</summary>
+    /// <summary>The stored setting: the ids of the pilot organisations. Empty: the whole province.</summary>
     public IReadOnlyList<int> Pilots { get; init; } = [];
 }
 
@@ -39,7 +39,7 @@ public sealed record FirstDayChoice(bool FromNextPeriod, IReadOnlyList<int> Pilo
 /// <summary>An organisation that is offered as a pilot.</summary>
 public sealed record PilotOption(int Id, string Name);
 
-/// <summary>What an office should look at before a procedure begins.</summary>
+/// <summary>What an office should check before a procedure begins.</summary>
 /// <param name="Assumed">the values in force that the procedure names and that nobody has confirmed</param>
 public sealed record ProcedureAssumptions(string Id, Text Name, RuleValue[] Assumed);
 
@@ -64,8 +64,8 @@ public sealed class FirstDayCommands(
     );
 
     /// <summary>Null for a procedure that is not in force or opens nothing by itself.</summary>
-    /// <param name="on">without it: its first day, else tomorrow</param>
-    /// <param name="choice">with which the cases of that morning are counted; without it: as it is set</param>
+    /// <param name="on">the day of the preview; by default the first day if it is in the future, otherwise tomorrow</param>
+    /// <param name="choice">the choice with which that morning's cases are counted; by default the stored one</param>
     public async Task<FirstDayView?> PreviewAsync(
         string procedure,
         DateOnly? on,
@@ -91,7 +91,7 @@ public sealed class FirstDayCommands(
         };
     }
 
-    /// <summary>What a form begins with: what is set, or else the next period where there are periods.</summary>
+    /// <summary>Returns the form's initial choice: the stored one, or else "from the next period" if the procedure has periods.</summary>
     public async Task<FirstDayChoice> SuggestedAsync(string procedure)
     {
         if (await RolloutAsync(procedure) is { } stored)

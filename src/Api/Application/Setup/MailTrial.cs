@@ -16,7 +16,7 @@ public sealed class MailTrial(AccessMails mails, IMailTransport transport, Accou
 
     public async Task<string?> AddressOfAsync(Viewer viewer) => (await accounts.OfAsync(viewer.Person))?.Email;
 
-    /// <param name="address">his own; kept in the register when it is new. Null: the one that stands there</param>
+    /// <param name="address">the viewer's own address, which is saved if it is new; null: use the stored address</param>
     public async Task<(MailTrialView? View, Refusal? Refusal)> SendAsync(
         Viewer viewer,
         string? address,

@@ -12,7 +12,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Setup;
 
 /// <summary>A step of an office's first day.</summary>
-/// <param name="State">how far it is, as the register says</param>
+/// <param name="State">its progress, according to the register</param>
 /// <param name="Address">the page where it is done; null: nothing is left to do there</param>
 /// <param name="Minutes">how long it takes a commune, and a province</param>
 public sealed record SetupStepView(
@@ -25,7 +25,10 @@ public sealed record SetupStepView(
     string? Minutes
 );
 
-/// <summary>Leads the first administrator through the first day, until all is done or he wants to go on later. What is done the register says, not a tick.</summary>
+/// <summary>
+/// Guides the first administrator through the setup, until it is finished or postponed. The progress is read from the register, not ticked
+/// by hand.
+/// </summary>
 public sealed class SetupQueries(
     SettingStore settings,
     ReferenceDataCache referenceData,
@@ -42,7 +45,10 @@ public sealed class SetupQueries(
         Later = "later",
         Finished = "done";
 
-    /// <summary>Whether the administrator's inbox leads to the page: in an installation that was begun by <c>create-administrator</c> and has not come through.</summary>
+    /// <summary>
+    /// Whether the administrator's inbox leads to the setup page. It does after <c>create-administrator</c>, until the setup is finished or
+    /// postponed.
+    /// </summary>
     public async Task<bool> LeadsAsync() => await settings.GetAsync(Setting) == Open;
 
     public Task GoOnLaterAsync() => settings.SetAsync(Setting, Later);

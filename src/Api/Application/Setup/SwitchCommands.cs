@@ -12,11 +12,11 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Setup;
 
 /// <summary>A procedure that an order switches on.</summary>
-/// <param name="Number">of the order; null: it is off, nobody can open a case and no list names it</param>
+/// <param name="Number">the order's number; null: the procedure is off, so nobody can open a case and no list shows it</param>
 /// <param name="About">what it is for, and what the order has to settle first</param>
 public sealed record SwitchView(string Procedure, string Name, string? Number, DateOnly? Date, string? About);
 
-/// <summary>Switches on what is delivered switched off. The order stands in the protocol.</summary>
+/// <summary>Switches on procedures that are shipped switched off. The order is recorded in the audit log.</summary>
 public sealed class SwitchCommands
 {
     private const int Longest = 60;
@@ -44,7 +44,7 @@ public sealed class SwitchCommands
         lacksBackupKey = !key.IsSet && !demo.On;
     }
 
-    /// <summary>Those that need an order, with it where it has come.</summary>
+    /// <summary>Lists the procedures that need an order, each with its order if there is one.</summary>
     public IReadOnlyList<SwitchView> List(Language language)
     {
         var definitions = register.Current.Definitions;
@@ -119,7 +119,7 @@ public sealed class SwitchCommands
                         || register.Current.Definitions.LatestDrawn(procedure) is not { } definition
                     )
                         return Refusals.NotFound;
-                    // a backup with restricted cases in it is encrypted or is not made
+                    // A backup that contains restricted cases must be encrypted. Without a key, no backup would be made.
                     if (definition.Class.IsNeedToKnow() && lacksBackupKey)
                         return NoKey;
                     if (before is not null)

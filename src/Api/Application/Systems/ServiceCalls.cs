@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Systems;
 /// <param name="Fields">the form of the step</param>
 public sealed record ServiceAnswerRequest(string? Message, JsonElement? Fields);
 
-/// <param name="Repeated">the same answer was taken before, and nothing was done again</param>
+/// <param name="Repeated">the same answer was accepted before, and nothing was done again</param>
 public sealed record ServiceAnswerView(bool Repeated);
 
 /// <summary>All that another system may read of a case. It names no person.</summary>
@@ -27,7 +27,7 @@ public sealed record ServiceCaseView(
     string? Outcome
 );
 
-/// <summary>What service accounts do. They read through the gate, as somebody of their unit who is in no circle.</summary>
+/// <summary>The operations of service accounts. They have the same read access as an official of their unit who is in no circle.</summary>
 public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections connections, Views views)
 {
     private static readonly Refusal WrongSignature = new(

@@ -4,7 +4,7 @@ namespace Procedures.Api.Application.Systems;
 
 internal static class SystemsRegistration
 {
-    /// <summary>A connection that cannot work stops the start.</summary>
+    /// <summary>An invalid connection setting stops the host from starting.</summary>
     public static IServiceCollection AddSystems(this IServiceCollection services, IConfiguration configuration)
     {
         services

@@ -7,7 +7,7 @@ using Procedures.Api.Storage.Systems;
 
 namespace Procedures.Api.Application.Systems;
 
-/// <summary>What an administrator does about messages in trouble. Any other id is passed over.</summary>
+/// <summary>Lets an administrator resend or give up messages whose delivery is failing. Ids of other messages are ignored.</summary>
 public sealed class WebhookCommands(WebhookOutbox outbox, WebhookQueries queries, IDatabase database, CaseClock clock)
 {
     internal const string SentAgain = "webhook-sent-again",

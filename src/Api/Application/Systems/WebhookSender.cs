@@ -12,7 +12,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Systems;
 
-/// <summary>Posts what waits for other systems. Each connection is served by itself.</summary>
+/// <summary>Posts the queued messages to other systems. Each connection is served independently.</summary>
 public sealed class WebhookSender(
     WebhookOutbox outbox,
     Connections connections,
@@ -50,7 +50,7 @@ public sealed class WebhookSender(
                 fault.Answer,
                 fault.MayPass ? OutboxRetry.After(message.Attempts) : null
             );
-            // a system that is away gets one try in a round
+            // A system that is unavailable gets only one attempt in each round.
             if (fault.MayPass)
                 return;
         }
@@ -79,7 +79,7 @@ public sealed class WebhookSender(
         return fault;
     }
 
-    /// <summary>The case may have run on several versions. What one of them restricts stays inside.</summary>
+    /// <summary>The case may have run on several versions. Content that any of them restricts is not sent.</summary>
     private bool IsRestricted(CaseState @case, DataSent sent)
     {
         var versions = (@case.RanOn ?? []).Add(@case.DefinitionVersion).Select(referenceData.Current.Definitions.Find);
@@ -136,6 +136,6 @@ public sealed class WebhookSender(
         }
     }
 
-    /// <param name="MayPass">the same message may be taken later</param>
+    /// <param name="MayPass">the fault is temporary, so the same message may be accepted later</param>
     private sealed record Fault(string Answer, bool MayPass);
 }

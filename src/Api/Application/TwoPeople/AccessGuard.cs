@@ -9,7 +9,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.TwoPeople;
 
-/// <summary>The rule of two people during one act. <see cref="TwoPersonRule.GuardAsync"/> makes it.</summary>
+/// <summary>Applies the two-person rule during one act. <see cref="TwoPersonRule.GuardAsync"/> creates it.</summary>
 internal sealed class AccessGuard(ActingUser by, bool applies, ReferenceData referenceData, DateOnly today)
 {
     public ActingUser By => by;
@@ -18,14 +18,14 @@ internal sealed class AccessGuard(ActingUser by, bool applies, ReferenceData ref
     public GuardedPosts Posts => field ??= new(Directory.Roles, referenceData.Definitions.All, referenceData.Rules);
     public IEnumerable<Position> OwnPosts => by.Person is { } person ? Directory.PostsOf(person, today) : [];
 
-    /// <summary>What has to wait. It becomes a request after the act has given up its transaction.</summary>
+    /// <summary>The act that must wait for approval. It becomes a request after its transaction has ended.</summary>
     public (GuardedAct Act, AccessChange Change)? Held { get; private set; }
 
     /// <summary>Every guarded transaction begins with this.</summary>
     public Task BeginAsync(ITransaction session) => by.Approval?.RecordAsync(session) ?? Task.CompletedTask;
 
     /// <summary>Null when the act may commit.</summary>
-    /// <param name="change">null: the act widens nothing</param>
+    /// <param name="change">null: the act widens nobody's access</param>
     public Refusal? Check(GuardedAct act, AccessChange? change)
     {
         if (by.Approval is { } approval)
@@ -36,7 +36,7 @@ internal sealed class AccessGuard(ActingUser by, bool applies, ReferenceData ref
         return TwoPersonRule.Waits;
     }
 
-    /// <summary>What a preview says of an act that would wait.</summary>
+    /// <summary>Returns the warning that a preview shows for an act that would need approval.</summary>
     public Text[] Warnings(AccessChange? change) =>
         change is not null && applies
             ?
@@ -48,7 +48,7 @@ internal sealed class AccessGuard(ActingUser by, bool applies, ReferenceData ref
             ]
             : [];
 
-    /// <summary>No second person can allow somebody to appoint himself to a post that oversees restricted cases.</summary>
+    /// <summary>Nobody may appoint himself to a post that oversees restricted cases, even with a second person's approval.</summary>
     public bool IsOwnGrant(PostHolder post) => post.Person == by.Person && Posts.Oversees(post.Role);
 
     /// <summary>The lowest organisation that has all these places at or below it.</summary>

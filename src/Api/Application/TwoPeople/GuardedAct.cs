@@ -14,7 +14,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.TwoPeople;
 
-/// <summary>What came of an approved act.</summary>
+/// <summary>The result of an approved act.</summary>
 /// <param name="Accounts">new passwords, which only the second person sees</param>
 public sealed record ApprovalResult(Refusal? Refusal, HandingOutResult? Accounts = null);
 

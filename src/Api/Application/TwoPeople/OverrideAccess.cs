@@ -5,10 +5,10 @@ using Procedures.Own;
 
 namespace Procedures.Api.Application.TwoPeople;
 
-/// <summary>Words the changes of rules, competence, posts and templates that need a second person.</summary>
+/// <summary>Describes the changes of rules, competence, posts and templates that need a second person.</summary>
 internal static class OverrideAccess
 {
-    /// <summary>Null when no entry widens anything.</summary>
+    /// <summary>Returns null if no entry widens anybody's access.</summary>
     public static AccessChange? ChangeOf(IReadOnlyList<OwnEntry> entries, ReferenceData referenceData, DateOnly today)
     {
         var before = referenceData.ContextOn(today);

@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.TwoPeople;
 /// <summary>Which changes of the register need a second person, whether they are typed or imported.</summary>
 internal static class RegisterAccess
 {
-    /// <summary>Null when the change widens nothing.</summary>
+    /// <summary>Returns null if the change widens nobody's access.</summary>
     /// <param name="after">null: posts and tree stay as they are</param>
     /// <param name="addresses">new e-mail addresses of people who have an account</param>
     public static AccessChange? ChangeOf(
@@ -17,7 +17,7 @@ internal static class RegisterAccess
         params AccountAddress[] addresses
     )
     {
-        // An organisation officer keeps the tree by office, within his own reach, and gains nothing by it.
+        // Maintaining the tree within his own area is an organisation officer's job, and it gives him no new access.
         var mayGain = guard.By.Administrator || guard.OwnPosts.Any(post => guard.Posts.Oversees(post.Role));
         Position[] posts = mayGain && after is not null ? [.. guard.Posts.Gained(before, after, guard.Today)] : [];
         Text[] moves = mayGain && after is not null ? [.. Moves(before, after)] : [];

@@ -95,7 +95,7 @@ public sealed class RequestCommands(
                 return new(
                     refusal == Refusal.NotAllowed ? AskerIsGone : refusal with { Errors = refusal.Errors.Clear() }
                 );
-            // an act that finds itself done already commits nothing
+            // An act that finds it was done already commits nothing, so the request is still not approved.
             return await requests.FindAsync(request.Number) is { State: AccessRequest.Approved }
                 ? result
                 : new(TwoPersonRule.OutOfDate);
@@ -143,11 +143,11 @@ public sealed class RequestCommands(
         }
     }
 
-    /// <summary>What writes an answer, its entry in the audit log and its mails into a transaction.</summary>
+    /// <summary>Returns a function that writes an answer, its audit log entry and its mails into a transaction.</summary>
     private async Task<Func<ITransaction, Task>> RecordingAsync(AccessRequest request, ActingUser by)
     {
         var answered = request with { AnsweredAt = clock.Now, AnsweredByName = by.Name };
-        // approvers hear of it when the server's operator has answered in their place
+        // The approvers get a mail when the server's operator has answered in their place.
         var bypassed = by.Person is null ? rule.Approvers(request).Select(post => post.Person) : [];
         var receivers = await rule.ReceiversAsync(
             answered,

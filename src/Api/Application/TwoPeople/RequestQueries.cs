@@ -83,7 +83,7 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
         var context = views.Context(viewer, language);
         var waits = request.State == AccessRequest.Waiting;
         var asked = waits ? await rule.AskedAsync(request) : [];
-        // one of many who are concerned does not read about the others
+        // When several people are concerned, none of them sees the details about the others.
         var lines = request.Change.Concerned.Length == 1 || HasPartIn(viewer, request) ? request.Change.Lines : [];
         return new()
         {

@@ -6,7 +6,7 @@ using Procedures.Api.Storage.Users;
 
 namespace Procedures.Api.Application.TwoPeople;
 
-/// <summary>How pages, mails and the audit log speak of a request.</summary>
+/// <summary>The texts about a request on pages, in mails and in the audit log.</summary>
 internal static class RequestWords
 {
     public const string ActPrefix = "request-";

@@ -12,8 +12,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.TwoPeople;
 
 /// <summary>
-/// An act that can widen who reads restricted content waits for a second person. Nothing here looks at a case, so the
-/// waiting reveals none.
+/// An act that can widen who reads restricted content waits for a second person. The rule never reads a case, so having to wait reveals
+/// nothing about cases.
 /// </summary>
 public sealed class TwoPersonRule(
     IDatabase database,
@@ -36,7 +36,9 @@ public sealed class TwoPersonRule(
         "Things have changed since this request. Decline it; it can be asked for again."
     );
 
-    /// <summary>Until then one administrator sets the installation up alone. The rule never ends again.</summary>
+    /// <summary>
+    /// Whether the rule applies. Until it does, one administrator sets the installation up alone. Once it applies, it never ends.
+    /// </summary>
     public async Task<bool> IsInForceAsync()
     {
         var definitions = referenceData.Current.Definitions;
@@ -48,7 +50,7 @@ public sealed class TwoPersonRule(
     /// <summary>Runs an act. If its guard holds it back, a second person is asked.</summary>
     internal async Task<T> GuardAsync<T>(ActingUser by, Func<AccessGuard, Task<T>> act)
     {
-        // the server's command line has the database anyway
+        // The rule does not apply to the server's command line, which has direct access to the database anyway.
         var applies = by.Person is not null && await IsInForceAsync();
         var guard = new AccessGuard(by, applies, referenceData.Current, clock.Today);
         var result = await act(guard);

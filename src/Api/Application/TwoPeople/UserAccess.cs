@@ -5,8 +5,8 @@ using Procedures.Api.Storage.Access;
 namespace Procedures.Api.Application.TwoPeople;
 
 /// <summary>
-/// Which acts on accounts and posts need a second person. A restricted case may name anybody, so every way into an
-/// account needs one: an exception for some people would tell who is in no circle.
+/// Decides which acts on accounts and posts need a second person. A restricted case may name anybody, so every act that gives access to an
+/// account needs one. An exception for some people would reveal who is in no circle.
 /// </summary>
 internal static class UserAccess
 {
@@ -28,8 +28,8 @@ internal static class UserAccess
             _ => false,
         };
 
-    /// <summary>Null when the act widens nothing.</summary>
-    /// <param name="cell">stands for the place of somebody who holds no post</param>
+    /// <summary>Returns null if the act widens nobody's access.</summary>
+    /// <param name="cell">used as the place of a person who holds no post</param>
     public static AccessChange? ChangeOf(UserAct act, string name, OrganisationId cell, AccessGuard guard)
     {
         var isOwn = act.Person == guard.By.Person;
@@ -167,7 +167,9 @@ internal static class UserAccess
 
     private static Text Until(DateOnly day) => new($"Đến hết ngày {Written.Date(day)}", $"Until {Written.Date(day)}");
 
-    /// <summary>Taking somebody out passes his restricted work along the posts. The actor must not steer it to himself.</summary>
+    /// <summary>
+    /// When somebody is removed or absent, his restricted work passes to other posts. The actor must not steer it to himself this way.
+    /// </summary>
     private static bool MayInherit(AccessGuard guard, OrganisationId place) =>
         guard.OwnPosts.Any(post =>
             guard.Posts.Contains(post.Role) && guard.Directory.IsWithin(place, post.Organisation, guard.Today)

@@ -41,7 +41,9 @@ public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore
                 : thing.Kind.UsedIn(drawing, thing.Key).Any();
     }
 
-    /// <summary>A template names its parts. Other content names posts and bodies by their ids.</summary>
+    /// <summary>
+    /// Whether one item refers to the other. A template refers to its shared parts. Other content refers to posts and bodies by id.
+    /// </summary>
     private static bool Names(OwnThing thing, OwnThing other) =>
         thing
             .Standing.Select(entry => entry.Content)

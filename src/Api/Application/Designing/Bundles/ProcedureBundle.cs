@@ -27,7 +27,7 @@ public sealed record BundleItemView(string Id, string Kind, string Name, string 
     /// <summary>Importing it would change nothing.</summary>
     public bool Same { get; init; }
 
-    /// <summary>What this installation says today.</summary>
+    /// <summary>The content that this installation has today.</summary>
     public string? Here { get; init; }
 
     /// <summary>What the import would enter, a line for each period.</summary>

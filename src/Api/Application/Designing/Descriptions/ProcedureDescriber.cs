@@ -136,7 +136,10 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
             var deadline => LengthOf(deadline.Rule),
         };
 
-    /// <summary>The lengths from which a formula computes its day. Only their full words say from when they count.</summary>
+    /// <summary>
+    /// Returns the durations from which a formula computes its day. They are given in full, because only the full text says when they
+    /// start.
+    /// </summary>
     private string[] LengthsIn(Term due) =>
         [
             .. due

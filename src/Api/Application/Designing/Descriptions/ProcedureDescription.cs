@@ -31,7 +31,7 @@ public sealed record DescribedStep(string Number, string Name, bool IsMain, IRea
 {
     public required string Who { get; init; }
 
-    /// <summary>An assumed one ends with a star.</summary>
+    /// <summary>An assumed deadline ends with a star.</summary>
     public required string Deadline { get; init; }
     public required IReadOnlyList<string> Papers { get; init; }
     public required IReadOnlyList<string> Grounds { get; init; }

@@ -40,7 +40,7 @@ public sealed class ProcedureDescriptions(
                 otherVersion is { IsDraft: false, Undone: false } && otherVersion.Version < version.Version
             )
             .MaxBy(otherVersion => otherVersion.Version);
-        // a sentence about a change may name a restricted step or paper
+        // A sentence about a change may name a restricted step or paper.
         if (
             previous is not null
             && await ReadAsync(previous, cancel) is { } before
@@ -70,7 +70,7 @@ public sealed class ProcedureDescriptions(
         };
     }
 
-    /// <summary>False of a procedure that is retired, or that a step of another one has drawn for itself.</summary>
+    /// <summary>False for a retired procedure, and for one that was generated for a step of another procedure.</summary>
     public bool IsInForce(string procedure) => definitions.Published.Any(definition => definition.Id == procedure);
 
     private static bool HidesNothing(Definition definition) => ReferenceEquals(definition.ForOutsiders(), definition);

@@ -9,9 +9,9 @@ namespace Procedures.Api.Application.Designing.Simulator;
 /// <param name="Count">how many variants were run</param>
 public sealed record ScenarioReport(int Count, IReadOnlyList<FailedScenario> Failed);
 
-/// <summary>A variant of a scenario that does not hold under a drawing.</summary>
+/// <summary>A variant of a scenario that fails under a drawing.</summary>
 /// <param name="Variant">its position in the file, from 0</param>
-/// <param name="FailedBefore">it does not hold under the version in use either</param>
+/// <param name="FailedBefore">it also fails under the version in force</param>
 /// <param name="Updates">what an update would change in it; empty: only a person can rewrite it</param>
 public sealed record FailedScenario(
     string File,
@@ -22,7 +22,7 @@ public sealed record FailedScenario(
     IReadOnlyList<TextView> Updates
 );
 
-/// <summary>Runs the scenarios of a procedure under a changed drawing, and fits them to it.</summary>
+/// <summary>Runs the scenarios of a procedure under a changed drawing, and updates them to match it.</summary>
 public sealed class ScenarioReview(
     ScenarioStore scenarios,
     Simulations simulations,
@@ -100,7 +100,9 @@ public sealed class ScenarioReview(
         return (new(scenario.Cases.Length, failed), json);
     }
 
-    /// <summary>The latest published version under which the variant holds. Without one, the latest of all.</summary>
+    /// <summary>
+    /// Returns the latest published version under which the variant passes. If there is none, returns the latest published version.
+    /// </summary>
     private async Task<(Definition Drawing, bool HoldsInUse)> WrittenForAsync(
         Scenario scenario,
         int variant,
@@ -124,7 +126,7 @@ public sealed class ScenarioReview(
         return (earlier.FirstOrDefault(drawing), HoldsInUse: earlier.Length == 0);
     }
 
-    /// <returns>the changes after which the variant holds; none when it still fails</returns>
+    /// <returns>the changes that make the variant pass; empty if it still fails</returns>
     private async Task<IReadOnlyList<TextView>> FitAsync(
         JsonNode file,
         int variant,

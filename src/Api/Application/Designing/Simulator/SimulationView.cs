@@ -5,10 +5,10 @@ using Procedures.Api.Application.WorkItems;
 
 namespace Procedures.Api.Application.Designing.Simulator;
 
-/// <summary>A case that was told from the beginning: how it stands after the last step, as the officials would see it. Nothing of it is stored.</summary>
+/// <summary>A simulated case after its last step, as the officials would see it. Nothing is stored.</summary>
 public sealed record SimulationView
 {
-    /// <summary>The story's own time.</summary>
+    /// <summary>The simulated time.</summary>
     public required DateTimeOffset Now { get; init; }
     public required SimulatedCaseView? Case { get; init; }
     public required IReadOnlyList<SimulatedWorkItemView> WorkItems { get; init; }
@@ -25,7 +25,7 @@ public sealed record SimulationView
     public required IReadOnlyList<TokenView> Tokens { get; init; }
     public required CoverageView Coverage { get; init; }
 
-    /// <summary>The step at which the story stopped; null: all was done.</summary>
+    /// <summary>The step at which the simulation stopped; null if all steps were done.</summary>
     public required SimulatedRefusalView? Refused { get; init; }
     public required IReadOnlyList<CheckView> Problems { get; init; }
 }
@@ -44,7 +44,7 @@ public sealed record SimulatedCaseView(
     IReadOnlyList<FaultView> Faults
 );
 
-/// <summary>The page of a step, as the first of its people will see it.</summary>
+/// <summary>The page of a step, as its first assignee will see it.</summary>
 /// <param name="Role">the post and place to act as: "cell-secretary@organisation-12" for a story's <c>by</c></param>
 public sealed record SimulatedWorkItemView(
     string Id,
@@ -64,16 +64,18 @@ public sealed record SimulatedWorkItemView(
     IReadOnlyDictionary<string, JsonElement> Examples
 )
 {
-    /// <summary>What stands beside the form, whatever the kind; null: nothing.</summary>
+    /// <summary>The information beside the form, for any kind of step; null if there is none.</summary>
     public SheetView? Sheet { get; init; }
 
-    /// <summary>Without an outcome the step finds one from what is entered, or a part of it is finished.</summary>
+    /// <summary>If no outcome is sent, the step computes one from the entered data, or finishes one of its parts.</summary>
     public bool FindsOutcome { get; init; }
 
-    /// <summary>What the button says that sends it; null: what it says of any work.</summary>
+    /// <summary>The label of the submit button; null for the default label.</summary>
     public string? Act { get; init; }
 
-    /// <summary>The system ends it; here it ends as soon as it is sent empty, as if all that it waits for were done.</summary>
+    /// <summary>
+    /// The system ends this step. In the simulator it ends when it is submitted empty, as if everything it waits for were done.
+    /// </summary>
     public bool EndsByItself { get; init; }
 }
 

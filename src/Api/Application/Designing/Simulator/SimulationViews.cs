@@ -18,7 +18,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Designing.Simulator;
 
-/// <summary>Shows a story that was told, in the forms in which officials see a case. Pure.</summary>
+/// <summary>Shows a finished simulation in the views in which officials see a case. Has no side effects.</summary>
 public sealed class SimulationViews(
     ScenarioRun run,
     Definition definition,
@@ -122,7 +122,7 @@ public sealed class SimulationViews(
 
     public static CoverageView Cover(Coverage coverage) => new(coverage.Nodes, coverage.Ports);
 
-    /// <summary>What somebody sees who holds the posts of that person.</summary>
+    /// <summary>Creates the view context of this viewer inside the simulation.</summary>
     private ViewContext As(Viewer viewer) =>
         new(
             viewer,

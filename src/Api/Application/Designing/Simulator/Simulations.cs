@@ -10,7 +10,9 @@ using Procedures.Simulation;
 
 namespace Procedures.Api.Application.Designing.Simulator;
 
-/// <summary>Tells stories of a procedure on the built-in scene or in a real cell: the real tree, people, calendar and rules. Nothing is written.</summary>
+/// <summary>
+/// Simulates a procedure in the built-in scene, or in a real cell with the real tree, people, calendar and rules. Nothing is written.
+/// </summary>
 public sealed class Simulations(ReferenceDataCache referenceData, PersonStore people)
 {
     public static readonly Refusal TooLong = new(
@@ -29,14 +31,14 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         new("Đề nghị chọn đảng viên của hồ sơ trong chi bộ này.", "Choose the member the case is about.")
     );
 
-    /// <summary>A story is a few dozen steps; whatever runs longer has lost itself.</summary>
+    /// <summary>A scenario has a few dozen steps. A run that takes longer than this is stuck.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(20);
     private const int MostSteps = 500;
     private const int MostLoads = 40;
 
     public sealed record Simulation(ScenarioRun Run, IReadOnlyDictionary<PersonId, string> UserNames)
     {
-        /// <summary>Where and why the story first fails. Null: it holds.</summary>
+        /// <summary>Where and why the scenario first fails; null if it passes.</summary>
         public Text? FirstFailure
         {
             get
@@ -52,7 +54,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         }
     }
 
-    /// <summary>Tells one variant. Refused: the place or person does not fit, or it takes too long.</summary>
+    /// <summary>Runs one variant. Refuses if the place or the person does not fit, or if the run takes too long.</summary>
     public async Task<(Simulation? Simulation, Refusal? Refusal)> RunAsync(
         Scenario scenario,
         ScenarioCase variant,
@@ -93,7 +95,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         {
             return (null, new Refusal("rule-fault", fault.Sentence.Vi, fault.Sentence.En));
         }
-        // what is given is somebody's typing too
+        // The "given" part is user input too, so it may be invalid.
         catch (Exception wrong) when (wrong is FormatException or InvalidOperationException or ArgumentException)
         {
             return (
@@ -107,7 +109,9 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         }
     }
 
-    /// <summary>In a real cell: who is needed beyond it and the committees above is loaded when the story asks, and the story told again.</summary>
+    /// <summary>
+    /// Runs in a real cell. If the scenario needs people outside the cell and the committees above it, loads them and starts again.
+    /// </summary>
     private async Task<(Simulation? Simulation, Refusal? Refusal)> RunInCellAsync(
         OrganisationId cell,
         Scenario scenario,

@@ -12,7 +12,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Figures.Forms;
 
-/// <summary>Gives out the forms as a workbook, and notes who took them.</summary>
+/// <summary>Exports the forms as a workbook, and records who exported them.</summary>
 public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <returns>the name of the file, or why there is none</returns>
@@ -24,7 +24,7 @@ public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDa
         CancellationToken cancel = default
     )
     {
-        // they are sent as they stand, whatever language the viewer reads
+        // The forms are submitted unchanged, so they are in Vietnamese whatever the viewer's language.
         if (await forms.OfAsync(viewer, unit, period, Language.Vietnamese, cancel) is not { } found)
             return (null, Refusals.NotFound);
         var (tree, now) = (referenceData.Current.Directory, clock.Now);

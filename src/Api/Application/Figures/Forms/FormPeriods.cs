@@ -3,10 +3,10 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Figures.Forms;
 
-/// <summary>Periods as addresses name them: 2026, 2026-H1, 2026-01-01..2026-11-20.</summary>
+/// <summary>The ids of periods in URLs: 2026, 2026-H1, 2026-01-01..2026-11-20.</summary>
 public static class FormPeriods
 {
-    /// <summary>For so many days after its end a period is the one that is worked on.</summary>
+    /// <summary>A period stays the current one for this many days after its end.</summary>
     private const int Reported = 45;
 
     public static string IdOf(FigurePeriod period) =>
@@ -15,7 +15,7 @@ public static class FormPeriods
         : period == FigurePeriod.HalfYear(period.First.Year, 2) ? $"{period.First.Year}-H2"
         : string.Create(CultureInfo.InvariantCulture, $"{period.First:yyyy-MM-dd}..{period.Last:yyyy-MM-dd}");
 
-    /// <summary>Null: it is none.</summary>
+    /// <summary>Returns null if the id is not a period.</summary>
     public static FigurePeriod? Parse(string id) =>
         id.Split("..") is [var first, var last] && DayOf(first) is { } from && DayOf(last) is { } to
             ? FigurePeriod.Of(from, to)
@@ -31,7 +31,7 @@ public static class FormPeriods
             }
         : null;
 
-    /// <summary>What is reported next, or has just ended: the first half of a year, then the whole of it.</summary>
+    /// <summary>Returns the period that is reported next or has just ended: the first half of a year, then the whole year.</summary>
     public static FigurePeriod Current(DateOnly today) =>
         today.AddDays(-Reported) is { Month: <= 6, Year: var half }
             ? FigurePeriod.HalfYear(half, 1)
@@ -41,7 +41,7 @@ public static class FormPeriods
     public static FigurePeriod? Due(DateOnly today) =>
         Current(today) is var period && period.Last < today ? period : null;
 
-    /// <summary>What is offered beside it: the halves and years that are near, the latest first.</summary>
+    /// <summary>Returns the periods offered for choice: this year, last year and their halves, the latest first.</summary>
     public static IEnumerable<FigurePeriod> Near(DateOnly today) =>
         new[] { today.Year, today.Year - 1 }
             .SelectMany(year =>

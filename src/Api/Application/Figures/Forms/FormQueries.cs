@@ -12,7 +12,9 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Figures.Forms;
 
-/// <summary>Shows the forms of the level above to whoever sees the organisation. How many were expelled is told only where so few cannot be somebody.</summary>
+/// <summary>
+/// Shows the report forms to whoever sees the organisation. Expulsions are shown only where the number cannot identify a person.
+/// </summary>
 public sealed class FormQueries(
     FormReports reports,
     FigureLockStore locks,
@@ -22,7 +24,7 @@ public sealed class FormQueries(
 {
     private const string SmallGroup = GuardedOverrides.SmallGroup;
 
-    /// <summary>Which organisation's forms somebody sees when he names none; null: he sees none that has forms.</summary>
+    /// <summary>Returns the organisation whose forms the viewer sees by default; null if none of the viewer's organisations has forms.</summary>
     public OrganisationId? UnitOf(Viewer viewer, FigurePeriod period) =>
         viewer
             .Posts.OrderBy(post => post.Path.Length)
@@ -32,7 +34,7 @@ public sealed class FormQueries(
             .Select(unit => (OrganisationId?)unit)
             .FirstOrDefault();
 
-    /// <returns>null where there is no such organisation, or none that he sees</returns>
+    /// <returns>null if there is no such organisation, or the viewer may not see it</returns>
     public async Task<FormsView?> OfAsync(
         Viewer viewer,
         OrganisationId unit,
@@ -114,7 +116,7 @@ public sealed class FormQueries(
         FormLineView Line(FormRow row)
         {
             var (number, other) = (row.In(figures), row.In(then));
-            // whoever may not know of an expulsion reads what the list of members tells him, too
+            // For a viewer who may not know of expulsions, a small number gets the same neutral name as in the list of members.
             var name =
                 row.Figure == MovementForm.Expelled && !told && (number.N ?? 0) < least && (other.N ?? 0) < least
                     ? new(MemberStates.NameOf(MemberStates.Out), MemberStates.NameOf(MemberStates.Out, true))
@@ -138,7 +140,7 @@ public sealed class FormQueries(
         }
     }
 
-    /// <summary>Where the register cannot know: it began later, or keeps no such thing.</summary>
+    /// <summary>A number may be typed where the register cannot know it, because the register began later or has no such data.</summary>
     internal static bool MayType(ReportBook book, OrganisationId unit, FormRow row) =>
         row is { Figure: { } figure, IsMean: false, IsRare: false, Sum.IsEmpty: true }
         && !book.IsLocked(unit)

@@ -9,7 +9,7 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Application.Figures.Forms;
 
-/// <summary>Brings together what the forms of a period are made of: the register, what was locked, and what people wrote down.</summary>
+/// <summary>Collects the sources of a period's forms: the register, locked numbers and typed numbers.</summary>
 public sealed class FormReports(
     FigureEntryStore entries,
     MemberBookCache members,
@@ -20,11 +20,11 @@ public sealed class FormReports(
     ProvinceSums sums
 )
 {
-    /// <summary>What every organisation reports for a period, as it stands now.</summary>
+    /// <summary>Returns what every organisation reports for a period, counted afresh.</summary>
     public async Task<ReportBook> BookAsync(FigurePeriod period, CancellationToken cancel = default) =>
         await WithReportsAsync(await CountAsync(period, cancel), cancel);
 
-    /// <summary>The same for a reader: the register's own count may be one that was kept.</summary>
+    /// <summary>The same for display: the register's count may come from the cache.</summary>
     public async Task<ReportBook> ShownBookAsync(FigurePeriod period, CancellationToken cancel) =>
         await WithReportsAsync(await sums.GetAsync(period, () => CountAsync(period, cancel)), cancel);
 
@@ -67,7 +67,7 @@ public sealed class FormReports(
         );
     }
 
-    /// <summary>That the ratings which a period reports may have ended with.</summary>
+    /// <summary>Returns the possible grades of the ratings that a period reports.</summary>
     public static ImmutableArray<(string Id, Text Name)> Grades(ReferenceData current, FigurePeriod period) =>
         current.Rules.TryAt(
             "rating.grades",

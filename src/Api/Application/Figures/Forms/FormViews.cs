@@ -4,11 +4,11 @@ using Procedures.Api.Application.Viewing;
 namespace Procedures.Api.Application.Figures.Forms;
 
 /// <summary>A line of a form.</summary>
-/// <param name="Figure">null: it stands over the lines below it</param>
-/// <param name="Now">null: nobody knows it</param>
-/// <param name="Percent">the period in per cent of the same one a year earlier; "–" where there was nothing</param>
+/// <param name="Figure">null: the line is a heading for the lines below it</param>
+/// <param name="Now">null if unknown</param>
+/// <param name="Percent">the number as a percentage of the same period a year earlier; "–" if that was zero</param>
 /// <param name="Later">how much was entered since it was locked</param>
-/// <param name="Source">where a number comes from that a person wrote down</param>
+/// <param name="Source">the source of a typed number</param>
 public sealed record FormLineView(
     string? Figure,
     string Mark,
@@ -32,16 +32,16 @@ public sealed record FormLineView(
 /// <param name="Code">"Biểu số 1-BTCTW"</param>
 public sealed record ReportFormView(int Number, string Code, string Name, IReadOnlyList<FormLineView> Lines);
 
-/// <summary>One of those below that reports.</summary>
+/// <summary>A reporting unit below the organisation.</summary>
 public sealed record ReportingUnitView(OrganisationReference Unit, bool IsLocked, DateTimeOffset? LockedAt);
 
 /// <summary>The forms of an organisation for a period.</summary>
-/// <param name="Period">as addresses name it: 2026-H1</param>
+/// <param name="Period">as written in URLs: 2026-H1</param>
 /// <param name="LockBy">the last day on which it is to be locked</param>
 /// <param name="LockedAt">null: its numbers still follow the register</param>
-/// <param name="Below">who reports to it, who has not locked first</param>
+/// <param name="Below">the units that report to it; those that have not locked come first</param>
 /// <param name="Balance">the members of the period added up, in words</param>
-/// <param name="MayKeep">whether the viewer locks it and writes numbers down</param>
+/// <param name="MayKeep">whether the viewer may lock the period and type numbers</param>
 public sealed record FormsView(
     OrganisationReference Unit,
     string Period,

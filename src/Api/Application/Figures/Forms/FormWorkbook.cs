@@ -5,13 +5,14 @@ using Procedures.Api.OfficeFiles.Excel;
 
 namespace Procedures.Api.Application.Figures.Forms;
 
-/// <summary>What stands over every form: who makes it, and for whom.</summary>
+/// <summary>The heading of every form: who issues it, and to whom.</summary>
 /// <param name="Above">null: nobody is above</param>
 /// <param name="Place">where it is dated</param>
 public sealed record FormHeading(string? Above, string Issuer, string Place);
 
 /// <summary>
-/// Writes the forms as one workbook, a sheet for each, ready to be signed. What nobody knows stays empty and yellow: whoever fills it in by hand gets the per cent by itself.
+/// Writes the forms as one workbook, a sheet for each, ready to be signed. Unknown numbers stay empty and yellow. When somebody fills one
+/// in, a formula computes its percentage.
 /// </summary>
 internal static class FormWorkbook
 {
@@ -82,7 +83,7 @@ internal static class FormWorkbook
 
     private static void Above(IXLWorksheet sheet, ReportFormView form, FormsView forms, FormHeading heading, int last)
     {
-        // as a paper has it: who makes it on the left, the Party and the day on the right
+        // Laid out like a paper: the issuer on the left, the Party's name and the date on the right.
         Line(1, Mark, Name, heading.Above?.ToUpperInvariant() ?? "", false);
         Line(2, Mark, Name, heading.Issuer.ToUpperInvariant(), true);
         Line(1, Now, last, "ĐẢNG CỘNG SẢN VIỆT NAM", true);
@@ -190,7 +191,9 @@ internal static class FormWorkbook
         }
     }
 
-    /// <summary>Names are text, whatever they begin with: without the mark Excel makes a formula of them at the next edit.</summary>
+    /// <summary>
+    /// Writes a value as text. Without the quote prefix, Excel turns a text that starts like a formula into one at the next edit.
+    /// </summary>
     private static void Text(IXLCell cell, string text)
     {
         if (text.Length == 0)

@@ -10,7 +10,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Figures.Forms;
 
-/// <summary>“Số liệu 6 tháng”: the board as a report that leaves one field to type, printed by a template like every paper.</summary>
+/// <summary>Prints the board as the report “Số liệu 6 tháng”, with a template like any paper. One field is left to be typed.</summary>
 public sealed class HalfYearPapers(
     BoardFigures board,
     PaperPress press,
@@ -21,7 +21,7 @@ public sealed class HalfYearPapers(
     internal const string Template = "half-year-figures";
     private const string SmallGroup = GuardedOverrides.SmallGroup;
 
-    /// <returns>null where there is no such organisation, or none that he sees</returns>
+    /// <returns>null if there is no such organisation, or the viewer may not see it</returns>
     public async Task<string?> PrintAsync(
         Viewer viewer,
         OrganisationId unit,
@@ -59,7 +59,10 @@ public sealed class HalfYearPapers(
             );
     }
 
-    /// <summary>Discipline is told to who is told of sanctions; to others over the whole province alone, and only where so many cannot be somebody.</summary>
+    /// <summary>
+    /// Discipline is shown to viewers who may see sanctions. Others see only the province's number, and only if it cannot identify a
+    /// person.
+    /// </summary>
     private static bool MayShow(
         FigureLine line,
         Viewer viewer,

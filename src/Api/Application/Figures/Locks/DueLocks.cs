@@ -8,8 +8,8 @@ using Procedures.Figures.Locks;
 namespace Procedures.Api.Application.Figures.Locks;
 
 /// <summary>Figures that somebody is to lock.</summary>
-/// <param name="Address">the page where he does</param>
-/// <param name="Below">how many of those below have locked, of all</param>
+/// <param name="Address">the page on which they are locked</param>
+/// <param name="Below">how many lower units have locked, and how many there are</param>
 public sealed record DueLockView(
     OrganisationReference Unit,
     string Period,
@@ -19,7 +19,7 @@ public sealed record DueLockView(
     (int Locked, int All) Below
 );
 
-/// <summary>Tells who keeps the figures of an organisation that a reporting day has come. Nobody is told between two of them.</summary>
+/// <summary>Reminds the keeper of an organisation's figures that a report is due. Returns nothing between two reports.</summary>
 public sealed class DueLocks(FigureLockStore locks, Views views)
 {
     private const string HalfYearRule = "figures.lock",

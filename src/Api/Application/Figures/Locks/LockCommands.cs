@@ -13,7 +13,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Figures.Locks;
 
-/// <summary>Locks the figures of a period, and opens them again while nobody above has built on them. One act at a time over all hosts; each leaves an entry in the protocol.</summary>
+/// <summary>
+/// Locks the figures of a period, and reopens them unless an organisation above has locked that period. The acts run one at a time across
+/// all hosts, and each is written to the audit log.
+/// </summary>
 public sealed class LockCommands(
     IDatabase database,
     ReferenceDataCache referenceData,
@@ -32,7 +35,7 @@ public sealed class LockCommands(
             ),
         NotLocked = new("not-locked", "Số liệu kỳ này chưa chốt.", "The figures of this period are not locked.");
 
-    /// <param name="forThoseBelow">whoever below has not locked is locked with it</param>
+    /// <param name="forThoseBelow">also lock the lower units that have not locked yet</param>
     /// <returns>how many organisations were locked, or why none was</returns>
     public async Task<(int Units, Refusal? Refusal)> LockAsync(
         Viewer by,
@@ -47,7 +50,7 @@ public sealed class LockCommands(
             return (0, refusal);
         while (true)
         {
-            // the counting takes a while, so nobody waits for it; who has locked meanwhile is counted anew
+            // Counting is slow, so it runs outside the transaction. If somebody has locked figures meanwhile, count again.
             var book = await reports.BookAsync(period, cancel);
             var decision = FigureLocking.Decide(book, unit, forThoseBelow, clock.Today);
             if (
@@ -110,7 +113,7 @@ public sealed class LockCommands(
             : Refusal.NotAllowed;
     }
 
-    /// <returns>null: somebody has locked or opened something since it was counted</returns>
+    /// <returns>null if somebody has locked or reopened figures since they were counted</returns>
     private Task<int?> WriteAsync(
         Viewer by,
         OrganisationId unit,

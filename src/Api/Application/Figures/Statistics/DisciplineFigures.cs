@@ -9,9 +9,11 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Figures.Statistics;
 
-/// <summary>How many members were disciplined in a half-year, in words: a small figure is not said, nor what would give it away.</summary>
+/// <summary>
+/// How many members were disciplined in a half-year, in words. Small figures are hidden, and so are figures that would reveal them.
+/// </summary>
 /// <param name="Forms">"Khai trừ", and how many</param>
-/// <param name="StruckOff">another thing, and in no sum with them</param>
+/// <param name="StruckOff">members who were struck off; this is not discipline and is not in the total</param>
 public sealed record DisciplineHalfYear(
     string Name,
     IReadOnlyList<DisciplineFigure> Forms,
@@ -22,8 +24,8 @@ public sealed record DisciplineHalfYear(
 public sealed record DisciplineFigure(string Form, string Members);
 
 /// <summary>
-/// What everybody may know of discipline: decisions that took effect, over the whole province and by half-years that are over. While one runs, a figure that grows by one
-/// would tell of somebody.
+/// The public figures of discipline: decisions that took effect, for the whole province and for finished half-years only. In the current
+/// half-year, a figure that grows by one could identify a person.
 /// </summary>
 public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCache referenceData, Views views)
 {
@@ -44,7 +46,7 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
     )
     {
         var context = views.Context(viewer, language);
-        // the first day of the half-year that runs
+        // The first day of the current half-year.
         var end = new DateOnly(context.Today.Year, context.Today.Month <= 6 ? 1 : 7, 1);
         int HalfOf(DateOnly day) => ((end.Year - day.Year) * 12 + end.Month - day.Month + 5) / 6;
         var begin = end.AddMonths(-6 * Shown);
@@ -62,7 +64,7 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
             int[] counted = [.. Grades.Select(grade => sanctions.GetValueOrDefault((half, grade)))];
             if (counted.Sum() + struckOff.GetValueOrDefault(half) == 0)
                 continue;
-            // each by itself: what was said of one stays as it was when the next is added
+            // Each half-year is masked separately, so that its published figures do not change when the next one is added.
             var (figures, others) = (
                 SmallGroups.Tell([.. counted.Select(count => (int[])[count])], least),
                 SmallGroups.Tell(

@@ -23,7 +23,7 @@ public sealed record StatisticsQuery(string Procedure, string? Version, int? Uni
 }
 
 /// <summary>One time that a step was handled. Days are working days, and null while it is open.</summary>
-/// <param name="Unit">the unit directly below the one that is looked at</param>
+/// <param name="Unit">the unit directly below the unit that is shown</param>
 /// <param name="WaitingDays">until a holder first acted</param>
 /// <param name="WorkingDays">from then until it was done</param>
 public sealed record Handling(
@@ -38,7 +38,7 @@ public sealed record Handling(
     public const string ByUnit = "unit";
     public const string ByMonth = "month";
 
-    /// <summary>The bar in which it stands.</summary>
+    /// <summary>Returns the key and name of the bar to which it belongs.</summary>
     public (string Key, string Name) GroupBy(string? by) =>
         by switch
         {
@@ -69,7 +69,7 @@ public sealed record TimeBarView(
     string Address
 )
 {
-    /// <summary>Months stand in their order. Steps and units begin with the slowest.</summary>
+    /// <summary>Months are in calendar order. Steps and units are sorted with the slowest first.</summary>
     internal static TimeBarView[] Of(IEnumerable<Handling> handlings, string by, StatisticsQuery query)
     {
         var bars = handlings

@@ -10,7 +10,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Figures.Statistics;
 
-/// <param name="Id">what the version is asked for by</param>
+/// <param name="Id">the id with which the version is requested</param>
 public sealed record StatisticsVersion(string Id, int Version, bool InForce, bool Shown);
 
 /// <summary>How long a step took.</summary>
@@ -25,7 +25,7 @@ public sealed record StepTimeView(
     decimal LateShare
 )
 {
-    /// <summary>Nine times of ten it was done within so many.</summary>
+    /// <summary>The 90th percentile of the working days.</summary>
     public int? NineOfTenWorkingDays { get; init; }
 
     /// <summary>How often it was or is late.</summary>
@@ -49,12 +49,12 @@ public sealed record StepStatisticsView(
     /// <summary>There may be older cases, which are not counted.</summary>
     public bool IsCut => Cases == StepTimeStore.MostCases;
 
-    /// <summary>What all of it is counted from.</summary>
+    /// <summary>The handlings from which everything is counted.</summary>
     [JsonIgnore]
     public IReadOnlyList<Handling> Handlings { get; init; } = [];
 }
 
-/// <summary>How long the steps of a procedure take and how often they are late, counted over what the viewer may see: whoever sees fewer cases is told of fewer.</summary>
+/// <summary>Counts how long the steps of a procedure take and how often they are late, over the cases that the viewer may see.</summary>
 public sealed class StepStatistics(
     DefinitionVersionStore versions,
     DefinitionStore definitions,
@@ -63,7 +63,7 @@ public sealed class StepStatistics(
     Views views
 )
 {
-    /// <summary>From these shares on a step is sometimes and often late.</summary>
+    /// <summary>The shares of late handlings from which a step counts as "sometimes" and "often" late.</summary>
     public const decimal Sometimes = 0.1m,
         Often = 0.3m;
 
@@ -157,7 +157,7 @@ public sealed class StepStatistics(
         };
     }
 
-    /// <summary>A step counts where its own version shows it to outsiders. It has the name that it has in the version shown.</summary>
+    /// <summary>A step is counted only if its own version shows it to outsiders. Its name comes from the version that is shown.</summary>
     private Handling[] HandlingsOf(
         IReadOnlyList<StepTime> found,
         Definition shown,

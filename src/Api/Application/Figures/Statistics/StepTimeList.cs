@@ -21,7 +21,7 @@ internal sealed class StepTimeList(StepStatistics statistics, ProcedureQueries p
     {
         string Say(string vi, string en) => language == Language.English ? en : vi;
         var version = filter["version"] ?? StatisticsQuery.AllVersions;
-        // without one: the first, as on the page
+        // If no procedure is given, use the first one, as the page does.
         if (
             (
                 filter["procedure"]
