@@ -15,7 +15,7 @@ public sealed record HoldsTerm(Condition Condition) : Term
     public override JsonNode ToJson() => new JsonObject { ["holds"] = Condition.ToJson() };
 }
 
-/// <summary>How many a rule of content cap allows beside, or out of, a number: <c>{"cap": rule, "of": term}</c>.</summary>
+/// <summary>How many a cap rule allows beside, or out of, a number: <c>{"cap": rule, "of": term}</c>.</summary>
 public sealed record CapTerm(string Rule, Term Number) : Term
 {
     public override Value Of(IValues values) =>
@@ -28,7 +28,9 @@ public sealed record CapTerm(string Rule, Term Number) : Term
     public override JsonNode ToJson() => new JsonObject { ["cap"] = Rule, ["of"] = Number.ToJson() };
 }
 
-/// <summary>How many votes a rule of content threshold needs of a number: <c>{"needed": rule, "of": term}</c>. Of nobody none are enough.</summary>
+/// <summary>
+/// The votes that a threshold rule needs out of a number: <c>{"needed": rule, "of": term}</c>. Empty when the number is not above 0.
+/// </summary>
 public sealed record NeededTerm(string Rule, Term Number) : Term
 {
     public override Value Of(IValues values) =>
@@ -43,7 +45,10 @@ public sealed record NeededTerm(string Rule, Term Number) : Term
     public override JsonNode ToJson() => new JsonObject { ["needed"] = Rule, ["of"] = Number.ToJson() };
 }
 
-/// <summary>The first value whose condition holds; one without a condition always does: <c>{"first": [{"when": condition, "is": term}, {"is": term}]}</c>.</summary>
+/// <summary>
+/// The value of the first case whose condition holds. A case without a condition always matches:
+/// <c>{"first": [{"when": condition, "is": term}, {"is": term}]}</c>.
+/// </summary>
 public sealed record FirstTerm(ImmutableArray<(Condition? When, Term Is)> Cases) : Term
 {
     public override Value Of(IValues values) =>

@@ -4,11 +4,12 @@ using System.Text.Json.Nodes;
 namespace Procedures.Definitions;
 
 /// <summary>
-/// What the case's organisation and those below it have done since a day, as the cases of a procedure know it: <c>{"cases": "cell-meeting", "since": term}</c> is how many
-/// there were, with <c>"ended": ["held"]</c> those that ended so, with <c>"give"</c> what their meetings came to: <c>attendance</c> (who came of those expected, 90,90 %) or <c>score</c>. Need-to-know cases are in none.
+/// Counts the cases of a procedure since a day, in the case's organisation and below: <c>{"cases": "cell-meeting", "since": term}</c>. With
+/// <c>"ended": ["held"]</c> it counts only the cases with that result. With <c>"give"</c> it returns a figure of their meetings:
+/// <c>attendance</c> (the share of the expected people who came, 90,90 %) or <c>score</c>. Need-to-know cases are never included.
 /// </summary>
-/// <param name="Ended">results; none: all cases, open ones too</param>
-/// <param name="Give">null: how many</param>
+/// <param name="Ended">the results to count; empty: all cases, open ones too</param>
+/// <param name="Give">null: the number of cases</param>
 public sealed record CasesTerm(string Procedure, Term Since, ImmutableArray<string> Ended, string? Give) : Term
 {
     public const string Attendance = "attendance",

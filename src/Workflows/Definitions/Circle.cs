@@ -3,16 +3,22 @@ using System.Collections.Immutable;
 
 namespace Procedures.Definitions;
 
-/// <summary>Who may know a need-to-know case beside those who handle it, who never may, and who reads it when it is closed.</summary>
-/// <param name="Never">paths to persons, or to rows that name them: they learn nothing of it, and their work in it goes to others</param>
-/// <param name="AfterClose">rule: how long those who knew it at its end still read it; then the inspection posts of the body that decided do, and nobody else</param>
+/// <summary>Says who may know a need-to-know case besides its handlers, who must never know it, and who reads it after it is closed.</summary>
+/// <param name="Never">paths to persons, or to rows that name persons. They learn nothing of the case, and their work in it goes to
+/// others</param>
+/// <param name="AfterClose">a rule: how long the people who knew the case at its end can still read it. After that, only the inspection posts of
+/// the deciding body can</param>
 public sealed record Circle(ImmutableArray<string> Never, string? AfterClose)
 {
-    /// <summary>By step: paths to persons who know the case while that step waits, though others handle it: a team, the chair of a meeting.</summary>
+    /// <summary>
+    /// For each step: paths to the persons who know the case while others handle that step, such as a team or a meeting's chair.
+    /// </summary>
     public FrozenDictionary<string, ImmutableArray<string>> Knows { get; init; } =
         FrozenDictionary<string, ImmutableArray<string>>.Empty;
 
-    /// <summary>By step: all that who handles it reads beside his own step. Who keeps the register needs the decision alone.</summary>
+    /// <summary>
+    /// For each step: the only other steps that its handler can read. For example, the keeper of the register needs only the decision.
+    /// </summary>
     public FrozenDictionary<string, ImmutableArray<string>> Sees { get; init; } =
         FrozenDictionary<string, ImmutableArray<string>>.Empty;
 
@@ -40,12 +46,12 @@ public sealed record Circle(ImmutableArray<string> Never, string? AfterClose)
             : FrozenDictionary<string, ImmutableArray<string>>.Empty;
 }
 
-/// <summary>A class that holds until a step is done.</summary>
+/// <summary>A confidentiality class that applies only until a step is done.</summary>
 /// <param name="Until">a step ("decision"), or one of its outcomes ("congress.held")</param>
 /// <param name="Then">never stricter than before</param>
 public sealed record PassingClass(string Until, Confidentiality Then)
 {
-    /// <summary>Whether it ends when the step is done with this outcome.</summary>
+    /// <summary>Checks whether the class ends when the step is done with this outcome.</summary>
     public bool EndsWith(string step, string outcome) => Until == step || Until == $"{step}.{outcome}";
 
     internal static PassingClass? Read(Source source)

@@ -11,23 +11,26 @@ public abstract record Condition
 
     public abstract bool Holds(IValues values);
 
-    /// <summary>Every path and rule it looks at.</summary>
+    /// <summary>Every path and rule that the condition reads.</summary>
     public abstract IEnumerable<Reference> References { get; }
 
     /// <summary>Every row "field operator value" in it.</summary>
-    /// <param name="rows">the repeats whose rows are looked at, outermost first</param>
+    /// <param name="rows">the repeats whose rows the condition reads, outermost first</param>
     internal abstract IEnumerable<Comparison> Comparisons(ImmutableArray<string> rows);
 
-    /// <summary>As it stands in a definition.</summary>
+    /// <summary>Returns the condition as it is written in a definition.</summary>
     public abstract JsonNode ToJson();
 
-    /// <summary>The number (from 0) of the first row of a repeat group for which a condition over each row fails; null when it holds or speaks of no rows.</summary>
+    /// <summary>
+    /// Returns the index (from 0) of the first row of a repeat group for which the condition fails. Null when the condition holds or is not
+    /// about rows.
+    /// </summary>
     public virtual int? FailingRow(IValues values) => null;
 
-    /// <summary>The sentence's values where it fails: those of the failing row when there is one, else the values given.</summary>
+    /// <summary>Returns the values for the failure message: those of the failing row if there is one, else the given values.</summary>
     public virtual IValues WhereItFails(IValues values) => values;
 
-    /// <summary>Reads a condition. Refuses what is none with the JSON path (<see cref="DefinitionException"/>).</summary>
+    /// <summary>Reads a condition. For invalid input it throws a <see cref="DefinitionException"/> with the JSON path.</summary>
     public static Condition Parse(JsonElement json, string path = "$") => ConditionJson.Parse(json, path);
 
     internal static ObjectValue Row(Value item) =>
@@ -35,10 +38,10 @@ public abstract record Condition
         ?? new ObjectValue(JsonSerializer.SerializeToElement(new JsonObject { ["row"] = item.ToJson() }));
 }
 
-/// <summary>A row of a condition, and the repeats whose rows it is asked of.</summary>
+/// <summary>One comparison of a condition, with the repeats to whose rows it applies.</summary>
 internal readonly record struct Comparison(Compare Of, ImmutableArray<string> Rows);
 
-/// <summary>All hold; none given holds.</summary>
+/// <summary>True when all the conditions hold, and also when there are none.</summary>
 public sealed record All(ImmutableArray<Condition> Conditions) : Condition
 {
     public override bool Holds(IValues values) => Conditions.All(condition => condition.Holds(values));
@@ -58,7 +61,7 @@ public sealed record All(ImmutableArray<Condition> Conditions) : Condition
         new JsonObject { ["all"] = new JsonArray([.. Conditions.Select(condition => condition.ToJson())]) };
 }
 
-/// <summary>One holds at least; none given does not hold.</summary>
+/// <summary>True when at least one of the conditions holds. False when there are none.</summary>
 public sealed record Any(ImmutableArray<Condition> Conditions) : Condition
 {
     public override bool Holds(IValues values) => Conditions.Any(condition => condition.Holds(values));
@@ -88,7 +91,10 @@ public sealed record Not(Condition Condition) : Condition
     public override JsonNode ToJson() => new JsonObject { ["not"] = Condition.ToJson() };
 }
 
-/// <summary>Holds for every row or item at the path; true for none. An item that is no row is seen as <c>row</c>.</summary>
+/// <summary>
+/// True when the condition holds for every row or item at the path, or when there are none. An item that is not a row is read as
+/// <c>row</c>.
+/// </summary>
 public sealed record Each(string Path, Condition That) : Condition
 {
     public override bool Holds(IValues values) => FailingRow(values) is null;
@@ -114,7 +120,7 @@ public sealed record Each(string Path, Condition That) : Condition
     public override JsonNode ToJson() => new JsonObject { ["each"] = Path, ["that"] = That.ToJson() };
 }
 
-/// <summary>Holds for one row or item at the path at least; false for none.</summary>
+/// <summary>True when the condition holds for at least one row or item at the path. False when there are none.</summary>
 public sealed record Some(string Path, Condition That) : Condition
 {
     public override bool Holds(IValues values) =>
@@ -129,7 +135,7 @@ public sealed record Some(string Path, Condition That) : Condition
     public override JsonNode ToJson() => new JsonObject { ["some"] = Path, ["that"] = That.ToJson() };
 }
 
-/// <summary>How a row compares.</summary>
+/// <summary>The operator of a comparison.</summary>
 public enum Operator
 {
     Is,
@@ -145,8 +151,8 @@ public enum Operator
 }
 
 /// <summary>
-/// A row "field operator value". Dates and numbers compare by value. Over something empty it is false, except is-empty, is-not and not-in.
-/// Over a list, <c>is</c> and <c>in</c> hold when they hold for one of its items; <c>is-not</c> and <c>not-in</c> are their opposites.
+/// A comparison "field operator value". Dates and numbers compare by value. For an empty field it is false, except with is-empty, is-not
+/// and not-in. For a list, <c>is</c> and <c>in</c> hold when they hold for one item; <c>is-not</c> and <c>not-in</c> are their opposites.
 /// </summary>
 public sealed record Compare(Term Field, Operator Operator, Term? Value) : Condition
 {

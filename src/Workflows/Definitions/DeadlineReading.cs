@@ -8,7 +8,7 @@ namespace Procedures.Definitions;
 /// <summary>Reads how long a step may take.</summary>
 internal static class DeadlineReading
 {
-    /// <summary>Longer than anything an office sets, and short enough for every day to have a date.</summary>
+    /// <summary>Longer than any deadline that an office sets, and short enough that the due day is always a valid date.</summary>
     private const int Longest = 1000,
         MostReminders = 12;
 

@@ -22,7 +22,7 @@ public sealed record Definition
     /// <summary>The group in which lists show it.</summary>
     public Topic Topic { get; init; } = Topic.Other;
 
-    /// <summary>What may have happened when somebody starts it. A drawing that says nothing has one, under its name.</summary>
+    /// <summary>The situations in which somebody starts the procedure. A drawing that lists none has one, named like the procedure.</summary>
     public ImmutableArray<Situation> Situations { get; init; } = [];
 
     /// <summary>Letters of the case number: KN, CT.</summary>
@@ -32,14 +32,17 @@ public sealed record Definition
     public required string SubjectKind { get; init; }
     public required Confidentiality Class { get; init; }
 
-    /// <summary>Until when its cases are of <see cref="Class"/>; null: for good.</summary>
+    /// <summary>Until when its cases have <see cref="Class"/>; null: forever.</summary>
     public PassingClass? Passing { get; init; }
 
-    /// <summary>Of need-to-know cases: who may know them. Null: those who have or had work there.</summary>
+    /// <summary>Who may know its need-to-know cases. Null: the people who have or had work in the case.</summary>
     public Circle? Circle { get; init; }
     public bool HasCircle => Circle is not null && Class.IsNeedToKnow();
 
-    /// <summary>What the competence table is asked for: the <see cref="Organisations.Matter"/> that this procedure settles. A drawing that names none is asked by its own id.</summary>
+    /// <summary>
+    /// The <see cref="Organisations.Matter"/> that this procedure decides, for looking up the competence table. The default is the
+    /// procedure's id.
+    /// </summary>
     public required string Matter { get; init; }
 
     /// <summary>The path to the organisation for which the competence table is read; null: the case's own.</summary>
@@ -49,17 +52,17 @@ public sealed record Definition
     public Figures.FigureFeed? Feeds { get; init; }
     public required StartRule Start { get; init; }
 
-    /// <summary>Whether its cases may be discarded. Where the drawing says nothing, all may but those that are need-to-know.</summary>
+    /// <summary>Whether its cases may be discarded. By default they may, unless they are need-to-know.</summary>
     public bool AllowsDiscarding { get; init; } = true;
 
-    /// <summary>Path to the field whose words name a case in lists, mails and papers; null: the subject's name does.</summary>
+    /// <summary>Path to the field whose text names a case in lists, mails and papers; null: the subject's name is used.</summary>
     public string? Title { get; init; }
     public required FrozenDictionary<string, Term> Terms { get; init; }
 
     /// <summary>What the terms are called, by their keys.</summary>
     internal ImmutableDictionary<string, Text> TermNames { get; init; } = ImmutableDictionary<string, Text>.Empty;
 
-    /// <summary>The keys of <see cref="Terms"/> that a term names itself, as often as it names them.</summary>
+    /// <summary>Returns the keys of <see cref="Terms"/> that a term refers to directly, once for each reference.</summary>
     internal IEnumerable<string> TermsNamedBy(Term term) =>
         term
             .References.Where(reference =>
@@ -68,7 +71,7 @@ public sealed record Definition
             .Select(reference => reference.Name["terms.".Length..])
             .Where(Terms.ContainsKey);
 
-    /// <summary>Rule values that are those of a day of the case, whatever day something happens.</summary>
+    /// <summary>Rules whose values are looked up on a given day of the case instead of the event date.</summary>
     public ImmutableArray<RulesOn> RulesOn { get; init; } = [];
     public required ImmutableArray<DossierLine> Dossier { get; init; }
     public required ImmutableArray<Span> Spans { get; init; }
@@ -101,7 +104,9 @@ public sealed record Definition
 
     public HumanStep Step(string id) => (HumanStep)Nodes[id];
 
-    /// <summary>Whether only posts of this place do a step or raise an interrupt: then whoever has handled it is that place.</summary>
+    /// <summary>
+    /// Checks whether only posts of this place may do the step or raise the interrupt. If so, its handler is always that place.
+    /// </summary>
     public bool IsHandledAt(string id, string place) =>
         (
             (Nodes.GetValueOrDefault(id) as HumanStep)?.Who
@@ -112,7 +117,10 @@ public sealed record Definition
 
     public DossierLine? DossierLine(string code) => Dossier.FirstOrDefault(line => line.Code == code);
 
-    /// <summary>Whether the paper of a dossier line comes about by this outcome of the step: it is issued there, or printed with the decision. Nobody can have checked it before.</summary>
+    /// <summary>
+    /// Checks whether this outcome of the step creates the paper of a dossier line: the paper is issued there, or printed with the
+    /// decision. Nobody can have checked such a paper before.
+    /// </summary>
     public bool Makes(HumanStep step, string outcome, string code) =>
         step.Issues?.Code == code
         || step.Decides && Papers.Any(paper => paper.Code == code && paper.IsOf(step.Id, outcome));
@@ -121,33 +129,37 @@ public sealed record Definition
 /// <summary>Who may open a case, and whether a daily job opens it.</summary>
 public sealed record StartRule(ImmutableArray<Who> Who, DailyStart? Daily)
 {
-    /// <summary>What the register and the calendar call for, period by period.</summary>
+    /// <summary>The cases that become due by the register and the calendar, period by period.</summary>
     public ImmutableArray<Opening> Openings { get; init; } = [];
 
-    /// <summary>Without openings: of which period a case is that somebody opens by hand. A subject has one case in each.</summary>
+    /// <summary>Without openings: the kind of period to which a manually opened case belongs. A subject has one case in each period.</summary>
     public Recurrence? Every { get; init; }
 
     /// <summary>Which subjects are offered: types of organisations, or states or posts of members. Empty: all.</summary>
     public ImmutableArray<string> For { get; init; } = [];
 
-    /// <summary>Whether a job opens cases: nobody has to be allowed to.</summary>
+    /// <summary>Whether a job opens the cases. If so, no person needs the right to open them.</summary>
     public bool OpensByItself => Daily is not null || Openings.Any(opening => opening.Suggest is null);
 
     /// <summary>False: several cases about one subject may be open at once.</summary>
     public bool Single { get; init; } = true;
 
-    /// <summary>Delivered switched off: nobody opens a case, or is told of the procedure, before an administrator has entered the order that switches it on.</summary>
+    /// <summary>
+    /// The procedure is shipped switched off. Nobody can see it or open a case until an administrator enters the order that switches it on.
+    /// </summary>
     public bool ByOrder { get; init; }
 
-    /// <summary>How the page asks for the name of somebody who is not in the register yet; null: of an applicant.</summary>
+    /// <summary>
+    /// The words with which the page asks for the name of somebody who is not in the register yet; null: it asks for an applicant.
+    /// </summary>
     public Text? Asks { get; init; }
 }
 
 /// <summary>A case is opened for each member for whom the condition holds once the day has come.</summary>
-/// <param name="Once">Paths: once per member and values of these.</param>
+/// <param name="Once">Paths. A case opens only once for each member and each combination of their values.</param>
 public sealed record DailyStart(Condition Members, Term On, ImmutableArray<string> Once = default);
 
-/// <param name="Rules">ids, or the beginnings of ids with a star: "rating.*"</param>
+/// <param name="Rules">rule ids, or id prefixes followed by a star: "rating.*"</param>
 public sealed record RulesOn(ImmutableArray<string> Rules, Term On)
 {
     public bool Names(string rule) =>
@@ -160,7 +172,7 @@ public sealed record RulesOn(ImmutableArray<string> Rules, Term On)
 public sealed record Line(string From, string Port, string To);
 
 /// <summary>A line of the dossier checklist.</summary>
-/// <param name="When">Asked for only while it holds.</param>
+/// <param name="When">The line is asked for only while this condition holds.</param>
 /// <param name="Class">C: seen only by the circle of the steps of that class.</param>
 public sealed record DossierLine(
     string Code,
@@ -172,8 +184,9 @@ public sealed record DossierLine(
 );
 
 /// <summary>A deadline over several steps: a rule counted from a date, or a fixed day.</summary>
-/// <param name="StartsAt">Starts when this step is completed, anew each time; null: with the case.</param>
-/// <param name="Until">The first of these steps to be completed, or "step.outcome" with that outcome, ends it; none: it ends on its due day.</param>
+/// <param name="StartsAt">The span starts, or restarts, each time this step is completed; null: it starts with the case.</param>
+/// <param name="Until">The span ends when one of these steps is completed ("step.outcome": only with that outcome); empty: it ends on its due
+/// day.</param>
 public sealed record Span(
     string Id,
     Text Name,
@@ -190,20 +203,20 @@ public sealed record Span(
 {
     public Term? Due { get; init; }
 
-    /// <summary>Steps off the usual way, whose time is not among what the span is divided into.</summary>
+    /// <summary>Steps off the usual path. They are skipped when the deadlines inside the span are added up.</summary>
     public ImmutableArray<string> Without { get; init; } = [];
 
-    /// <summary>A day to be reminded of, never late.</summary>
+    /// <summary>The day only triggers reminders. Nothing is ever late.</summary>
     public bool Watch { get; init; }
 
-    /// <summary>A day that comes by itself, as the end of a probation does: nobody is late with it.</summary>
+    /// <summary>The day simply arrives, like the end of a probation, so nobody can be late.</summary>
     public bool ComesByItself => Watch || Until.IsEmpty;
 
-    /// <summary>Field of the step that ends it, demanded when that comes late.</summary>
+    /// <summary>A field of the step that ends the span. It is required when that step is completed late.</summary>
     public string? BreachReason { get; init; }
 }
 
-/// <summary>A move that may come at any time between two steps. Its fields reason and on are given with the command.</summary>
+/// <summary>An action that may happen at any time between two steps. The command supplies its fields "reason" and "on".</summary>
 public sealed record Interrupt(
     string Id,
     string Command,
@@ -219,21 +232,23 @@ public sealed record Interrupt(
     public Text? Consequence { get; init; }
     public ImmutableArray<Who> Who { get; init; } = [];
 
-    /// <summary>A token waits at one of these steps.</summary>
+    /// <summary>The interrupt applies while a token waits at one of these steps.</summary>
     public ImmutableArray<string> At { get; init; } = [];
     public ImmutableArray<Field> Fields { get; init; } = [];
 
     /// <summary>While the fork around the target is open, only the tokens of that branch are closed.</summary>
     public bool BranchOnly { get; init; }
 
-    /// <summary>Raised by itself when the register says that the member is excused, suspended or gone; its field "ground" takes which.</summary>
+    /// <summary>
+    /// Raised automatically when the register says that the member is excused, suspended or gone. The field "ground" records which.
+    /// </summary>
     public bool ByRegister { get; init; }
 
-    /// <summary>Who raises it decides the matter from then on: his organisation, or the one above that may decide it.</summary>
+    /// <summary>Whoever raises it decides the matter from then on: his organisation, or the one above it that is allowed to decide.</summary>
     public bool TakesOver { get; init; }
     public ImmutableArray<Effect> Effects { get; init; } = [];
 
-    /// <summary>The case rests from then on where it is; its handlers are reminded on that day. Null: it goes on.</summary>
+    /// <summary>The case is suspended where it is, and its handlers are reminded on this day. Null: the case continues.</summary>
     public Term? SuspendsUntil { get; init; }
 
     /// <summary>Cases of other procedures that open with it.</summary>
@@ -243,19 +258,19 @@ public sealed record Interrupt(
 /// <summary>A post at a place, or a person of the case. <c>OrElse</c> steps in when the person has no account.</summary>
 public sealed record Who(string? Role, string? Of, string? Person, Who? OrElse, Condition? When = null)
 {
-    /// <summary>Of a notice: everybody who belongs to the organisation at this place.</summary>
+    /// <summary>For a notice: everybody who belongs to the organisation at this place.</summary>
     public string? Members { get; init; }
 
-    /// <summary>Of a notice: the post in every such organisation, not in the case's alone.</summary>
+    /// <summary>For a notice: the post in every such organisation, not only in the case's organisation.</summary>
     public bool Every { get; init; }
 
     /// <summary>With <see cref="Every"/>: at this place and below; null: in the whole province.</summary>
     public string? Under { get; init; }
 
-    /// <summary>Also in his own case: else the person concerned is left out.</summary>
+    /// <summary>Includes the person concerned in his own case. Otherwise he is left out.</summary>
     public bool Own { get; init; }
 
-    /// <summary>Of a step in parts: only for this part; null: for all.</summary>
+    /// <summary>For a step with parts: applies only to this part; null: to all parts.</summary>
     public string? Part { get; init; }
 }
 
@@ -294,15 +309,18 @@ public sealed class LineMap
 
     public int Incoming(string node) => incoming.GetValueOrDefault(node);
 
-    /// <summary>Whether a token at <paramref name="node"/> could come to <paramref name="target"/> by lines and returns. A node reaches itself only over a loop.</summary>
+    /// <summary>
+    /// Checks whether a token at <paramref name="node"/> can reach <paramref name="target"/> by lines and returns. A node reaches itself
+    /// only through a loop.
+    /// </summary>
     public bool CanReach(string node, string target) => reach.Leads(node, target);
 
     /// <summary>Whether the drawn lines alone, without returns, lead from one node to the other.</summary>
     public bool Leads(string node, string target) => forward.Leads(node, target);
 
-    /// <summary>The steps to which the node's lines lead, overdue roads left out; one for each line.</summary>
+    /// <summary>Returns the target of each line that leaves the node, except the overdue lines.</summary>
     public IEnumerable<string> Onward(string node) => onward[node];
 
-    /// <summary>The same with returns.</summary>
+    /// <summary>Returns the targets of the node's lines and of its returns, except the overdue lines.</summary>
     public IEnumerable<string> OnwardOrBack(string node) => next[node];
 }

@@ -8,8 +8,8 @@ public enum Severity
 }
 
 /// <summary>
-/// Something wrong in a definition: where, what (a sentence), and how bad. While a file is read the path is that of the file; the checks give it inside the
-/// step (<c>outcomes[1].returnsTo</c>), or inside the procedure's own properties when no step is named.
+/// A mistake in a definition, with its location, message and severity. While a file is read, the path starts at the file's root. In a
+/// problem from a check, it starts at the step (<c>outcomes[1].returnsTo</c>), or at the procedure's own properties if no step is named.
 /// </summary>
 public sealed record DefinitionProblem(string Path, Text Sentence, Severity Severity)
 {
@@ -19,7 +19,7 @@ public sealed record DefinitionProblem(string Path, Text Sentence, Severity Seve
     /// <summary>Id of the check that found it; null: found while reading.</summary>
     public string? Check { get; init; }
 
-    /// <summary>The check of an expression that does not run here; found while reading.</summary>
+    /// <summary>The check id for an expression that this product cannot run. The problem is found while reading.</summary>
     internal const string Script = "script-expression";
 
     public static DefinitionProblem Error(string path, string vi, string en) => new(path, new(vi, en), Severity.Error);

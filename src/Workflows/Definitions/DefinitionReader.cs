@@ -284,7 +284,7 @@ internal sealed class DefinitionReader(Source source)
         var lines = ImmutableArray.CreateBuilder<Line>();
         foreach (var connection in source.Items)
         {
-            // Elsa's flat form of old: {source: "a1", target: "a2", sourcePort, targetPort}.
+            // Elsa's older flat form: {source: "a1", target: "a2", sourcePort, targetPort}.
             var flat = connection["source"].Json.ValueKind == JsonValueKind.String;
             var from = (flat ? connection["source"] : connection["source"]["activity"]).Text;
             var to = (flat ? connection["target"] : connection["target"]["activity"]).Text;

@@ -4,10 +4,10 @@ using Procedures.Steps;
 
 namespace Procedures.Definitions;
 
-/// <summary>The activities of a drawing as JSON, to tell which of them another version has changed.</summary>
+/// <summary>The activities of a drawing as JSON, used to find which of them another version has changed.</summary>
 internal readonly record struct DrawnNodes(JsonElement Activities)
 {
-    /// <summary>A node may differ in these, and still asks and does the same.</summary>
+    /// <summary>Properties that may change without changing what a node asks for and does.</summary>
     private static readonly string[] BesideTheForm =
     [
         "metadata",

@@ -5,8 +5,9 @@ using Procedures.Steps;
 namespace Procedures.Definitions;
 
 /// <summary>
-/// What the drawing says about a node that opens a scope (a fork, a switch with several hits, a port with several lines): which join gathers its branches, which
-/// ends it, what lies between. The engine and the check of soundness ask the same questions here. See docs/developers/decisions/tokens.md.
+/// Answers questions about a node that opens a scope (a fork, a switch with several matches, a port with several lines): which join gathers
+/// its branches, which join ends it, and what lies between. The engine and the soundness check both use this class. See
+/// docs/developers/decisions/tokens.md.
 /// </summary>
 public sealed class Forks
 {
@@ -21,11 +22,11 @@ public sealed class Forks
         joins = [.. nodes.Values.OfType<FlowJoin>().Select(join => join.Id)];
     }
 
-    /// <summary>A join gathers a fork when at least two of its branches lead there; where one branch alone leads it only merges lines.</summary>
+    /// <summary>A join gathers a fork when at least two of the fork's branches lead to it. Otherwise the join only merges lines.</summary>
     internal bool Gathers(string fork, string join) =>
         Ask("gathers", fork, "", join, () => map.Onward(fork).Count(branch => LeadsWithin(fork, branch, join)) > 1);
 
-    /// <summary>It ends the scope unless a branch left out meets the others at a later join.</summary>
+    /// <summary>A gathering join ends the scope, unless a branch that bypasses it meets the others at a later join.</summary>
     internal bool Ends(string fork, string join) =>
         Ask("ends", fork, "", join, () =>
             Gathers(fork, join)
@@ -49,7 +50,10 @@ public sealed class Forks
                 .Any(branch => branch == node || Reaches(branch, node, map.Onward, at => IsBorder(fork, at)))
         );
 
-    /// <summary>Whether the target leads into the fork (without leaving the fork around it, when there is one), rather than lying in one of its branches.</summary>
+    /// <summary>
+    /// Checks whether the target comes before the fork and is not in one of its branches. The path must stay inside the enclosing fork, if
+    /// any.
+    /// </summary>
     internal bool IsBefore(string target, string fork, string? around) =>
         target == fork
         || (
@@ -91,7 +95,7 @@ public sealed class Forks
         return answers.TryGetValue(key, out var known) ? known : answers[key] = work();
     }
 
-    /// <summary>Follows the lines; goes into a node of the border, never on from it.</summary>
+    /// <summary>Searches for the target along the lines. The search may enter a border node, but does not continue from it.</summary>
     private static bool Reaches(
         string from,
         string target,

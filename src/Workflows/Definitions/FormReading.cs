@@ -8,7 +8,7 @@ internal static class FormReading
 {
     public static ImmutableArray<Field> Fields(Source source) => Fields(source, []);
 
-    /// <summary>The fields as drawn. One with the id of a kind's own field need not repeat its type and label.</summary>
+    /// <summary>Reads the drawn fields. A field with the id of one of the kind's own fields need not repeat its type and label.</summary>
     public static ImmutableArray<Field> Fields(Source source, ImmutableArray<Field> own) =>
         [.. source.Items.Select(item => Read(item, own))];
 
@@ -21,7 +21,10 @@ internal static class FormReading
             .. drawn.Where(each => own.All(field => field.Id != each.Id)),
         ];
 
-    /// <summary>The kind's parts, each with the drawn fields that belong to it: those of its own fields, and others in the part that they name, else in the last.</summary>
+    /// <summary>
+    /// Adds the drawn fields to the kind's parts. A field with the id of a part's own field goes to that part. Any other field goes to the
+    /// part that it names, or else to the last part.
+    /// </summary>
     public static ImmutableArray<Part> Parts(ImmutableArray<Part> own, ImmutableArray<Field> drawn) =>
         [
             .. own.Select(part =>
@@ -105,7 +108,7 @@ internal static class FormReading
         };
     }
 
-    /// <summary>Of a repeat, <c>{"rows": 2}</c>: how many rows.</summary>
+    /// <summary>Reads a field's example. For a repeat, <c>{"rows": 2}</c> gives the number of rows.</summary>
     private static Term? Example(Source source, FieldType type) =>
         type == FieldType.Repeat && source["rows"].Json is { ValueKind: System.Text.Json.JsonValueKind.Number } rows
             ? new LiteralTerm(rows.Clone())

@@ -4,8 +4,11 @@ using System.Text.Json;
 
 namespace Procedures.Definitions;
 
-/// <summary>How a definition was drawn: where its nodes stand and its lines bend, and what the ways out of a fork or a switch are called. Nothing of it decides anything.</summary>
-/// <param name="Spots">The middle of a card of the usual width lies 130 to the right of its spot; the spot is its upper edge.</param>
+/// <summary>
+/// How a definition was drawn: the positions of nodes, the bends of lines, and the names of the ports of forks and switches. The layout has
+/// no effect on how a case runs.
+/// </summary>
+/// <param name="Spots">A spot is on the upper edge of a card. The middle of a card of the usual width is 130 units to its right.</param>
 /// <param name="PortNames">By node and port; a port without a name of its own shows its id.</param>
 public sealed record Layout(
     FrozenDictionary<string, Spot> Spots,
@@ -16,7 +19,7 @@ public sealed record Layout(
     /// <summary>Whether the administrator has named any phase.</summary>
     public bool HasPhases { get; internal init; }
 
-    /// <summary>All steps of the whole drawing but its start, numbered. A drawing for outsiders lacks the nodes of some.</summary>
+    /// <summary>All steps of the whole drawing except the start, numbered. In a drawing for outsiders, some of them have no node.</summary>
     public ImmutableArray<Phase> Phases => Reading.Value;
 
     internal Lazy<ImmutableArray<Phase>> Reading { get; init; } = new(() => []);
@@ -25,7 +28,7 @@ public sealed record Layout(
 /// <summary>A point of a drawing in the drawing's own units; y grows downwards.</summary>
 public readonly record struct Spot(double X, double Y)
 {
-    /// <summary>Null for what is no point: a drawing is read whatever an editor left in it.</summary>
+    /// <summary>Returns null for anything that is not a point, so that a drawing can be read whatever an editor left in it.</summary>
     internal static Spot? Read(Source source) =>
         Coordinate(source["x"].Json) is { } x && Coordinate(source["y"].Json) is { } y ? new Spot(x, y) : null;
 

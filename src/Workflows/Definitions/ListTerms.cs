@@ -3,7 +3,9 @@ using System.Text.Json.Nodes;
 
 namespace Procedures.Definitions;
 
-/// <summary>The position of an item in a rule's list, from 1. Of several items it is the first position; of none it is empty.</summary>
+/// <summary>
+/// The position of an item in a rule's list, from 1. For several items it is the lowest position. Empty when no item is in the list.
+/// </summary>
 internal sealed record RankTerm(string Rule, Term Item) : Term
 {
     public override Value Of(IValues values)

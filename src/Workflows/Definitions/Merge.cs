@@ -2,12 +2,15 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Definitions;
 
-/// <summary>Texts with merge fields: <c>{path}</c>, and <c>{rule.id}</c> for a rule value of the day in words, so that no sentence repeats a number that the law may change.</summary>
+/// <summary>
+/// Fills the merge fields of texts. <c>{path}</c> is a value of the case. <c>{rule.id}</c> is the day's rule value in words, so that no
+/// text repeats a number that the law may change.
+/// </summary>
 public static partial class Merge
 {
     private const string Rule = "rule.";
 
-    /// <summary>Replaces every <c>{path}</c> by the printed value (dates 05/02/2026), in both languages; what is empty leaves nothing.</summary>
+    /// <summary>Replaces every <c>{path}</c> by the printed value (dates 05/02/2026), in both languages. An empty value prints nothing.</summary>
     /// <exception cref="Rules.RuleFaultException">A rule it names has no value on the day.</exception>
     public static Text Fill(Text text, IValues values) =>
         new(
@@ -15,7 +18,7 @@ public static partial class Merge
             text.English is { } english ? Fill(english, values, words => words.En) : null
         );
 
-    /// <summary>Replaces every <c>{rule.id}</c> and nothing else: of a text that is shown where no case is asked.</summary>
+    /// <summary>Replaces only the <c>{rule.id}</c> fields. Use it for a text that is shown without a case.</summary>
     public static Text FillRules(Text text, Func<string, Text> inWords)
     {
         return new(

@@ -6,12 +6,12 @@ using Procedures.Steps;
 namespace Procedures.Definitions;
 
 /// <summary>
-/// The one question of secrecy: does only a circle know of it? Whatever is so does not exist for anybody else. Nobody compares classes himself, so that
-/// a stricter one that is added stays closed.
+/// Decides whether something is known only to a circle. For everybody else such a thing does not exist. Other code must not compare classes
+/// itself, so that a stricter class that is added later also stays secret.
 /// </summary>
 public static class NeedToKnow
 {
-    /// <summary>From this class on. Tables hold classes as numbers: a query compares with it.</summary>
+    /// <summary>The lowest need-to-know class. Tables store classes as numbers, and queries compare them with this value.</summary>
     public const Confidentiality From = Confidentiality.C;
 
     private static readonly ConditionalWeakTable<Definition, Definition> ForOutsidersByDrawing = [];
@@ -21,10 +21,10 @@ public static class NeedToKnow
 
     public static bool IsNeedToKnow(this Confidentiality @class) => @class >= From;
 
-    /// <summary>Null: no class of its own, so as secret as what it is part of.</summary>
+    /// <summary>Null means no class of its own: the thing is as secret as whatever contains it.</summary>
     public static bool IsNeedToKnow(this Confidentiality? @class) => @class >= From;
 
-    /// <summary>Its steps that are stricter than the case: need-to-know inside an internal case.</summary>
+    /// <summary>Returns the need-to-know steps of a procedure that is not need-to-know itself.</summary>
     public static ImmutableHashSet<string> SecretSteps(this Definition definition) =>
         definition.Class.IsNeedToKnow()
             ? []
@@ -37,7 +37,7 @@ public static class NeedToKnow
                 ]
             );
 
-    /// <summary>The drawing for a case in which these steps were secret for a time and are so no more.</summary>
+    /// <summary>Returns the drawing for a case in which these steps are no longer secret.</summary>
     public static Definition Disclosing(this Definition definition, IReadOnlyCollection<string>? steps)
     {
         if (steps is not { Count: > 0 })
@@ -64,7 +64,10 @@ public static class NeedToKnow
             );
     }
 
-    /// <summary>The drawing for somebody who needs to know these steps of a case and no others: to him all else is a secret inside an open case.</summary>
+    /// <summary>
+    /// Returns the drawing for somebody who may know only these steps of a case. The case becomes internal, and all other steps become
+    /// secret.
+    /// </summary>
     public static Definition Showing(this Definition definition, IReadOnlyCollection<string> steps) =>
         Shown
             .GetOrCreateValue(definition)
@@ -107,8 +110,8 @@ public static class NeedToKnow
             );
 
     /// <summary>
-    /// The drawing as those outside every circle know it: without the steps, outcomes and papers that are need-to-know, and without the ways that only lead
-    /// there. For reading; cases run on the whole drawing.
+    /// Returns the drawing as people outside every circle see it: without need-to-know steps, outcomes and papers, and without the paths
+    /// that lead only to them. It is only for reading. Cases run on the whole drawing.
     /// </summary>
     public static Definition ForOutsiders(this Definition definition) =>
         ForOutsidersByDrawing.GetValue(definition, Without);
@@ -129,7 +132,7 @@ public static class NeedToKnow
         )
             return whole;
 
-        // a secret outcome that is told as an open one goes its ways
+        // drop the lines of a secret outcome that is shown as an open outcome: outsiders see the lines of the open one
         var lines = whole
             .Lines.Where(line => !secret.Contains(line.From) && !secret.Contains(line.To))
             .Select(line =>
@@ -141,7 +144,7 @@ public static class NeedToKnow
             .Where(line => line.Drawn == line.Told || line.Told.Port == Outcome.Veiled)
             .ToList();
         var nodes = whole.Nodes.Where(node => !secret.Contains(node.Key)).ToDictionary();
-        // what only says where a way goes, and to which no way leads any more
+        // remove the routing nodes to which no line leads any more
         while (
             nodes.Values.FirstOrDefault(node =>
                 Steers(node)

@@ -2,33 +2,38 @@ using System.Collections.Immutable;
 
 namespace Procedures.Definitions;
 
-/// <summary>Cases that are opened by themselves, or suggested: one for each member or organisation in scope, once for each period and the values it names.</summary>
-/// <param name="OfOrganisations">else of members</param>
+/// <summary>
+/// Describes cases that are opened automatically, or suggested. Each member or organisation in scope gets one case for each period and each
+/// combination of the named values.
+/// </summary>
+/// <param name="OfOrganisations">true: the subjects are organisations; false: they are members</param>
 /// <param name="Scope">who is in scope, by the register</param>
 /// <param name="Every">null: it does not recur</param>
 /// <param name="On">the day from which it is opened</param>
 public sealed record Opening(bool OfOrganisations, Condition Scope, Recurrence? Every, Term On)
 {
-    /// <summary>For when it is planned: the first step with a day of its own then lies in the period.</summary>
+    /// <summary>The planned day. With it, the first step that has its own event date must happen within the period.</summary>
     public Term? Planned { get; init; }
 
-    /// <summary>The last day on which it may be entered; then it ends by itself.</summary>
+    /// <summary>The last day on which the case can be entered. After that it ends automatically.</summary>
     public Term? Closes { get; init; }
 
-    /// <summary>Rule: how many days of the period one has to have been in scope.</summary>
+    /// <summary>A rule: for how many days of the period a subject must have been in scope.</summary>
     public string? MinDays { get; init; }
 
-    /// <summary>Rule: after so many periods in a row without an entry somebody is told.</summary>
+    /// <summary>A rule: after how many periods in a row without an entry an alert is sent.</summary>
     public string? AlertAfter { get; init; }
     public ImmutableArray<Who> AlertTo { get; init; } = [];
 
-    /// <summary>Beside the period: what else tells one opening from the next.</summary>
+    /// <summary>The values that distinguish one opening from another, besides the period.</summary>
     public ImmutableArray<Term> Once { get; init; } = [];
 
-    /// <summary>Nothing is opened: somebody is told that it is time, and opens the case or leaves it. Null: the job opens it.</summary>
+    /// <summary>
+    /// If set, no case opens automatically. Somebody gets a suggestion, and opens the case or dismisses it. Null: the job opens the case.
+    /// </summary>
     public Suggested? Suggest { get; init; }
 
-    /// <summary>An office's kind of record: a case opens for each record that no later one follows.</summary>
+    /// <summary>A kind of record that an office has defined. A case opens for each record that has no later record after it.</summary>
     public string? Records { get; init; }
 
     /// <summary>The first word of the paths that read that record.</summary>
@@ -80,9 +85,9 @@ public sealed record Opening(bool OfOrganisations, Condition Scope, Recurrence? 
     }
 }
 
-/// <summary>What somebody is told whose decision it is to open a case.</summary>
-/// <param name="Words">merges what the case would see: "{subject.name}: 5 năm liền hoàn thành xuất sắc"</param>
-/// <param name="To">the first of these posts that the subject's place has</param>
+/// <summary>The suggestion for the person who decides whether to open a case.</summary>
+/// <param name="Words">a text with merge fields from the future case: "{subject.name}: 5 năm liền hoàn thành xuất sắc"</param>
+/// <param name="To">the recipient is the first of these posts that exists at the subject's place</param>
 /// <param name="Data">what the first form of the case starts with</param>
 public sealed record Suggested(Text Words, ImmutableArray<Who> To, ImmutableSortedDictionary<string, Term> Data)
 {

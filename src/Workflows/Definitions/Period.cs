@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Definitions;
 
-/// <summary>A stretch of days of which a case may be: a month, a quarter, the days up to a round.</summary>
+/// <summary>A range of days to which a case may belong: a month, a quarter, or the days up to a round.</summary>
 /// <param name="Id">2027-01, 2027-Q1, 2027-H1, 2027, or the last day of a round: 2027-05-19</param>
 public sealed record Period(string Id, DateOnly Start, DateOnly End)
 {
@@ -12,7 +12,7 @@ public sealed record Period(string Id, DateOnly Start, DateOnly End)
 
     public bool Contains(DateOnly day) => Start <= day && day <= End;
 
-    /// <summary>As sentences say it: "tháng 1/2027", "quý I/2027", "năm 2027".</summary>
+    /// <summary>The name as it is written in a sentence: "tháng 1/2027", "quý I/2027", "năm 2027".</summary>
     [JsonIgnore]
     public Text Name =>
         Id.Length switch
@@ -34,7 +34,7 @@ public sealed record Period(string Id, DateOnly Start, DateOnly End)
         };
 }
 
-/// <summary>How often something comes round.</summary>
+/// <summary>How often something repeats.</summary>
 /// <param name="Unit">one of <see cref="Units"/>; null: on the days of a rule</param>
 /// <param name="Rounds">the rule with the days of the year, each MM-dd</param>
 public sealed record Recurrence(string? Unit, string? Rounds = null)
@@ -56,7 +56,7 @@ public sealed record Recurrence(string? Unit, string? Rounds = null)
             _ => Round(day, [.. values.Rule(Rounds!).Items.Select(item => item.Print())]),
         };
 
-    /// <summary>The period of an id; null when this never has it.</summary>
+    /// <summary>Returns the period with this id; null when this recurrence has no such period.</summary>
     internal Period? Named(string id, IValues values) =>
         DayIn(id) is { } day && On(day, values) is { } period && period.Id == id ? period : null;
 

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 
 namespace Procedures.Definitions;
 
-/// <summary>A day of the first month of the case's period; its last day where the month is shorter.</summary>
+/// <summary>A given day of the first month of the case's period. If the month is too short, it is the month's last day.</summary>
 public sealed record DayOfPeriod(Term Day) : ComputedTerm
 {
     internal override string Name => "dayOfPeriod";
@@ -62,7 +62,7 @@ public sealed record StartOfQuarter(Term Day) : ComputedTerm
     public override JsonNode ToJson() => new JsonObject { [Name] = Day.ToJson() };
 }
 
-/// <summary>A number as a name, without points: the year 2026, not 2.026.</summary>
+/// <summary>A number as text without a thousands separator: the year 2026, not 2.026.</summary>
 public sealed record PlainNumber(Term Number) : ComputedTerm
 {
     internal override string Name => "plain";
@@ -74,7 +74,9 @@ public sealed record PlainNumber(Term Number) : ComputedTerm
     public override JsonNode ToJson() => new JsonObject { [Name] = Number.ToJson() };
 }
 
-/// <summary>The next day of a month that has this number, today among them: the cell meets on the 3rd. The last day of a month that is shorter.</summary>
+/// <summary>
+/// The next date, from today on, with this day of the month (a cell meets on the 3rd). If the month is too short, its last day is used.
+/// </summary>
 public sealed record NextDay(Term Day) : ComputedTerm
 {
     internal override string Name => "nextDay";
@@ -108,7 +110,7 @@ public sealed record FirstWorkingDayOnOrAfter(Term Day) : ComputedTerm
     public override JsonNode ToJson() => new JsonObject { [Name] = Day.ToJson() };
 }
 
-/// <summary>One number as a share of another, exactly: 2 of 3 is neither 0,66 nor 0,67. Empty of nothing.</summary>
+/// <summary>One number as an exact share of another: 2 of 3 is neither 0,66 nor 0,67. Empty when the total is 0.</summary>
 public sealed record ShareOf(Term Part, Term Total) : ComputedTerm
 {
     internal override string Name => "share";

@@ -2,9 +2,9 @@ using System.Collections.Immutable;
 
 namespace Procedures.Definitions;
 
-/// <summary>A part of a procedure, as people read it. It decides nothing in a case.</summary>
+/// <summary>A group of steps that makes a procedure easier to read. It has no effect on a case.</summary>
 /// <param name="Number">from 1</param>
-/// <param name="Steps">each step of the main way is followed by the steps beside it</param>
+/// <param name="Steps">each step of the main way is followed by the steps that branch off from it</param>
 public sealed record Phase(int Number, Text Name, ImmutableArray<NumberedStep> Steps)
 {
     private static readonly string[] Units = ["", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX"];
@@ -22,7 +22,7 @@ public sealed record Phase(int Number, Text Name, ImmutableArray<NumberedStep> S
 
 /// <param name="Number">"8" on the main way, "8a" beside it</param>
 /// <param name="Next">the step that follows on the same way</param>
-/// <param name="Branch">of a lettered step: the line by which its branch leaves the main way</param>
+/// <param name="Branch">for a step with a letter: the line by which its branch leaves the main way</param>
 public sealed record NumberedStep(string Id, string Number, string? Next, Line? Branch)
 {
     public bool IsMain => Branch is null;

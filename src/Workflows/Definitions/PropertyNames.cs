@@ -2,10 +2,13 @@ using System.Collections.Frozen;
 
 namespace Procedures.Definitions;
 
-/// <summary>What required properties of a drawing are called on screen, where the kind of the step has no label for them. Whoever reads one more names it here.</summary>
+/// <summary>
+/// The screen names of a drawing's required properties, used when the step's kind has no label for them. When you read a new required
+/// property, add its name here.
+/// </summary>
 internal static class PropertyNames
 {
-    /// <summary>For one that nobody has named here.</summary>
+    /// <summary>The name of a property that is not listed here.</summary>
     internal static readonly Text Unnamed = new("một mục bắt buộc", "a required property");
 
     public static Text Of(string property) => All.GetValueOrDefault(property, Unnamed);

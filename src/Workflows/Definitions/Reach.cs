@@ -2,7 +2,10 @@ using System.Collections.Frozen;
 
 namespace Procedures.Definitions;
 
-/// <summary>Which node leads to which over any number of roads. Worked out for a node when it is first asked about, as one bit for each node: a drawing of thousands of steps stays cheap.</summary>
+/// <summary>
+/// Finds which nodes can be reached from a node. The result is computed on first use and stored as one bit per node, so a drawing with
+/// thousands of steps stays cheap.
+/// </summary>
 internal sealed class Reach
 {
     private readonly FrozenDictionary<string, int> place;
@@ -18,13 +21,13 @@ internal sealed class Reach
         found = new ulong[place.Count][];
     }
 
-    /// <summary>Whether a way of one road at least leads from one node to the other.</summary>
+    /// <summary>Checks whether a path with at least one edge leads from one node to the other.</summary>
     public bool Leads(string from, string to) =>
         place.TryGetValue(from, out var start)
         && place.TryGetValue(to, out var end)
         && (From(start)[end >> 6] >> (end & 63) & 1) != 0;
 
-    // Two threads may both work it out; they find the same.
+    // Two threads may compute this at the same time. Both get the same result.
     private ulong[] From(int start)
     {
         if (Volatile.Read(ref found[start]) is { } known)

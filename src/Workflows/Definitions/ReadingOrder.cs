@@ -4,8 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Definitions;
 
 /// <summary>
-/// Finds the main way of a drawing, numbers its steps and groups them into phases. The designer does the same
-/// (<c>outline/rows.ts</c>, <c>phases/order.ts</c>); both are held to <c>tests/Examples/drawings/phases.txt</c>.
+/// Finds the main way of a drawing, numbers its steps and groups them into phases. The designer does the same (<c>outline/rows.ts</c>,
+/// <c>phases/order.ts</c>). Both are tested against <c>tests/Examples/drawings/phases.txt</c>.
 /// </summary>
 /// <param name="mainWays">the ports that the administrator chose, by step</param>
 /// <param name="end">the step with the procedure's first result</param>
@@ -54,7 +54,7 @@ internal sealed class ReadingOrder(
                 return own;
             if (previous is null)
                 return names.Count > 0 ? Opening : Whole;
-            // no line leads here: an interrupt does, or the step is not connected yet
+            // no line leads here: either an interrupt leads here, or the step is not connected yet
             return previous.Next is null && phases[^1].Name != Other ? Other : null;
         }
     }
@@ -87,7 +87,10 @@ internal sealed class ReadingOrder(
     private Line?[] Exits(Node node) =>
         [.. node.Ports.Select(port => linesFrom[node.Id].LastOrDefault(line => line.Port == port))];
 
-    /// <summary>The chosen way, else the straight one, unless only another leads to the procedure's first result.</summary>
+    /// <summary>
+    /// Returns the next step of the way: the one that the administrator chose, or else the one straight ahead. If only another exit leads
+    /// to the procedure's first result, that exit is taken instead of the straight one.
+    /// </summary>
     private string? Onward(Node node)
     {
         var exits = Exits(node);
@@ -108,13 +111,13 @@ internal sealed class ReadingOrder(
         return candidates.FirstOrDefault(id => Reached(id).Contains(end)) ?? straight;
     }
 
-    /// <summary>The first step that every branch comes to.</summary>
+    /// <summary>Returns the first step that all branches reach.</summary>
     private string? Meeting(string[] starts) =>
         starts.Length < 2
             ? null
             : starts.Select(Reached).Aggregate((common, next) => [.. common.Intersect(next)]).FirstOrDefault();
 
-    /// <summary>Nearest first, without passing a step that was met before.</summary>
+    /// <summary>Returns the reachable steps, nearest first. The search does not pass steps that were already visited.</summary>
     private List<string> Reached(string start)
     {
         List<string> found = [start];

@@ -2,7 +2,10 @@ using System.Collections.Immutable;
 
 namespace Procedures.Definitions;
 
-/// <summary>What a term or condition looks at: a path or a rule id. <c>Rows</c>: the repeat groups around it, outermost first; a path may name a field of their rows.</summary>
+/// <summary>
+/// A path or a rule id that a term or condition reads. <c>Rows</c> lists the repeat groups around it, outermost first. A path may name a
+/// field of their rows.
+/// </summary>
 public readonly record struct Reference(string Name, bool IsRule, ImmutableArray<string> Rows)
 {
     internal static Reference Path(string path) => new(path, false, []);

@@ -7,8 +7,9 @@ using Procedures.Running;
 namespace Procedures.Definitions;
 
 /// <summary>
-/// Those members of an organisation and of what lies below it for whom a condition holds, each a row with his number in <c>member</c>:
-/// <c>{"members": condition over subject.* and records.*, "of": organisations?, "with": {column: term}?}</c>. Without <c>of</c> those of the case's organisation.
+/// The members of an organisation and of those below it for whom a condition holds. Each is a row with the member's id in <c>member</c>:
+/// <c>{"members": condition over subject.* and records.*, "of": organisations?, "with": {column: term}?}</c>. Without <c>of</c>, the case's
+/// organisation is used.
 /// </summary>
 /// <param name="Place">one organisation or several</param>
 /// <param name="With">further columns, each looked up for the member</param>
@@ -25,7 +26,7 @@ public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDic
                 if (That.Holds(member))
                     rows.Add(Row(member));
             }
-            // what all of them lack is asked for at once
+            // collect the missing facts of all members, so that they are requested together
             catch (FactMissing otherMissing)
             {
                 missing.AddRange(otherMissing.Keys);
@@ -74,7 +75,7 @@ public sealed record WithinTerm(Term Organisation, Term Other) : ComputedTerm
             : Value.Empty;
 }
 
-/// <summary>Completed years from the first day to the second; who joined on 29 February completes them on the 28th.</summary>
+/// <summary>Completed years from the first day to the second. Years from 29 February are completed on the 28th when there is no 29th.</summary>
 public sealed record YearsBetween(Term From, Term To) : ComputedTerm
 {
     internal override string Name => "yearsBetween";
@@ -88,7 +89,10 @@ public sealed record YearsBetween(Term From, Term To) : ComputedTerm
             : Value.Empty;
 }
 
-/// <summary>The greatest number of a rule's list that a number has come to: <c>{"reached": "badge.milestones", "of": term}</c>. Empty before the first.</summary>
+/// <summary>
+/// The greatest number in a rule's list that a number has reached: <c>{"reached": "badge.milestones", "of": term}</c>. Empty when it has
+/// reached none.
+/// </summary>
 public sealed record ReachedTerm(string Rule, Term Number) : Term
 {
     public override Value Of(IValues values) =>

@@ -8,7 +8,7 @@ namespace Procedures.Definitions;
 /// <param name="Column">null: the rows as they are</param>
 public sealed record ValuesTerm(string Path, string? Column, Condition? That = null) : Term
 {
-    /// <summary>Columns that are looked up for each row, in place of what stands there or beside it.</summary>
+    /// <summary>Columns that are computed for each row. They replace existing columns or are added to them.</summary>
     public ImmutableSortedDictionary<string, Term> With { get; init; } = ImmutableSortedDictionary<string, Term>.Empty;
 
     public override Value Of(IValues values) =>
@@ -54,7 +54,10 @@ public sealed record ValuesTerm(string Path, string? Column, Condition? That = n
     }
 }
 
-/// <summary>The mean of the numbers that are there, cut off after one decimal as points are, or the day in the middle of days; lists give all their items. Empty of none.</summary>
+/// <summary>
+/// The mean of the given numbers, truncated to one decimal like points, or the mean of the given days. A list contributes all its items.
+/// Empty when there are no values.
+/// </summary>
 public sealed record Mean(ImmutableArray<Term> Among) : ComputedTerm
 {
     internal override string Name => "mean";

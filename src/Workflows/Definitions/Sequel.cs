@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 
 namespace Procedures.Definitions;
 
-/// <summary>A case of another procedure that an outcome or event opens beside its own. Nobody waits for it.</summary>
-/// <param name="Each">path to rows: one case for each of them; null: one</param>
+/// <summary>A case of another procedure that an outcome or event opens. The opening case does not wait for it.</summary>
+/// <param name="Each">path to rows: one case opens for each row; null: a single case opens</param>
 /// <param name="Of">the member or organisation that it is about; null: the subject of the case itself</param>
 /// <param name="Data">what its first form starts with</param>
 public sealed record Sequel(

@@ -20,7 +20,7 @@ public sealed record Situation(string Id, Text Name)
     /// <summary>The name of one of the portal's icons.</summary>
     public string? Icon { get; init; }
 
-    /// <summary>Lower numbers stand first. Situations without a number stand last.</summary>
+    /// <summary>Lower numbers come first. Situations without a number come last.</summary>
     public int? Order { get; init; }
 
     /// <summary>Whether the first form starts with a member, whom the starter chooses beforehand.</summary>
@@ -34,7 +34,7 @@ public sealed record Situation(string Id, Text Name)
             Data.Replace(MemberPlaceholder, JsonSerializer.Serialize(member?.Value), StringComparison.Ordinal)
         );
 
-    /// <param name="byName">stands in where the drawing says nothing of situations</param>
+    /// <param name="byName">the situation to use when the drawing lists none</param>
     internal static ImmutableArray<Situation> ReadAll(Source source, Situation byName)
     {
         if (source.IsNothing)

@@ -34,7 +34,7 @@ internal readonly record struct Source(
         }
     }
 
-    /// <summary>What the kind says of the properties here: an administrator knows them by their labels.</summary>
+    /// <summary>The inputs that the step's kind declares here. Errors use their labels, because an administrator knows those.</summary>
     internal ImmutableArray<StepInput> Inputs { get; init; }
     private Text? Called { get; init; }
 
@@ -67,7 +67,7 @@ internal readonly record struct Source(
 
     public void Error(string vi, string en) => Problems.Add(DefinitionProblem.Error(Path, vi, en) with { Node = Node });
 
-    /// <summary>That nothing is here, by the label that an administrator knows; by these words where it has none.</summary>
+    /// <summary>Reports a missing value. The error uses the property's label, or the given words when there is no label.</summary>
     public void Missing(string vi, string en) =>
         Error($"Thiếu “{Called?.Vi ?? vi}”.", $"“{Called?.En ?? en}” is missing.");
 
@@ -164,7 +164,7 @@ internal readonly record struct Source(
     public ImmutableArray<string> Texts =>
         [.. Items.Select(item => item.Text).OfType<string>().Where(text => text.Length > 0)];
 
-    /// <summary><c>{vi, en}</c>, or a Vietnamese text with the English twin given beside it.</summary>
+    /// <summary>Reads <c>{vi, en}</c>, or a Vietnamese text whose English version is passed separately.</summary>
     public Text? Words(string? english = null)
     {
         if (IsNothing)

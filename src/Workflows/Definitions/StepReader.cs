@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Definitions;
 
-/// <summary>Makes the typed view of one activity: the kinds read their own properties, with the parts they share here.</summary>
+/// <summary>Makes the typed view of one activity. Each kind reads its own properties. The code that the kinds share is here.</summary>
 internal static class StepReader
 {
     public static Node Read(Source activity, string id)
@@ -26,11 +26,11 @@ internal static class StepReader
         return new UnknownNode(id, label, type);
     }
 
-    /// <summary>"C", or <c>{"is": "C", "until": step, "then": "B"}</c>: of a procedure as of a step.</summary>
+    /// <summary>Reads the class of a procedure or a step: "C", or <c>{"is": "C", "until": step, "then": "B"}</c>.</summary>
     internal static Source Class(Source activity) =>
         activity["class"].Input is { IsObject: true } changes ? changes["is"] : activity["class"].Input;
 
-    /// <summary>Alternatives of who: a list, or one alone.</summary>
+    /// <summary>Reads the alternatives of a "who" property: a list, or a single entry.</summary>
     public static ImmutableArray<Who> Who(Source source) => [.. source.Items.Select(OneWho)];
 
     private static Who OneWho(Source source)
@@ -54,7 +54,7 @@ internal static class StepReader
         return who;
     }
 
-    /// <summary>What every step that somebody handles has, drawn beside what its kind brings.</summary>
+    /// <summary>Reads the properties that every human step has, besides those of its kind.</summary>
     public static T Human<T>(Source activity, T step, StepKind kind)
         where T : HumanStep
     {
@@ -96,8 +96,8 @@ internal static class StepReader
     }
 
     /// <summary>
-    /// The drawn outcomes, or those of the kind where none are drawn. Those of a kind whose outcomes are fixed take over what is drawn for them (lapse, consequence, labels); one
-    /// drawn beyond them is an error.
+    /// Returns the drawn outcomes, or the kind's outcomes when none are drawn. If the kind's outcomes are fixed, they take the properties
+    /// drawn for them (lapse, consequence, labels), and any additional drawn outcome is an error.
     /// </summary>
     private static ImmutableArray<Outcome> Outcomes(Source source, StepKind kind)
     {

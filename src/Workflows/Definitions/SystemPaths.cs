@@ -10,14 +10,14 @@ public sealed record SystemPath(string Path, string Type, Text Label);
 /// <summary>What a designer offers in conditions, terms and mails beside the fields of the drawing; docs/reference/format/terms-and-conditions.md explains them.</summary>
 public static class SystemPaths
 {
-    /// <summary>Within an organisation, in front of a post: who holds it.</summary>
+    /// <summary>The prefix of a post in an organisation's path. Such a path gives the holder of the post.</summary>
     internal const string Posts = "posts.";
 
     /// <summary>All paths, also those of the posts that an office has added.</summary>
     public static ImmutableArray<SystemPath> With(Roles roles) =>
         [.. All, .. roles.Kinds.Where(kind => !Roles.Shipped.IsKnown(kind.Id)).Select(OfPost).OfType<SystemPath>()];
 
-    /// <summary>Null: no case has it by itself.</summary>
+    /// <summary>Finds a system path; null when the path is not one that every case has.</summary>
     public static SystemPath? Find(string path, Roles roles) =>
         All.FirstOrDefault(known => known.Path == path)
         ?? (

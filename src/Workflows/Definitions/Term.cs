@@ -12,7 +12,7 @@ public abstract record Term
     /// <summary>The value; empty when something it needs is missing. Never throws for missing data.</summary>
     public abstract Value Of(IValues values);
 
-    /// <summary>Its day, some calendar months later. Null: it is no day, or that month is outside the calendar.</summary>
+    /// <summary>Returns the term's day plus some calendar months. Null when the value is not a day, or the result is out of range.</summary>
     internal virtual DateOnly? MonthsLater(IValues values, int months)
     {
         if (Of(values).Day is not { } day)
@@ -21,17 +21,17 @@ public abstract record Term
         return month < 12 || month >= 12 * 10_000L ? null : day.AddMonths(months);
     }
 
-    /// <summary>Every path and rule it looks at.</summary>
+    /// <summary>Every path and rule that the term reads.</summary>
     public abstract IEnumerable<Reference> References { get; }
 
-    /// <summary>As it stands in a definition.</summary>
+    /// <summary>Returns the term as it is written in a definition.</summary>
     public abstract JsonNode ToJson();
 
     /// <summary>Reads a path, a computation, or a bare number or yes/no. Refuses anything else with the JSON path (<see cref="DefinitionException"/>).</summary>
     public static Term Parse(JsonElement json, string path = "$") => TermJson.Parse(json, path);
 }
 
-/// <summary>What a term or a condition may look at: the case, the form being completed, the register, the rules of the day.</summary>
+/// <summary>The values that a term or condition can read: the case, the form being completed, the register and the rules of the day.</summary>
 public interface IValues
 {
     /// <summary>The value at a path; empty for what is not there.</summary>
@@ -40,7 +40,7 @@ public interface IValues
     /// <summary>A rule value on the event date: its count, duration amount, flag or list.</summary>
     Value Rule(string id);
 
-    /// <summary>The same as sentences say it: "60 ngày làm việc".</summary>
+    /// <summary>A rule value as it is written in a sentence: "60 ngày làm việc".</summary>
     Text RuleInWords(string id) => new(Rule(id).Print());
 
     /// <summary>What the value at a path is called inside a sentence: "ngày họp ở bước “Chi bộ xét”"; null for what has no name.</summary>
@@ -49,13 +49,18 @@ public interface IValues
     DateOnly AddWorkingDays(DateOnly from, int days);
     DateOnly LastWorkingDayOnOrBefore(DateOnly day);
 
-    /// <summary>The same values with a row of a repeat group in front.</summary>
+    /// <summary>Returns these values with a row of a repeat group added. Paths are looked up in the row first.</summary>
     IValues InRow(ObjectValue row);
 
-    /// <summary>Everybody who belongs to these organisations and below, each as what can be said of him; null: to the case's own. Nobody where there is no register.</summary>
+    /// <summary>
+    /// Returns the values of each member of these organisations and of those below them. Null means the case's organisation. The result is
+    /// empty when there is no register.
+    /// </summary>
     IEnumerable<IValues> MembersOf(Value? organisations) => [];
 
-    /// <summary>What the cases of a procedure have come to in the case's organisation and below it since a day; null where nobody keeps any.</summary>
+    /// <summary>
+    /// Returns the totals of a procedure's cases since a day, in the case's organisation and below; null when no totals are available.
+    /// </summary>
     Running.CaseTally? Tally(string procedure, DateOnly since) => null;
 
     /// <summary>The rows of a <see cref="RecordsTerm"/>. None where there is no register.</summary>
@@ -64,7 +69,10 @@ public interface IValues
     /// <summary>Whether an organisation is the other or lies below it today.</summary>
     bool IsWithin(int organisation, int other) => organisation == other;
 
-    /// <summary>The value given last among the paths: that of the step being completed first, then by completion; empty ones are left out. Without a history: the last of the list.</summary>
+    /// <summary>
+    /// Returns the most recently entered non-empty value among the paths. The step being completed comes first, then the others by time of
+    /// completion. Without a history, the last path in the list wins.
+    /// </summary>
     Value Latest(ImmutableArray<string> paths) =>
         paths.Reverse().Select(At).FirstOrDefault(value => !value.IsEmpty) ?? Value.Empty;
 }
@@ -104,10 +112,12 @@ public sealed record RuleTerm(string Id) : Term
     public override JsonNode ToJson() => new JsonObject { ["rule"] = Id };
 }
 
-/// <summary>How many rows or items stand at a path, or how many of them the condition holds for; 0 when there are none.</summary>
+/// <summary>The number of rows or items at a path, or of those for which the condition holds; 0 when there are none.</summary>
 public sealed record CountTerm(string Path, Condition? That = null) : Term
 {
-    /// <summary>The values that columns must have. They are computed outside the rows, so one row can count its equals.</summary>
+    /// <summary>
+    /// The values that columns must have. They are computed outside the rows, so a row can count the rows with the same values.
+    /// </summary>
     public ImmutableSortedDictionary<string, Term> Where { get; init; } = ImmutableSortedDictionary<string, Term>.Empty;
 
     public override Value Of(IValues values)
@@ -142,7 +152,10 @@ public sealed record CountTerm(string Path, Condition? That = null) : Term
     }
 }
 
-/// <summary>How many figures a text has: <c>{"figures": "idNumber"}</c> is 12 for "052 000 000 001". Empty when it has anything but figures, spaces and points.</summary>
+/// <summary>
+/// The number of digits in a text: <c>{"figures": "idNumber"}</c> is 12 for "052 000 000 001". Empty when the text contains anything but
+/// digits, spaces and dots.
+/// </summary>
 public sealed record FiguresTerm(string Path) : Term
 {
     public override Value Of(IValues values)

@@ -221,7 +221,7 @@ internal static class TermJson
                 )
             : ImmutableSortedDictionary<string, Term>.Empty;
 
-    /// <summary>The name of the computation that an object is, or null.</summary>
+    /// <summary>Returns the name of the computation that a JSON object describes, or null.</summary>
     public static string? IsTerm(JsonElement json)
     {
         string? found = null;
@@ -246,7 +246,7 @@ internal static class TermJson
             ? [.. json.EnumerateArray().Select((item, i) => Parse(item, $"{path}[{i}]"))]
             : throw new DefinitionException(path, "Cần một danh sách giá trị.", "A list of terms is needed.");
 
-    /// <summary>What of their meetings is asked for.</summary>
+    /// <summary>Reads "give": which figure of the cases' meetings the term returns.</summary>
     private static string Given(JsonElement json, string path) =>
         Beside(json, path, "give") is CasesTerm.Attendance or CasesTerm.Score
             ? json.GetProperty("give").GetString()!

@@ -19,7 +19,9 @@ public abstract record Value
 
     public static Value Of(DateOnly? day) => day is { } d ? new DateValue(d) : Empty;
 
-    /// <summary>A day that is known only in part is no day: it is shown as it is known, and whoever needs the day has to ask for it.</summary>
+    /// <summary>
+    /// A partly known day becomes text, not a date. It is shown as far as it is known, and whoever needs the full day must ask for it.
+    /// </summary>
     public static Value Of(KnownDay? day) =>
         day is { } d
             ? d.Part == KnownPart.Day
@@ -31,7 +33,7 @@ public abstract record Value
 
     public static Value Of(ImmutableArray<Value> items) => new ListValue(items);
 
-    /// <summary>An exact fraction: compared as it is, printed as a percentage that is cut off. Empty of nothing.</summary>
+    /// <summary>An exact fraction. It is compared exactly and printed as a truncated percentage. Empty when the whole is 0.</summary>
     public static Value Share(decimal part, decimal whole) =>
         whole == 0 ? Empty
         : whole < 0 ? new ShareValue(-part, -whole)
@@ -53,7 +55,7 @@ public abstract record Value
             ? number
         : null;
 
-    /// <summary>A number without parts that a count or an id can be.</summary>
+    /// <summary>The value as a whole number that fits a count or an id; else null.</summary>
     public int? Whole => Number is { } n && n == decimal.Truncate(n) && Math.Abs(n) <= int.MaxValue ? (int)n : null;
     public bool? YesNo => this is YesNoValue y ? y.Yes : null;
     public ImmutableArray<Value> Items =>
@@ -75,7 +77,7 @@ public abstract record Value
     /// <summary>What <see cref="CompareTo"/> gives for two values that have no order: neither at least nor at most.</summary>
     internal const int NotComparable = int.MaxValue;
 
-    /// <summary>Days by date, numbers by value, text by its letters.</summary>
+    /// <summary>Compares days by date, numbers by value and texts by their characters.</summary>
     internal int CompareTo(Value other)
     {
         if (this is TextValue a && other is TextValue b)
@@ -91,7 +93,7 @@ public abstract record Value
         return Number is { } number && other.Number is { } otherNumber ? number.CompareTo(otherNumber) : NotComparable;
     }
 
-    /// <summary>Same day, number, answer or text; a number and its digits are the same.</summary>
+    /// <summary>Checks for the same day, number, yes/no or text. A number equals the text of its digits.</summary>
     internal bool IsSameAs(Value other)
     {
         if (IsEmpty || other.IsEmpty)
@@ -135,7 +137,7 @@ public abstract record Value
         return dot < 0 ? From(inner) : At(inner, path[(dot + 1)..]);
     }
 
-    /// <summary>The text in a field of a JSON object; null when none stands there.</summary>
+    /// <summary>The text in a field of a JSON object; null when the field holds no text.</summary>
     public static string? TextAt(JsonElement json, string field) =>
         json.ValueKind == JsonValueKind.Object
         && json.TryGetProperty(field, out var value)

@@ -18,7 +18,7 @@ public sealed class WorkflowDocument
         NewLine = "\n",
     };
 
-    // whoever stores a document and its checks both ask for the typed view
+    // cached, because both the code that stores a document and its checks ask for the typed view
     private Reading? lastRead;
 
     private WorkflowDocument(JsonObject json) => Json = json;

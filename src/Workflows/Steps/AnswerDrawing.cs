@@ -4,20 +4,20 @@ using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
-/// <summary>What a procedure says of itself to the steps that draw a small one within it.</summary>
+/// <summary>The facts about a procedure that a step needs in order to define a small procedure inside it.</summary>
 /// <param name="Class">as it is drawn; null: the usual one</param>
 public sealed record ProcedureHead(string Id, string VersionId, int Version, string Prefix, string? Class)
 {
-    /// <summary>Between a procedure and the step that draws one within it; no id of a procedure has it.</summary>
+    /// <summary>Separates the id of a procedure from the id of the step that defines an inner procedure. No procedure id contains it.</summary>
     public const char Within = '~';
 
     public ProcedureHead Of(string step) =>
         new($"{Id}{Within}{step}", $"{VersionId}{Within}{step}", Version, $"{Prefix}{Within}", Class);
 }
 
-/// <summary>What is drawn of an answer that a step asks for.</summary>
-/// <param name="Who">who answers: a list of posts and persons as JSON; null: the person asked, or who leads the unit</param>
-/// <param name="Receipts">how somebody is reached who was not there, as options; null: one answer speaks for all</param>
+/// <summary>The drawn settings of the answer that a step asks for.</summary>
+/// <param name="Who">who answers: a list of posts and persons as JSON; null: the person asked, or the leader of the unit</param>
+/// <param name="Receipts">the ways in which an absent member can be reached, as options; null: one answer counts for all</param>
 public sealed record AskedAnswer(
     Text Name,
     JsonNode? Who,
@@ -34,8 +34,8 @@ public sealed record AskedAnswer(
 }
 
 /// <summary>
-/// The small procedure of an answer, in the format of every other: somebody answers, may correct it until the last day, and it ends as he answered. With receipts who was
-/// not there stays as a name until somebody has told him.
+/// Builds the small procedure of an answer, in the usual format. Somebody answers, and may correct the answer until the last day. The case
+/// ends with that answer. With receipts, each absent member stays on a list until somebody has informed him.
 /// </summary>
 internal static class AnswerDrawing
 {
@@ -43,7 +43,7 @@ internal static class AnswerDrawing
         Silent = "silent",
         Told = "told";
 
-    /// <summary>Given by the case that asks: the last day for an answer, and its number.</summary>
+    /// <summary>Values that the asking case supplies: the last day for an answer, and its case number.</summary>
     public const string Until = "asked.until",
         Number = "asked.number";
 
@@ -57,7 +57,7 @@ internal static class AnswerDrawing
         AnyLeft = "any-left",
         Correct = "correct";
 
-    /// <summary>Whoever did not hear it: states of the roll, as a meeting writes them.</summary>
+    /// <summary>The condition for members who did not hear the text. It uses the roll states that a meeting writes.</summary>
     private const string Away =
         """{ "field": "state", "op": "in", "value": ["excused", "absent", "elsewhere", "suspended"] }""";
 
@@ -254,7 +254,7 @@ internal static class AnswerDrawing
             step["instructions"] = words.Vi;
             step["en"]!["instructions"] = words.En;
         }
-        // who agrees with changes says which
+        // whoever agrees with changes must say which changes
         if (
             asked.Receipts is null
             && Ids(asked).Contains(Consultation.Changes)
@@ -271,7 +271,7 @@ internal static class AnswerDrawing
         return step;
     }
 
-    /// <summary>One tap for each: how he was reached. Who is left stays a name.</summary>
+    /// <summary>The step that records, with one tap each, how absent members were reached. The others stay on the list.</summary>
     private static JsonObject AbsenteesStep(AskedAnswer asked) =>
         Node(
             Absentees,

@@ -7,7 +7,7 @@ public sealed record Approval(string Id, Text Label) : HumanStep(Id, Label)
     public override string Kind => "approval";
     public override bool Decides => true;
 
-    /// <summary>Shown beside the list; it refuses nothing here unless the drawing says so.</summary>
+    /// <summary>The quota that is shown beside the list. It refuses nothing here unless the drawing says so.</summary>
     public Quota? Quota { get; init; }
     public override IEnumerable<Use> Uses => Quota?.Uses(Fields) ?? [];
 
@@ -16,7 +16,7 @@ public sealed record Approval(string Id, Text Label) : HumanStep(Id, Label)
             ? null
             : new() { Quota = StepContext.Try(() => QuotaOf(context), out var trouble), Trouble = trouble };
 
-    /// <summary>The grade is the one that stands beside the points.</summary>
+    /// <summary>Offers the quota for the grade that was chosen beside the points.</summary>
     internal override OfferedQuota? QuotaOf(StepContext context) =>
         Quota?.Offer(
             context,

@@ -15,7 +15,10 @@ public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
     public override string Kind => "document";
     public required IssuedDocument Document { get; init; }
 
-    /// <summary>Refuses a date on which the competence table names another decider, or takes the case there (<see cref="HumanStep.Reroute"/>).</summary>
+    /// <summary>
+    /// If the competence table names another decider on the date, the step refuses the date or reroutes the case
+    /// (<see cref="HumanStep.Reroute"/>).
+    /// </summary>
     public bool Competent { get; init; }
 
     internal override ImmutableArray<Field> OwnFields => Document.Fields;
@@ -48,7 +51,9 @@ public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
         };
     }
 
-    /// <summary>Only the competent body signs: refused on a date on which the table names another one than the body that decided.</summary>
+    /// <summary>
+    /// Refuses a date on which the competence table names another body than the one that decided. Only the competent body may sign.
+    /// </summary>
     private void CheckCompetence(StepContext context, Errors errors)
     {
         var (decided, signs) = (context.CompetenceBefore, context.Competence);
@@ -106,7 +111,7 @@ internal static class DocumentKind
         var source = activity["document"].Input;
         if (!source.IsObject)
             source.Error("Thiếu văn bản sẽ ban hành.", "The document to be issued is missing.");
-        // a paper of the office's own has no form number
+        // a paper that the office has defined itself has no form number
         var formNumber = source["code"].Text is { Length: > 0 } given ? given : null;
         var document = new IssuedDocument(
             formNumber ?? id,

@@ -11,6 +11,6 @@ public sealed record Effect(
     Condition? When = null
 )
 {
-    /// <summary>Path to a repeat: once for each of its rows, all or none.</summary>
+    /// <summary>Path to a repeat. The change is made once for each row, and either all rows succeed or none.</summary>
     public string? Each { get; init; }
 }

@@ -7,27 +7,31 @@ using Procedures.Running;
 
 namespace Procedures.Steps;
 
-/// <summary>What a kind answers for itself. Each answer here is that of a Task.</summary>
+/// <summary>The members that a kind of step can override. The defaults here are the behaviour of a Task.</summary>
 public abstract partial record HumanStep
 {
     /// <summary>Fields that the kind itself adds to the form, in front of the drawn ones; a drawn field of the same id adds its properties.</summary>
     internal virtual ImmutableArray<Field> OwnFields =>
         [.. OwnParts.SelectMany(part => part.Fields).DistinctBy(own => own.Id)];
 
-    /// <summary>The same for the designer, which shows their names.</summary>
+    /// <summary>The kind's own fields, public so that the designer can show their names.</summary>
     public ImmutableArray<Field> BuiltInFields => OwnFields;
 
-    /// <summary>The parts in which the kind is done, in their usual order, each with the kind's own fields. None: in one go.</summary>
+    /// <summary>The parts of the kind in their usual order, each with the kind's own fields. Empty: the step has no parts.</summary>
     internal virtual ImmutableArray<Part> OwnParts => [];
 
     /// <summary>The part with which it begins when the case comes to it.</summary>
     internal virtual Part? First(StepContext context) => Parts.FirstOrDefault();
 
-    /// <summary>The day on which what is due now is done by itself, as it stands; null: it waits for somebody.</summary>
+    /// <summary>
+    /// Returns the day on which the current work is completed automatically, with the values that it has; null: it waits for a person.
+    /// </summary>
     internal virtual DateOnly? DoneByItselfOn(StepContext context) =>
         Outcomes.Select(outcome => outcome.ByItself?.Of(Untouched(context)).Day).Min();
 
-    /// <summary>The case as it stands while nobody has typed anything: what was given with the opening is in the form.</summary>
+    /// <summary>
+    /// Returns the case's values before anybody has typed anything. The form then holds the values that were given when the work opened.
+    /// </summary>
     internal static Definitions.IValues Untouched(StepContext context) =>
         context.Item?.Prefill is { } given ? (context with { Typed = given }).Values : context.Standing;
 
@@ -37,58 +41,74 @@ public abstract partial record HumanStep
     /// <summary>The day whose people and organisations the form offers.</summary>
     internal virtual DateOnly DayOfEvent(StepContext context) => context.On;
 
-    /// <summary>What has to be told when its open work ends without being done.</summary>
+    /// <summary>Returns the events to emit when the step's open work ends without being done.</summary>
     internal virtual ImmutableArray<CaseEvent> Abandon(StepContext context, string reason) => [];
 
-    /// <summary>What has to be told when the members of the case's organisation have changed while its work is open.</summary>
+    /// <summary>Returns the events to emit when the members of the case's organisation change while the work is open.</summary>
     internal virtual ImmutableArray<CaseEvent> FollowRoll(StepContext context) => [];
 
-    /// <summary>Values to start with, over those that are drawn.</summary>
+    /// <summary>Returns the form's initial values. They override the drawn ones.</summary>
     internal virtual JsonObject Prefill(StepContext context) => [];
 
-    /// <summary>The same for a row of a list with thousands of them, as far as the case itself says it.</summary>
+    /// <summary>Returns the initial values for a row in a list of thousands, using only what the case itself knows.</summary>
     internal virtual JsonObject PrefillOfRow(StepContext context) => Prefill(context);
 
-    /// <summary>Over the usual example of each field, so that the whole of the form passes; null takes a field out.</summary>
+    /// <summary>
+    /// Returns values that override the usual example of each field, so that the whole form passes. A null value removes a field.
+    /// </summary>
     internal virtual JsonObject Example(StepContext context) => [];
 
     /// <summary>What was typed, with what the kind puts into fields that were left empty: the next number of a register.</summary>
     internal virtual JsonElement Fill(StepContext context) => context.Typed;
 
-    /// <summary>What stands beside the form: numbers, rows, the result so far. Null: nothing.</summary>
+    /// <summary>Returns the information beside the form: numbers, rows and the result so far. Null: there is none.</summary>
     internal virtual OfferedSheet? Offer(StepContext context) => null;
 
     /// <summary>
-    /// What the step comes to. Adds what is wrong with the form as a whole to <paramref name="errors"/>, by the path of the field; null when nothing can be found then.
-    /// Asked once every field is right by itself, again when a second person confirms, and by pages that only try: it changes nothing.
+    /// Computes the step's result. Adds errors of the form as a whole to <paramref name="errors"/>, by field path, and returns null if
+    /// there is no result. It must change nothing: it is called once every field is valid, again when a second person confirms, and in dry
+    /// runs.
     /// </summary>
     /// <param name="data">the form, each value by its type; fields that are not asked for are left out</param>
     internal virtual Settled? Settle(StepContext context, JsonElement data, Errors errors) =>
         context.Chosen is { } chosen ? new Settled(chosen.Id) : null;
 
-    /// <summary>What the form lacks as a whole, said while single fields are still wrong: nobody corrects a form twice.</summary>
+    /// <summary>
+    /// Reports what the form lacks as a whole while single fields are still wrong, so that the user corrects the form only once.
+    /// </summary>
     /// <param name="data">as far as it could be read</param>
     internal virtual void Miss(StepContext context, JsonElement data, Errors errors) { }
 
-    /// <summary>Nobody may choose an outcome: the step finds it. See <see cref="Steps.Outcome.Computed"/> for a step of which only some are found.</summary>
+    /// <summary>
+    /// The step computes its outcome, and nobody may choose it. See <see cref="Steps.Outcome.Computed"/> for a step that computes only some
+    /// outcomes.
+    /// </summary>
     public bool IsComputed => !Outcomes.IsEmpty && Outcomes.All(outcome => outcome.Computed);
 
-    /// <summary>Nobody has it as his work: the system does it, and ends it.</summary>
+    /// <summary>The step is nobody's work. The system does it and ends it.</summary>
     public virtual bool IsUnattended => false;
 
     /// <summary>A second person, named in the field <c>secondPerson</c>, confirms what was entered.</summary>
     public virtual bool IsConfirmed => false;
 
-    /// <summary>One ballot lists the people of many cases: who is concerned has a vote in his own, and may be the second person who confirms it.</summary>
+    /// <summary>
+    /// One ballot lists the people of many cases. The person concerned votes in his own case, and may confirm it as the second person.
+    /// </summary>
     internal virtual bool ListsEverybody => false;
 
     /// <summary>How many of the case's group may have a grade; null: nobody counts them here.</summary>
     internal virtual OfferedQuota? QuotaOf(StepContext context) => null;
 
-    /// <summary>Each time it is done stands by itself: a new meeting, a new paper. Else a new visit corrects what the last one wrote, and begins with it.</summary>
+    /// <summary>
+    /// Each visit is independent, like a new meeting or a new paper. Otherwise a new visit starts with the last visit's data and corrects
+    /// it.
+    /// </summary>
     public virtual bool StandsAlone => false;
 
-    /// <summary>Fields that stand in every row of a shared sheet, drawn or not: each case has its own, also where all others are typed once for a list.</summary>
+    /// <summary>
+    /// Fields that every row of a shared sheet has, drawn or not. Each case has its own values, even when all other fields are typed once
+    /// for a list.
+    /// </summary>
     public virtual ImmutableArray<string> OfRow => [];
 
     /// <summary>Name of the shared sheet whose open work is discussed here; null: none is.</summary>
@@ -100,28 +120,31 @@ public abstract partial record HumanStep
     /// <summary>The body that votes here on this case alone; null: the step is no such vote.</summary>
     internal virtual VotingBody? Voters => null;
 
-    /// <summary>Who of <see cref="Voters"/> counts when the case has a ballot of its own.</summary>
+    /// <summary>Returns the base of <see cref="Voters"/> when the case has a ballot of its own.</summary>
     internal virtual Votes.VoteBase BaseOfOwnBallot(StepContext context) => context.Base(Voters!);
 
     /// <summary>Fields that other cases have taken over, and that no correction may change.</summary>
     internal virtual ImmutableArray<string> Uncorrectable => [];
 
-    /// <summary>The form starts with what the same body has typed of the same day's meeting in another case.</summary>
+    /// <summary>The form starts with what the same body entered for the same day's meeting in another case.</summary>
     public bool SharesMeeting { get; init; }
 
-    /// <summary>Who acts here by the competence table: <see cref="Places.Proposer"/> or <see cref="Places.Decider"/>. When it names another body on the event date than when the step opened, the case is routed anew. Null: the table has no say.</summary>
+    /// <summary>
+    /// The role in the competence table that acts here: <see cref="Places.Proposer"/> or <see cref="Places.Decider"/>. If the table names
+    /// another body on the event date than when the step opened, the case is rerouted. Null: the table is not used.
+    /// </summary>
     public virtual string? CompetentAs => null;
 
-    /// <summary>Where the case goes then; null: the step opens anew.</summary>
+    /// <summary>The step to which a rerouted case goes; null: this step opens again.</summary>
     public string? Reroute { get; init; }
 
-    /// <summary>The outcome with which the body that may decide the matter has decided it; null: it is not decided here.</summary>
+    /// <summary>The outcome which means that the competent body has decided the matter; null: the matter is not decided here.</summary>
     public virtual string? DecidesWith => null;
 
-    /// <summary>What a ballot held here says of who acts next by the competence table; null: no ballot was held.</summary>
+    /// <summary>Returns the ballot of a visit, from which the competence table finds who acts next; null: no ballot was held.</summary>
     internal virtual LastBallot? Voted(Visit visit) => null;
 
-    /// <summary>Why an outcome cannot be had by asking for it; null: the usual answer to whoever chooses what is computed.</summary>
+    /// <summary>Returns why an outcome cannot be chosen; null: the usual refusal for choosing a computed outcome applies.</summary>
     internal virtual Refusal? NotByChoice(StepContext context, string outcome) => null;
 
     /// <summary>The rule with the grades among which a body votes here; null: nobody is graded.</summary>
@@ -130,7 +153,7 @@ public abstract partial record HumanStep
     /// <summary>Only so many of a group may get the best grade here.</summary>
     public virtual bool HasQuota => false;
 
-    /// <summary>One count may hold for many cases.</summary>
+    /// <summary>One count may apply to many cases.</summary>
     public virtual bool VotesOnList => false;
 
     /// <summary>A body elects people here.</summary>
@@ -160,22 +183,24 @@ public abstract partial record HumanStep
     /// <summary>Another system is asked, and its answer completes the step.</summary>
     public virtual bool AsksSystem => false;
 
-    /// <summary>What the step comes to by the counts of the cases that it has opened; null: it goes on waiting.</summary>
+    /// <summary>Returns the step's result for the counts of the cases that it has opened; null: it keeps waiting.</summary>
     internal virtual Settled? End(StepContext context, Campaigns.CampaignCounts counts) => null;
 
-    /// <summary>More time for those cases, in place of an incomplete end; null: they get none.</summary>
+    /// <summary>Returns an extension for the opened cases, instead of ending as incomplete; null: there is no extension.</summary>
     internal virtual MilestoneMoved? Extended(StepContext context, Campaigns.CampaignCounts counts) => null;
 
     /// <summary>The paper that is issued here with a number.</summary>
     public virtual IssuedDocument? Issues => null;
 
-    /// <summary>Somebody decides on what others have prepared: the facts stand beside his form, and what is printed with his outcome is thereby signed.</summary>
+    /// <summary>
+    /// Somebody decides on what others have prepared. The facts are shown beside the form, and the papers of the outcome count as signed.
+    /// </summary>
     public virtual bool Decides => false;
 
     /// <summary>A person or a body judges here. The page shows who asks, the facts and what others said.</summary>
     public virtual bool NeedsFacts => Decides || Question is not null;
 
-    /// <summary>What the button says that sends it; null: "Send", and the outcome.</summary>
+    /// <summary>The label of the submit button; null: "Send", and the outcome.</summary>
     public virtual Text? Act => null;
 
     /// <summary>The case begins with this form: it says whom the case is about.</summary>
@@ -187,10 +212,10 @@ public abstract partial record HumanStep
     /// <summary>Its record repeats values that may be private, so it is shown like a private field.</summary>
     public virtual bool HasPrivateRecord => false;
 
-    /// <summary>What a template may say of its result beside the fields: "step.present", "step.vote.needed".</summary>
+    /// <summary>The paths that a template may use for the step's result, besides the fields: "step.present", "step.vote.needed".</summary>
     internal virtual IEnumerable<RecordPath> PaperWords => Paths;
 
-    /// <summary>Lays the short form in which a scenario tells the step ("vote": {"for": 14, "of": 20}) over an example that passes.</summary>
+    /// <summary>Applies a scenario's short form of the step ("vote": {"for": 14, "of": 20}) to a valid example.</summary>
     internal virtual void Lay(JsonObject example, JsonObject told)
     {
         foreach (var (name, value) in told)
@@ -204,7 +229,10 @@ public abstract partial record HumanStep
             start[field.Name] = JsonNode.Parse(field.Value.GetRawText());
     }
 
-    /// <summary>What the system does here after people have done theirs: told in a scenario as the step's completion. Null: somebody completes it.</summary>
+    /// <summary>
+    /// Returns the command with which the system completes the step after people have done their part. A scenario describes it as the
+    /// step's completion. Null: a person completes the step.
+    /// </summary>
     internal virtual Command? Automatic(WorkItem item, JsonObject? told) => null;
 
     public override bool Holds => true;
@@ -212,13 +240,16 @@ public abstract partial record HumanStep
     internal override void Arrive(Run run, Token token, Returned? returned) =>
         run.WorkItems.Open(token, this, returned);
 
-    /// <summary>The step with the outcomes that lead back to it or to who had the case before, because no line leaves them, and without the optional ones that nobody has drawn.</summary>
+    /// <summary>
+    /// Returns the step with return targets for its outcomes that have no line: the step itself, or the steps that had the case before.
+    /// Optional outcomes that are not drawn are removed.
+    /// </summary>
     /// <param name="nodes">all steps of the drawing; null: nobody had the case before</param>
     internal HumanStep Returning(ImmutableArray<Line> lines, IReadOnlyDictionary<string, Node>? nodes = null)
     {
         if (!Outcomes.Any(outcome => StaysHere(outcome) || outcome.GoesBack || outcome.Optional))
             return this;
-        // where a case begins nobody had it before who could bring what is missing: it waits there
+        // at the first step there is no earlier handler who could supply what is missing, so the case waits there
         bool StaysHere(Outcome outcome) => outcome.ReturnsToItself || Opens && outcome.Supplement;
         bool IsDrawn(Outcome outcome) =>
             !outcome.ReturnsTo.IsEmpty || lines.Any(line => (line.From, line.Port) == (Id, outcome.Id));
@@ -239,7 +270,9 @@ public abstract partial record HumanStep
         };
     }
 
-    /// <summary>Who had the case last on each way to here. Behind a join that is several at once: none of them.</summary>
+    /// <summary>
+    /// Returns the last human step on each path to this step. The search stops at a join, because several steps had the case at once there.
+    /// </summary>
     private ImmutableArray<string> StepsBefore(ImmutableArray<Line> lines, IReadOnlyDictionary<string, Node> nodes)
     {
         var (before, seen, from) = (
@@ -261,13 +294,13 @@ public abstract partial record HumanStep
         return before.ToImmutable();
     }
 
-    /// <summary>The step as it stands in its procedure: of a kind that draws a small procedure itself, with that.</summary>
+    /// <summary>Returns the step as part of its procedure. A kind that defines a small inner procedure adds it here.</summary>
     internal virtual HumanStep Within(ProcedureHead procedure) => this;
 
-    /// <summary>A part by its id; without one, or with an id that the drawing no longer has, the first. Null: the step has no parts.</summary>
+    /// <summary>Returns the part with this id, or the first part if the id is null or not in the drawing. Null: the step has no parts.</summary>
     internal Part? Part(string? id) => Parts.FirstOrDefault(part => part.Id == id) ?? Parts.FirstOrDefault();
 
-    /// <summary>The step as one of its parts asks it.</summary>
+    /// <summary>Returns the step with the fields and event date of one of its parts.</summary>
     internal HumanStep In(Part? part) =>
         part is null ? this : this with { Fields = part.Fields, EventDate = part.EventDate };
 }

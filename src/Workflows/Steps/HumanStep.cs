@@ -4,8 +4,9 @@ using Procedures.Definitions;
 namespace Procedures.Steps;
 
 /// <summary>
-/// A step at which somebody does something. The engine, the pages and the checks ask the step itself; what is virtual here is what a kind may answer in another way
-/// than a Task does (<see cref="HumanStep.Sheet"/>, <see cref="HumanStep.Offer"/>, <see cref="HumanStep.Settle"/> …, in HumanStep.Kind.cs).
+/// A step at which somebody does something. The engine, the pages and the checks ask the step itself. A kind overrides the virtual members
+/// to behave differently from a Task (<see cref="HumanStep.Sheet"/>, <see cref="HumanStep.Offer"/>, <see cref="HumanStep.Settle"/> …, in
+/// HumanStep.Kind.cs).
 /// </summary>
 public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label)
 {
@@ -20,24 +21,30 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     /// <summary>Stricter than the case's class: only its circle sees the step; others see <see cref="Neutral"/>.</summary>
     public Confidentiality? Class { get; init; }
 
-    /// <summary>Done once this step is done ("congress"), or with this outcome ("congress.held"): from then on it is as open as its case. Done anew it is secret anew.</summary>
+    /// <summary>
+    /// The step is secret until the named step is done ("congress"), or done with an outcome ("congress.held"). After that it is as open as
+    /// its case. If it is done again, it becomes secret again.
+    /// </summary>
     public string? SecretUntil { get; init; }
     public Text? Neutral { get; init; }
     public Text NeutralName => Neutral ?? new Text("Theo quy trình", "As the procedure goes");
 
-    /// <summary>What is asked of who decides here: the title of his page. "{name}" stands for whom the case is about.</summary>
+    /// <summary>The question for the person who decides here, shown as the page title. "{name}" is replaced by the subject of the case.</summary>
     public Text? Question { get; init; }
 
     /// <summary>Its result is among the facts shown first where somebody decides.</summary>
     public bool Key { get; init; }
 
-    /// <summary>The person concerned may be among those who handle it: he writes his own review, or counts a ballot that lists everybody. Elsewhere nobody handles his own case.</summary>
+    /// <summary>
+    /// The person concerned may handle the step, for example to write his own review or to count a ballot that lists everybody. At other
+    /// steps nobody handles his own case.
+    /// </summary>
     public bool IsForConcerned => Who.Any(who => who.Own);
 
     /// <summary>Every field of the form; of a step done in parts, those of all its parts.</summary>
     public ImmutableArray<Field> Fields { get; init; } = [];
 
-    /// <summary>The parts in which it is done, each with the drawn fields that belong to it; none: in one go.</summary>
+    /// <summary>The step's parts, each with the drawn fields that belong to it. Empty: the step has no parts.</summary>
     public ImmutableArray<Part> Parts { get; init; } = [];
     public ImmutableArray<StepDossierLine> Dossier { get; init; } = [];
     public ImmutableArray<Outcome> Outcomes { get; init; } = [];
@@ -52,17 +59,19 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     public ImmutableArray<Effect> Effects { get; init; } = [];
     public ImmutableArray<RowReminder> Reminders { get; init; } = [];
 
-    /// <summary>A later step whose changes of the register are shown beside this one; where they could not be made, this one is not done either.</summary>
+    /// <summary>
+    /// A later step whose register changes are previewed beside this step. If they could not be made, this step is refused too.
+    /// </summary>
     public string? Foresees { get; init; }
 
-    /// <summary>An outcome by its id. A finished part stands in the history like one.</summary>
+    /// <summary>Returns an outcome by its id. A part is also returned as an outcome, because the history records it like one.</summary>
     public Outcome? Outcome(string id) =>
         Outcomes.FirstOrDefault(outcome => outcome.Id == id)
         ?? (Part(id) is { } part && part.Id == id ? new Outcome(part.Id, part.Label) : null);
 
     /// <summary>
-    /// What those outside its circle read in place of a need-to-know outcome: the open one that is called by its neutral words, so that nobody can tell them
-    /// apart; where none is, these words alone.
+    /// Returns what people outside the circle see instead of a need-to-know outcome. That is the open outcome whose label equals the
+    /// neutral words, so that nobody can tell the two apart. If there is no such outcome, they see only the neutral words.
     /// </summary>
     public Outcome InPlaceOf(Outcome secret)
     {
@@ -75,7 +84,9 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     public string Told(string outcome) =>
         Outcome(outcome) is { } found && found.Class.IsNeedToKnow() ? InPlaceOf(found).Id : outcome;
 
-    /// <summary>The one outcome with which the form asks for a field; null when it is asked whatever is chosen, or with several.</summary>
+    /// <summary>
+    /// Returns the only outcome for which the form asks for a field; null when the field is asked for always, or for several outcomes.
+    /// </summary>
     public string? OnlyWith(Field field) =>
         field is { Required: false }
         && (field.RequiredWhen ?? field.ShownWhen) is { } asked
@@ -84,7 +95,10 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
             ? only.Id
             : null;
 
-    /// <summary>A condition that looks at the chosen outcome alone: it needs no case to answer, and says nothing before one is chosen.</summary>
+    /// <summary>
+    /// Checks whether a condition reads only the chosen outcome. Such a condition needs no case, and means nothing until an outcome is
+    /// chosen.
+    /// </summary>
     internal static bool IsOfOutcome(Condition asked) =>
         asked.References.All(reference => reference is { Name: "outcome", IsRule: false });
 
@@ -96,6 +110,6 @@ public sealed record StepDossierLine(string Code, ImmutableArray<string> Outcome
 /// <summary>A condition that must hold before one of the outcomes is taken; else the sentence is shown at the path.</summary>
 public sealed record Check(string Id, ImmutableArray<string> Outcomes, string Path, Condition That, Text Sentence)
 {
-    /// <summary>The sentence is said as soon as the field is filled in, and nothing is refused.</summary>
+    /// <summary>The sentence is only a warning. It is shown as soon as the field is filled in, and nothing is refused.</summary>
     public bool Warns { get; init; }
 }

@@ -8,10 +8,10 @@ using Procedures.Running;
 namespace Procedures.Steps;
 
 /// <summary>The paper that a step issues, with a number of its register.</summary>
-/// <param name="Issuer">A place word, or "handler": the organisation of who issues it.</param>
+/// <param name="Issuer">A place word, or "handler": the organisation of the person who issues it.</param>
 /// <param name="NumberField">Null: the next number of the register is taken.</param>
 /// <param name="DateField">Null: the day it was entered.</param>
-/// <param name="Rows">A repeat of the step: one paper for each row, whose fields number and date are.</param>
+/// <param name="Rows">A repeat of the step. Each row is one paper, and the number and date are fields of the row.</param>
 public sealed record IssuedDocument(
     string Code,
     Text Name,
@@ -28,7 +28,10 @@ public sealed record IssuedDocument(
     /// <summary>The post that signs by order (T/L); null: the secretary, for the body.</summary>
     public string? Signs { get; init; }
 
-    /// <summary>One paper for many cases (a report with its list): each of them names the same number and day, and the first takes the number of the register.</summary>
+    /// <summary>
+    /// One paper covers many cases, like a report with its list. They all name the same number and day, and the first case takes the number
+    /// from the register.
+    /// </summary>
     public bool List { get; init; }
 
     /// <summary>Rule ids whose legal basis the paper cites, or "competence".</summary>
@@ -51,7 +54,7 @@ public sealed record IssuedDocument(
             Wording = Wording,
         };
 
-    /// <summary>The number and the date, where the form asks for them. Those of rows are drawn.</summary>
+    /// <summary>The fields for the number and the date, if the form asks for them. For rows, the drawing defines these fields.</summary>
     internal ImmutableArray<Field> Fields =>
         Rows is not null
             ? []
@@ -79,7 +82,10 @@ public sealed record IssuedDocument(
         return PaperNumbers.Written(context.Facts.NextPaperNumber(book), book.Series);
     }
 
-    /// <summary>A number that was left empty is the next one of its book: two papers of one form, or of two officers, never get the same.</summary>
+    /// <summary>
+    /// Fills each empty number with the next one of its book, so that two papers of one form, or of two officers, never get the same
+    /// number.
+    /// </summary>
     internal JsonElement Numbered(StepContext context)
     {
         var data = context.Typed;
@@ -107,7 +113,7 @@ public sealed record IssuedDocument(
         }
         return With(data, rows, numbered);
 
-        // what is no text is for the form's own checks
+        // a value that is not text is left to the form's own checks
         bool HasNumber(JsonElement paper) =>
             paper.ValueKind != JsonValueKind.Object
             || paper.TryGetProperty(field, out var number)
@@ -115,7 +121,7 @@ public sealed record IssuedDocument(
                 && (number.ValueKind != JsonValueKind.String || !string.IsNullOrWhiteSpace(number.GetString()));
     }
 
-    /// <summary>Numbers that are already given, in the register or higher up in the form.</summary>
+    /// <summary>Refuses numbers that are already used, in the register or higher up in the form.</summary>
     internal void Check(StepContext context, JsonElement data, Errors errors)
     {
         var papers = PapersIn(data).ToArray();
@@ -182,8 +188,8 @@ public sealed record IssuedDocument(
     }
 
     /// <summary>
-    /// Whether the register has the number like this. Where it was given while this very step looked, the next number was read before that, and is none of the numbers that stand there:
-    /// then the store finds two papers with one number, and the step is decided again.
+    /// Checks whether the number has this standing in the register. A number that was issued after this step read the next number is
+    /// ignored here. The store then finds two papers with one number, and the step is decided again.
     /// </summary>
     private static bool Stands(StepContext context, PaperBook book, string number, NumberStanding standing) =>
         context.Facts.StandingOf(book, number) == standing

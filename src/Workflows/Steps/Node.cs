@@ -20,13 +20,16 @@ public abstract record Node(string Id, Text Label)
     /// <summary>Whether a token that comes here waits until somebody acts or a day comes.</summary>
     public virtual bool Holds => false;
 
-    /// <summary>What the kind's own properties name. What every step may have (posts, fields, deadline, outcomes …) is known without it.</summary>
+    /// <summary>
+    /// What the kind's own properties refer to. The properties that every step has (posts, fields, deadline, outcomes …) need not be
+    /// listed.
+    /// </summary>
     public virtual IEnumerable<Use> Uses => [];
 
-    /// <summary>The kind's own texts, by their path: each needs its English, and a mail tells no secret.</summary>
+    /// <summary>The kind's own texts, by path. Each needs an English version, and a mail must not reveal a secret.</summary>
     public virtual IEnumerable<(string Path, Text? Words)> Texts => [];
 
-    /// <summary>What it opens for others; null: nothing.</summary>
+    /// <summary>The campaign that the node opens; null: none.</summary>
     public virtual Campaigns.Campaign? Campaign => null;
 
     /// <summary>It sends a mail or a message and goes on at once. Nothing that follows depends on it.</summary>
@@ -42,13 +45,13 @@ public abstract record Node(string Id, Text Label)
     internal virtual Term? WaitsUntil => null;
 
     /// <summary>Whether the cases that it has opened end now.</summary>
-    /// <param name="answered">true: the next step is done. False: its own work ends without being done</param>
+    /// <param name="answered">true: the next step is done. False: this step's own work ends without being done</param>
     internal virtual bool EndsItsCases(bool answered) => false;
 
-    /// <summary>The ports by which tokens may leave together, every possible choice: each port alone.</summary>
+    /// <summary>Every set of ports by which tokens may leave together. The default is each port alone.</summary>
     internal virtual IEnumerable<ImmutableArray<string>> Ways => Ports.Select(port => ImmutableArray.Create(port));
 
-    /// <summary>What a token does that comes here: it goes on by the one port.</summary>
+    /// <summary>Handles a token that arrives here. By default the token leaves by the only port.</summary>
     /// <param name="returned">who sent it back, and why</param>
     internal virtual void Arrive(Run run, Token token, Returned? returned) => run.Leave(token, "Done", token.From);
 }

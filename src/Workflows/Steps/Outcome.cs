@@ -6,13 +6,15 @@ namespace Procedures.Steps;
 /// <summary>How a step may end: an id that is its port, a label, and what it brings about.</summary>
 public sealed record Outcome(string Id, Text Label)
 {
-    /// <summary>Stands in place of a need-to-know outcome for who is outside its circle; its label is the neutral one. No drawing can have this id.</summary>
+    /// <summary>
+    /// The id that people outside the circle see instead of a need-to-know outcome, with the neutral label. No drawing can use this id.
+    /// </summary>
     public const string Veiled = "~";
 
-    /// <summary>Too few came: the body decided nothing. Every kind in which a body meets ends so.</summary>
+    /// <summary>Too few came, so the body decided nothing. Every kind in which a body meets has this outcome.</summary>
     public const string NoMeeting = "no-meeting";
 
-    /// <summary>The step finds it (a vote is counted); nobody may choose it.</summary>
+    /// <summary>The step computes this outcome, for example by counting a vote. Nobody may choose it.</summary>
     public bool Computed { get; init; }
 
     /// <summary>Leads back to the step itself where no line is drawn from it (a meeting is put off).</summary>
@@ -28,11 +30,13 @@ public sealed record Outcome(string Id, Text Label)
     public bool CommentRequired { get; init; }
     public Condition? When { get; init; }
 
-    /// <summary>The sentence for who chooses it although it is not offered.</summary>
+    /// <summary>The message for somebody who chooses the outcome while it is not offered.</summary>
     public Text? Otherwise { get; init; }
     public ImmutableArray<string> Lapse { get; init; } = [];
 
-    /// <summary>Asked for and comes straight back: the asker's internal deadline rests meanwhile.</summary>
+    /// <summary>
+    /// The outcome asks for a supplement, and the case then comes straight back. The asker's internal deadline is paused meanwhile.
+    /// </summary>
     public bool Supplement { get; init; }
     public bool Final { get; init; }
 
@@ -55,12 +59,14 @@ public sealed record Outcome(string Id, Text Label)
     /// <summary>Field with the number of another open case, to which the papers of this one go. Null: they stay.</summary>
     public string? Joins { get; init; }
 
-    /// <summary>Cases that have joined this one and wait at the same step end it so, too, with the same words.</summary>
+    /// <summary>Cases that have joined this one and wait at the same step also get this outcome, with the same words.</summary>
     public bool ForJoined { get; init; }
 
     /// <summary>Cases of other procedures that open with it.</summary>
     public ImmutableArray<Sequel> Opens { get; init; } = [];
 
-    /// <summary>In the morning of that day the step ends so by itself, when nobody has done it. Null: it waits for somebody.</summary>
+    /// <summary>
+    /// If nobody has done the step by the morning of this day, it ends automatically with this outcome. Null: it waits for a person.
+    /// </summary>
     public Term? ByItself { get; init; }
 }

@@ -16,10 +16,13 @@ public sealed record RecordPath(string Path, string Type, Text Label)
         Member = "member",
         Rows = "rows";
 
-    /// <summary>Of rows: their columns.</summary>
+    /// <summary>For rows: their columns.</summary>
     public ImmutableArray<RecordPath> Columns { get; init; } = [];
 
-    /// <summary>Name of a list that is drawn at the step: there is such a path for each of its items, with the item's id and words where this one says <c>{id}</c> and <c>{name}</c>.</summary>
+    /// <summary>
+    /// The name of a list that is drawn at the step. Each item gets its own path, with its id and name in place of <c>{id}</c> and
+    /// <c>{name}</c>.
+    /// </summary>
     public string? EachOf { get; init; }
 
     /// <summary>The number is a share. It is stored as 0.5 and printed as "50 %".</summary>
@@ -28,7 +31,7 @@ public sealed record RecordPath(string Path, string Type, Text Label)
     /// <summary>Gives a stored value the meaning that JSON cannot hold.</summary>
     public Value Read(Value stored) => IsShare && stored.Number is { } share ? Value.Share(share, 1) : stored;
 
-    /// <summary>That of one item.</summary>
+    /// <summary>Returns the path for one item of the list.</summary>
     internal RecordPath Of(string id, Text name) =>
         this with
         {

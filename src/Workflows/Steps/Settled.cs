@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Steps;
 
-/// <summary>What a step, or one of its parts, came to.</summary>
+/// <summary>The result of a step, or of one of its parts.</summary>
 /// <param name="Outcome">id of the outcome; null while <see cref="Next"/> names a part that follows</param>
 /// <param name="Words">the result with its arithmetic, for the history, the case page and papers</param>
 public sealed record Settled(string? Outcome, Text? Words = null)
@@ -12,16 +12,18 @@ public sealed record Settled(string? Outcome, Text? Words = null)
     /// <summary>The part that is due now; null: the step is done.</summary>
     public string? Next { get; init; }
 
-    /// <summary>What was found, as <see cref="HumanStep.Paths"/> name it: read as "step.path" by conditions and papers.</summary>
+    /// <summary>The computed values, named by <see cref="HumanStep.Paths"/>. Conditions and papers read them as "step.path".</summary>
     public JsonElement? Record { get; init; }
 
-    /// <summary>What votes have always recorded; of a Vote alone, in place of <see cref="Record"/>.</summary>
+    /// <summary>The record of a Vote, which uses it instead of <see cref="Record"/>. No other kind sets it.</summary>
     public VoteRecord? Vote { get; init; }
 
-    /// <summary>False for what could not take place (too few came): then neither drawn checks nor papers of the dossier are demanded.</summary>
+    /// <summary>
+    /// False when the event could not take place (too few came). Then the drawn checks and the dossier's papers are not required.
+    /// </summary>
     public bool TookPlace { get; init; } = true;
 
-    /// <summary>What it brings about besides: a paper issued, an invitation sent.</summary>
+    /// <summary>Additional events, such as an issued paper or a sent invitation.</summary>
     public ImmutableArray<CaseEvent> Brings { get; init; } = [];
 
     /// <summary>A part is finished, another one follows.</summary>

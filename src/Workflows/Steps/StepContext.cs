@@ -10,8 +10,8 @@ using Procedures.Votes;
 namespace Procedures.Steps;
 
 /// <summary>
-/// What a step sees when it is asked about itself: the case, the register and the rules of the day, who asks, and what stands in the form. Nothing can be changed
-/// through it. A fact that is not loaded yet ends the question, which is then asked again: whoever answers keeps nothing.
+/// The read-only view that a step gets: the case, the register, the rules of the day, the actor and the form's data. Reading a fact that is
+/// not loaded yet aborts the call, which is then repeated. So the step must keep no state.
 /// </summary>
 internal sealed record StepContext
 {
@@ -25,19 +25,19 @@ internal sealed record StepContext
         Step = step.In(Part);
     }
 
-    /// <summary>The step as it asks now: of one that is done in parts, the fields and the event date of the part now due.</summary>
+    /// <summary>The step as it applies now. For a step with parts, it has the fields and the event date of the current part.</summary>
     public HumanStep Step { get; }
 
     /// <summary>The part now due; null: the step is done in one go.</summary>
     public Part? Part { get; }
 
-    /// <summary>The open work; null when the step is asked about while nobody handles it.</summary>
+    /// <summary>The open work item; null when nobody is handling the step.</summary>
     public WorkItem? Item { get; }
 
-    /// <summary>What stands in the form: a draft, what is being sent, or what it starts with.</summary>
+    /// <summary>The form's data: a draft, the submitted values or the initial values.</summary>
     public JsonElement Typed { get; init; } = CaseJson.Empty;
 
-    /// <summary>The outcome that somebody chose; null: none, or the step finds it.</summary>
+    /// <summary>The outcome that somebody chose; null: none was chosen, or the step computes it.</summary>
     public Outcome? Chosen { get; init; }
 
     /// <summary>The day on which it happens on paper: the event date as typed, else today. Rules and the register are those of this day.</summary>
@@ -55,29 +55,29 @@ internal sealed record StepContext
     /// <summary>The organisations, the register and the meetings of other cases.</summary>
     public Facts Facts => run.Facts;
 
-    /// <summary>Whom the case is about: he counts in no base and handles nothing.</summary>
+    /// <summary>The person whom the case is about. This person counts in no base and handles nothing.</summary>
     public PersonId? Concerned => run.Concerned;
 
     /// <summary>The parts finished since the case came to the step, in their order.</summary>
     public ImmutableArray<FinishedPart> Finished => [.. run.State.PartsOf(Step.Id).Where(part => part.Voided is null)];
 
-    /// <summary>Those that were voided since, each with the reason.</summary>
+    /// <summary>The parts that were voided since the case came to the step, each with the reason.</summary>
     public ImmutableArray<FinishedPart> Voided =>
         [.. run.State.PartsOf(Step.Id).Where(part => part.Voided is not null)];
 
-    /// <summary>What terms and conditions see, the form in front.</summary>
+    /// <summary>The values that terms and conditions read. The form's values take precedence.</summary>
     public IValues Values => run.Values(Step, Typed, Chosen?.Id);
 
-    /// <summary>The same while nothing is being typed: the step's own last visit counts.</summary>
+    /// <summary>The values without the form's data. The step's own fields come from its last visit.</summary>
     public IValues Standing => run.Values();
 
     /// <summary>The rule's value on <see cref="On"/>; the case remembers that it was used.</summary>
     public RuleValue Rule(string id) => run.Rule(id, On);
 
-    /// <summary>The day that lies a rule's time after another, in the working days of the case's organisation.</summary>
+    /// <summary>Adds a rule's duration to a day, using the working calendar of the case's organisation.</summary>
     public DateOnly After(DateOnly day, string rule) => Away(day, rule, 1);
 
-    /// <summary>The day that lies a rule's time before another.</summary>
+    /// <summary>Subtracts a rule's duration from a day.</summary>
     public DateOnly Before(DateOnly day, string rule) => Away(day, rule, -1);
 
     private DateOnly Away(DateOnly day, string rule, int way) =>
@@ -91,14 +91,16 @@ internal sealed record StepContext
     /// <summary>Where a body sits on <see cref="On"/>; "proposer" and "decider" by the competence table.</summary>
     public Seat Seat(VotingBody body) => run.Bodies.Seat(body, On);
 
-    /// <summary>Whoever belongs to the body's meetings on <see cref="On"/>: of a cell those without a vote too.</summary>
+    /// <summary>
+    /// Returns everybody who belongs to the body's meetings on <see cref="On"/>. For a cell this includes members without a vote.
+    /// </summary>
     public ImmutableArray<RollMember> Members(VotingBody body) => run.Bodies.MembersOf(body, On);
 
     /// <summary>Who counts when the body votes on <see cref="On"/>.</summary>
     public VoteBase Base(VotingBody body) => run.Bodies.BaseOf(body, On);
 
-    /// <summary>The same by the base that a threshold names.</summary>
-    /// <param name="everybody">one ballot lists them all: nobody is taken out of his own row</param>
+    /// <summary>Returns who counts when the body votes, by the base that a threshold names.</summary>
+    /// <param name="everybody">one ballot lists everybody, so the person concerned also counts for his own row</param>
     public VoteBase Base(VotingBody body, string by, bool everybody) => run.Bodies.BaseOf(body, On, by, everybody);
 
     /// <summary>Whether a sanction keeps somebody from every post and seat on that day.</summary>
@@ -107,13 +109,16 @@ internal sealed record StepContext
     /// <summary>Grades that are not open on <see cref="On"/>, each with the reason: by a rule of gates, or by the points at a path.</summary>
     public ImmutableSortedDictionary<string, Text> Barred(string gates) => run.Scores.Barred(gates, Values, On);
 
-    /// <summary>What the body may do with a grade; null for one that is not on its ballot. Of a matter that the competence table does not know every body decides.</summary>
+    /// <summary>
+    /// Returns what the body may do with each grade; null for a grade that is not on its ballot. If the matter is not in the competence
+    /// table, every body may decide.
+    /// </summary>
     public Func<string, Power?> PowersOf(VotingBody body)
     {
         if (!IsInTable)
             return _ => Power.Decide;
         var (table, seat) = (Competence, Seat(body));
-        // that nothing is done may say whoever may do something
+        // a body that may decide any grade may also decide on "none"
         return grade =>
             grade == Grade.None
                 ? table.DecidesAny(seat.Organisation, seat.Body)
@@ -122,10 +127,13 @@ internal sealed record StepContext
                 : table.PowerOf(seat.Organisation, seat.Body, grade);
     }
 
-    /// <summary>The last ballot of the case, where it says who acts now; null: none does.</summary>
+    /// <summary>The case's last ballot, if it determines who acts now; else null.</summary>
     public LastBallot? LastVoted => IsInTable && Competence.IsByGrade ? run.Competence.LastVoted : null;
 
-    /// <summary>Where the matter is decided. What the competence table does not know is decided where the step is done: by the body that meets there, else by whoever has the work.</summary>
+    /// <summary>
+    /// The organisation where the matter is decided. A matter that is not in the competence table is decided where the step is done: by the
+    /// body that meets there, or else by the organisation that has the work.
+    /// </summary>
     public OrganisationId? DecidedAt =>
         IsInTable
             ? Place(Places.Decider)
@@ -142,10 +150,13 @@ internal sealed record StepContext
     /// <summary>What the competence table says on <see cref="On"/>.</summary>
     public Competence Competence => run.Competence.On(On);
 
-    /// <summary>What it says on the day to which the case had come before: the body that has acted so far.</summary>
+    /// <summary>What the competence table says on the case's previous event date. It names the body that has acted so far.</summary>
     public Competence CompetenceBefore => run.Competence.On(run.State.EventDate);
 
-    /// <summary>An answer, or null with the sentence of a rule that has no value for the day: what is shown beside a form must not take the form away.</summary>
+    /// <summary>
+    /// Returns the answer, or null and a message when a rule has no value for the day. A failure in the information beside a form must not
+    /// hide the form.
+    /// </summary>
     public static T? Try<T>(Func<T?> ask, out Text? trouble)
         where T : class
     {

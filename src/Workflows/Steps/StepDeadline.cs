@@ -15,10 +15,15 @@ public sealed record StepDeadline(
     string? BreachReason
 )
 {
-    /// <summary>In place of a rule: the first whose condition holds when the step opens. Where none does the step has no deadline.</summary>
+    /// <summary>
+    /// Used instead of a rule: the first length whose condition holds when the step opens. If none holds, the step has no deadline.
+    /// </summary>
     public ImmutableArray<ChosenLength> Lasts { get; init; } = [];
 
-    /// <summary>In place of a ladder: working days before (below zero) and after the due day, in their order, on which who handles the step is reminded.</summary>
+    /// <summary>
+    /// Used instead of a ladder: the days on which the handler is reminded, in order, as working days before (negative) or after the due
+    /// day.
+    /// </summary>
     public ImmutableArray<int>? Remind { get; init; }
 
     internal Duration? LengthFor(IValues values) =>
@@ -30,7 +35,7 @@ public sealed record ChosenStart(Condition When, Term From);
 /// <param name="When">null: always</param>
 public sealed record ChosenLength(Condition? When, Duration Length);
 
-/// <summary>One mail for each row that has no answer in the saved form, the rule's time after the row's date.</summary>
+/// <summary>Sends one mail for each row that has no answer in the saved form, when the rule's time has passed since the row's date.</summary>
 public sealed record RowReminder(
     string Id,
     string Rows,

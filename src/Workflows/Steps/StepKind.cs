@@ -4,7 +4,8 @@ using Procedures.Definitions;
 namespace Procedures.Steps;
 
 /// <summary>
-/// What a kind of step says of itself, once: designer, Elsa Studio, portal and checks read it here. <see cref="StepKinds.All"/> lists every kind; a new one is one file and one line there.
+/// The single description of a kind of step, which the designer, Elsa Studio, the portal and the checks all read.
+/// <see cref="StepKinds.All"/> lists every kind. A new kind needs one file and one line in that list.
 /// </summary>
 public sealed record StepKind
 {
@@ -23,13 +24,13 @@ public sealed record StepKind
 
     public string Category { get; init; } = OurCategory;
 
-    /// <summary>Its drawing on cards, by the name that Lucide gives it; portal and designer have it among their icons.</summary>
+    /// <summary>The Lucide name of the icon on its cards. The portal and the designer both include this icon.</summary>
     public string Icon { get; init; } = "circle";
 
     /// <summary>Somebody does something here; the case waits for him.</summary>
     public bool IsHuman { get; init; }
 
-    /// <summary>What the kind does where nobody is named who handles it; null: somebody has to be.</summary>
+    /// <summary>What the kind does when no handler is named; null: a handler must be named.</summary>
     public Text? Unattended { get; init; }
 
     /// <summary>No line leaves it.</summary>
@@ -43,17 +44,22 @@ public sealed record StepKind
     public ImmutableArray<Outcome> Outcomes { get; init; } = [];
     public bool DrawsOutcomes { get; init; }
 
-    /// <summary>What the designer offers of every such step beside its drawn fields: the kind's own fields that others look at, and what it finds, also of each item of a list that is drawn.</summary>
+    /// <summary>
+    /// The paths that the designer offers for such a step besides its drawn fields: the kind's own fields that other steps read, and its
+    /// computed values, including those for each item of a drawn list.
+    /// </summary>
     public ImmutableArray<RecordPath> Paths { get; init; } = [];
 
-    /// <summary>The word under which a scenario tells the step in short ("vote"), for <see cref="HumanStep.Lay"/>; null: it has no short form.</summary>
+    /// <summary>The key of the step's short form in a scenario ("vote"), for <see cref="HumanStep.Lay"/>; null: it has no short form.</summary>
     public string? ToldAs { get; init; }
 
     /// <summary>The properties with which a new step is drawn, as JSON; null: none.</summary>
     public string? Fresh { get; init; }
     public ImmutableArray<StepInput> Inputs { get; init; } = [];
 
-    /// <summary>Inputs whose conditions, terms and steps are asked of others before this case, by their properties: "milestones.due".</summary>
+    /// <summary>
+    /// The inputs whose conditions, terms and steps refer first to something other than this case, by property: "milestones.due".
+    /// </summary>
     public ImmutableDictionary<string, Asked> Asks { get; init; } = ImmutableDictionary<string, Asked>.Empty;
 
     /// <summary>The type's name without its namespace: "Vote".</summary>
@@ -305,10 +311,13 @@ public sealed record StepInput(
     bool IsWrapped
 )
 {
-    /// <summary>What may be chosen; where the editor has a list of its own (rules, bodies), what the kind takes beside it.</summary>
+    /// <summary>The values that may be chosen. If the editor has its own list (rules, bodies), these are additional values.</summary>
     public ImmutableArray<FieldOption> Options { get; init; } = [];
 
-    /// <summary>The list of the vocabulary that has what an office has added to the options: <see cref="Posts"/>, <see cref="Bodies"/> or <see cref="Connections"/>.</summary>
+    /// <summary>
+    /// The vocabulary list with the options that an office has added: <see cref="Posts"/>, <see cref="Bodies"/> or
+    /// <see cref="Connections"/>.
+    /// </summary>
     public string? Known { get; init; }
     public const string Posts = "roles",
         Bodies = "bodies",
@@ -318,10 +327,13 @@ public sealed record StepInput(
     /// <summary>Literal, Object or Condition: the expression that Studio stores.</summary>
     public string Syntax { get; init; } = "Literal";
 
-    /// <summary>With what our own designer edits it.</summary>
+    /// <summary>The editor that our own designer uses for it.</summary>
     public InputEditor Editor { get; init; }
 
-    /// <summary>Of <see cref="InputEditor.List"/> and <see cref="InputEditor.Object"/>: the properties of an item, each edited like an input. With them the designer needs no editor of the kind's own.</summary>
+    /// <summary>
+    /// For <see cref="InputEditor.List"/> and <see cref="InputEditor.Object"/>: the properties of an item, each edited like an input. With
+    /// them the designer needs no special editor for the kind.
+    /// </summary>
     public ImmutableArray<StepInput> Fields { get; init; } = [];
 
     /// <summary>Each item has an id and words of its own: <c>id</c>, <c>vi</c>, <c>en</c>.</summary>
@@ -353,7 +365,7 @@ public sealed record StepInput(
         params ImmutableArray<StepInput> fields
     ) => Json(name, InputEditor.List, vi, en, help, helpEn) with { Fields = fields };
 
-    /// <summary>The same, each with an id and words of its own.</summary>
+    /// <summary>A list of objects, each of which also has its own id and label.</summary>
     internal static StepInput NamedList(
         string name,
         string vi,

@@ -5,8 +5,9 @@ using Procedures.Rules;
 namespace Procedures.Steps;
 
 /// <summary>
-/// Something that a drawn step names, and where. The checks ask for all of it, so that no kind needs a check of its own for what does not exist. Each of the
-/// functions gives nothing when nothing is named: <c>Uses => [.. Use.Rule&lt;ThresholdRule&gt;("quorum", Quorum), .. Use.Step("reroute", Reroute)]</c>.
+/// A reference from a drawn step to something else, with its location. The checks verify all uses, so no kind needs its own check for
+/// missing things. Each function returns an empty list when nothing is named:
+/// <c>Uses => [.. Use.Rule&lt;ThresholdRule&gt;("quorum", Quorum), .. Use.Step("reroute", Reroute)]</c>.
 /// </summary>
 /// <param name="Path">in the step's JSON: "threshold", "motions[budget].threshold" by an item's id, "opens[#0].under" by its number</param>
 public abstract record Use(string Path)
@@ -39,12 +40,12 @@ public abstract record Use(string Path)
                     ]
         );
 
-    /// <summary>What a term looks at.</summary>
+    /// <summary>The paths and rules that a term reads.</summary>
     /// <param name="beside">fields that it may name without their step</param>
     public static ImmutableArray<Use> Term(string path, Term? term, ImmutableArray<Field> beside = default) =>
         term is null ? [] : [new LookUse(path, [.. term.References], beside.IsDefault ? [] : beside)];
 
-    /// <summary>What a condition looks at.</summary>
+    /// <summary>The paths and rules that a condition reads.</summary>
     public static ImmutableArray<Use> Condition(
         string path,
         Condition? condition,
@@ -77,7 +78,7 @@ public abstract record Use(string Path)
                 ),
         ];
 
-    /// <summary>With <c>each</c> the terms and the condition look at a row first.</summary>
+    /// <summary>With <c>each</c>, the terms and the condition look up their paths in the row first.</summary>
     private static Use Of(Use use, Effect effect) =>
         effect.Each is { } rows && use is LookUse look
             ? look with
@@ -91,7 +92,7 @@ public abstract record Use(string Path)
         text is null ? [] : [new LookUse(path, [.. Merge.References(text)], beside.IsDefault ? [] : beside)];
 
     /// <summary>A mail that the step sends: to whom, and what it says.</summary>
-    /// <param name="path">of subject and text</param>
+    /// <param name="path">the path of the subject and the text</param>
     public static ImmutableArray<Use> Mail(
         string to,
         ImmutableArray<Who> who,
@@ -114,7 +115,7 @@ public abstract record Use(string Path)
     public static ImmutableArray<Use> Member(string path, string? of) =>
         string.IsNullOrEmpty(of) ? [] : [.. Value(path, of), new MemberUse(path, of)];
 
-    /// <summary>Another step, which may be of certain kinds alone.</summary>
+    /// <summary>Another step, optionally restricted to certain kinds.</summary>
     /// <param name="kinds">as in <see cref="Node.Kind"/>; none: any</param>
     public static ImmutableArray<Use> Step(string path, string? id, params ImmutableArray<string> kinds) =>
         string.IsNullOrEmpty(id) ? [] : [new StepUse(path, id, kinds)];
@@ -128,7 +129,7 @@ public abstract record Use(string Path)
         string.IsNullOrEmpty(word) ? [] : [new PlaceUse(path, word)];
 
     /// <summary>A kind of post, or of body.</summary>
-    /// <param name="votes">the body votes there: not every one does</param>
+    /// <param name="votes">the body must be one that can vote; not every body can</param>
     public static ImmutableArray<Use> Known(
         string path,
         string? role = null,
@@ -136,7 +137,10 @@ public abstract record Use(string Path)
         bool votes = false
     ) => string.IsNullOrEmpty(role) && string.IsNullOrEmpty(body) ? [] : [new KindUse(path, role, body, votes)];
 
-    /// <summary>A body that proposes or decides: the competence table must give it a part in the matter, unless the table names it itself.</summary>
+    /// <summary>
+    /// A body that proposes or decides. The competence table must give it a role in the matter, unless the body comes from the table
+    /// itself.
+    /// </summary>
     public static ImmutableArray<Use> Body(string path, VotingBody body) =>
         [
             .. Known(path, body: body.CompetentAs is null ? body.Kind : null, votes: true),
@@ -146,11 +150,11 @@ public abstract record Use(string Path)
         ];
 
     /// <summary>The competence table is asked about the procedure's matter.</summary>
-    /// <param name="of">the body of which it is asked; the table must name it, too</param>
+    /// <param name="of">the body for which the table is read; the table must name it too</param>
     public static ImmutableArray<Use> Matter(string path, bool asked = true, VotingBody? of = null) =>
         asked ? [new MatterUse(path, of)] : [];
 
-    /// <summary>What may only follow once the competent body has decided.</summary>
+    /// <summary>Marks something that may only come after the competent body has decided.</summary>
     public static ImmutableArray<Use> Decision(string path, bool needed) =>
         needed ? [new DecisionUse(path), new MatterUse(path, null)] : [];
 
@@ -169,19 +173,19 @@ public sealed record EitherUse(string Path, string Named, Type Content) : Use(Pa
             : new RuleUse(Path, Named, Content);
 }
 
-/// <summary>Grades on a ballot, with what its outcomes and shares have to fit.</summary>
-/// <param name="AsksFirst">a question may end it without any grade</param>
+/// <summary>The grades on a ballot, with the data that its outcomes and thresholds are checked against.</summary>
+/// <param name="AsksFirst">a first question may end the step without any grade</param>
 public sealed record BallotUse(string Path, string Grades, string Threshold, bool AsksFirst) : Use(Path);
 
 public sealed record LookUse(string Path, ImmutableArray<Reference> References, ImmutableArray<Field> Beside)
     : Use(Path)
 {
-    /// <summary>The question that looks at them; null: a value or a sentence does.</summary>
+    /// <summary>The condition that reads the references; null: a term or a text reads them.</summary>
     public Condition? Asks { get; init; }
 }
 
-/// <summary>A mail, with what is missing in it.</summary>
-/// <param name="ToPath">where its recipients stand; <c>Path</c> is that of its words</param>
+/// <summary>A mail, so that the checks can find what is missing in it.</summary>
+/// <param name="ToPath">the path of its recipients; <c>Path</c> is the path of its text</param>
 public sealed record MailUse(string Path, string ToPath, ImmutableArray<Who> To, Text? Subject, Text? Words) : Use(Path)
 {
     /// <summary>Nothing is written, or only blanks.</summary>
@@ -194,7 +198,7 @@ public sealed record StepUse(string Path, string Id, ImmutableArray<string> Kind
 
 public sealed record PostsUse(string Path, ImmutableArray<Who> Who) : Use(Path)
 {
-    /// <summary>The rows that name them; null: the case does.</summary>
+    /// <summary>The path to the rows that name the persons; null: the case names them.</summary>
     public string? Each { get; init; }
 }
 

@@ -2,21 +2,21 @@ using System.Globalization;
 
 namespace Procedures.Votes;
 
-/// <summary>What a roll came to.</summary>
+/// <summary>The result of checking a roll against the quorum.</summary>
 /// <param name="Summoned">who is counted for the quorum</param>
 /// <param name="Present">those of them who came</param>
 /// <param name="Needed">how many of them have to come</param>
 public sealed record MeetingCount(VoteBase Summoned, int Present, int Needed, bool IsValid, Text Words);
 
 /// <summary>What a meeting decided by member card.</summary>
-/// <param name="Base">of whom the share is taken</param>
+/// <param name="Base">the number of people from which the share is calculated</param>
 /// <param name="Voters">those of them who came: everybody has one card</param>
 public sealed record MotionCount(int For, int Against, int NoOpinion, int Base, int Voters, int Needed)
 {
     public bool IsAdopted => Base > 0 && For >= Needed;
     public bool AddsUp => For >= 0 && Against >= 0 && NoOpinion >= 0 && (long)For + Against + NoOpinion == Voters;
 
-    /// <summary>Whose counts do not add up to those who came and may vote; only when <see cref="AddsUp"/> does not hold.</summary>
+    /// <summary>The error for counts that do not add up to the voters present. Use it only when <see cref="AddsUp"/> is false.</summary>
     public Text Refusal(Text motion) =>
         MeetingCounting.Say(
             $"{motion.Vi}: cộng lại được {(long)For + Against + NoOpinion}, phải bằng {Voters} người có mặt được biểu quyết.",
@@ -27,7 +27,7 @@ public sealed record MotionCount(int For, int Against, int NoOpinion, int Base, 
 /// <summary>Whether a meeting may decide, and what it decided.</summary>
 public static class MeetingCounting
 {
-    /// <param name="quorum">null: whoever comes makes the meeting</param>
+    /// <param name="quorum">null: the meeting is valid with any attendance</param>
     /// <param name="minimum">the smallest base that may meet</param>
     public static MeetingCount Count(VoteBase summoned, Attendance attendance, Threshold? quorum, int minimum = 0)
     {
@@ -69,8 +69,8 @@ public static class MeetingCounting
             );
     }
 
-    /// <summary>Enough came, but from too few of the organisations that should be represented: then it is no valid meeting either.</summary>
-    /// <param name="there">organisations of which somebody came</param>
+    /// <summary>Makes the meeting invalid when enough people came, but from too few of the organisations that must be represented.</summary>
+    /// <param name="there">the number of organisations from which somebody came</param>
     public static MeetingCount Represented(MeetingCount count, int there, int all, Threshold share)
     {
         var needed = all == 0 ? 0 : share.VotesNeeded(all);
@@ -86,7 +86,9 @@ public static class MeetingCounting
             };
     }
 
-    /// <summary>The counts of a motion; what is left open is in favour, since only those who differ are counted.</summary>
+    /// <summary>
+    /// Counts a motion. If the votes in favour are not given, all remaining voters are in favour, because only the exceptions are counted.
+    /// </summary>
     public static MotionCount CountMotion(
         VoteBase @base,
         Attendance attendance,

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 
 namespace Procedures.Votes;
 
-/// <summary>How somebody of the roll stands to a meeting, as ids on disk and words on screen.</summary>
+/// <summary>The attendance states of a person on the roll, as stored ids and as words on screen.</summary>
 public static class RollStates
 {
     public const string Present = "present",
@@ -26,12 +26,14 @@ public static class RollStates
     /// <summary>In the order in which a form offers them.</summary>
     public static readonly ImmutableArray<string> All = [Present, Excused, Absent, Exempt, Elsewhere, Suspended];
 
-    /// <summary>Those that the register says.</summary>
+    /// <summary>The states that come from the register.</summary>
     public static readonly ImmutableArray<string> Known = [Exempt, Elsewhere, Suspended];
 
     public static Text Of(string state) => Words[state];
 
-    /// <summary>What the register says already: nobody is asked whether he came who is not expected. Null: it has to be said.</summary>
+    /// <summary>
+    /// Returns the state that the register already knows, for a member who is not expected to come. Null: somebody has to enter the state.
+    /// </summary>
     public static string? KnownOf(RollMember member) =>
         member switch
         {
@@ -66,8 +68,8 @@ public sealed record MeetingRoll(ImmutableArray<RollRow> Rows)
 
     public Attendance Attendance => new([.. Of(RollStates.Present)], [.. Of(RollStates.Excused)]);
 
-    /// <summary>Adds to each row how many meetings in a row he has missed. Who was not expected neither breaks his row nor makes it longer.</summary>
-    /// <param name="before">the same number after the meeting before; who is not in it had missed none</param>
+    /// <summary>Sets how many meetings in a row each member has missed. The count of a member who was not expected stays the same.</summary>
+    /// <param name="before">the counts after the previous meeting; a member who is not listed had missed none</param>
     public MeetingRoll After(IReadOnlyDictionary<PersonId, int> before) =>
         new([
             .. Rows.Select(row =>

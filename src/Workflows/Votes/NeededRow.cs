@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace Procedures.Votes;
 
-/// <summary>How many votes are needed of how many who count, as whoever counts without a machine reads it off.</summary>
+/// <summary>A row of the table in which people who count by hand look up the votes needed for a base.</summary>
 /// <param name="Counted">"14–15"</param>
 public sealed record NeededRow(string Counted, int Needed)
 {

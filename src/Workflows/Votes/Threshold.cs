@@ -4,14 +4,14 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Votes;
 
-/// <summary>A base of nobody: no share of it can be reached, and nothing may be decided by it.</summary>
+/// <summary>Thrown when a base is empty. No share of it can be reached, so it can decide nothing.</summary>
 public sealed class EmptyVoteBase() : InvalidOperationException("nobody is in the base of the vote");
 
 /// <summary>A share of a base, in whole numbers: at least two thirds, more than a half. Written <c>{comparator: "at-least" | "more-than", part, whole}</c>.</summary>
 [JsonConverter(typeof(ThresholdJson))]
 public sealed record Threshold
 {
-    /// <exception cref="ArgumentOutOfRangeException">Not a share between nothing and all, or more than all.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The share is not above 0, is above 1, or demands more than the whole.</exception>
     public Threshold(int part, int whole, bool strict)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(part);

@@ -23,13 +23,13 @@ public sealed record RollMember(
     bool AwayOnBusiness
 )
 {
-    /// <summary>In Party activity here for a time only: he stands on the roll of a meeting, and votes where he belongs.</summary>
+    /// <summary>The member is in temporary Party activity here. He is on the roll of a meeting, but votes in his own organisation.</summary>
     public bool TemporaryHere { get; init; }
 
-    /// <summary>He can be written to; who cannot is invited on paper.</summary>
+    /// <summary>The member can get mail. A member who cannot is invited on paper.</summary>
     public bool HasMail { get; init; }
 
-    /// <summary>As the register has him.</summary>
+    /// <summary>Creates a roll member from the register's record.</summary>
     public static RollMember Of(MemberRecord record) =>
         new(
             record.Id,
@@ -46,15 +46,15 @@ public sealed record RollMember(
         };
 }
 
-/// <summary>Somebody whose vote the share is taken of.</summary>
+/// <summary>A member who is in the base of a vote.</summary>
 public sealed record CountedMember(PersonId Member, string Name);
 
 /// <summary>Somebody on the roll who is not in the base, and why (an id of <see cref="ExclusionReasons"/>).</summary>
 public sealed record ExcludedMember(PersonId Member, string Name, string Reason);
 
 /// <summary>
-/// Who a share of votes is taken of. A cell: as a rule says (<see cref="WhoCounts"/>). A committee: all its members.
-/// A vote stands on the base that was recorded with it; a later correction of the register never recomputes it.
+/// The members from whom a share of votes is calculated. For a cell, a rule says who they are (<see cref="WhoCounts"/>). For a committee,
+/// they are all its members. A vote keeps the base that was recorded with it, even if the register is corrected later.
 /// </summary>
 public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableArray<ExcludedMember> Excluded)
 {
@@ -65,7 +65,8 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
     public int Size => Counted.Length;
 
     /// <summary>
-    /// The base of a cell on the day of its meeting. Away on business counts; a probationary member never does, nor does who is here for a time only.
+    /// Returns the base of a cell on the day of its meeting. A member who is away on business counts. Probationary members and members who
+    /// are here only temporarily never count.
     /// </summary>
     /// <param name="concerned">whom the case is about</param>
     public static VoteBase OfCell(
@@ -109,8 +110,10 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
         }
     }
 
-    /// <summary>Whether the register, as it is known by now, counts others than the vote was taken of: somebody's move or recognition was typed later.</summary>
-    /// <param name="counted">of whom it was taken</param>
+    /// <summary>
+    /// Checks whether the current register gives another base than the vote used, because a move or a recognition was entered later.
+    /// </summary>
+    /// <param name="counted">the members who were in the vote's base</param>
     /// <param name="excluded">who was left out then, for whatever reason</param>
     public static bool HasChanged(
         WhoCounts rule,
@@ -144,7 +147,7 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
             );
     }
 
-    /// <summary>Those of the base who came: of them a share is taken where the threshold says <see cref="WhoCounts.Present"/>.</summary>
+    /// <summary>Returns the members of the base who came. They are the base when the threshold says <see cref="WhoCounts.Present"/>.</summary>
     public VoteBase WhoCame(Attendance attendance) =>
         this with
         {
@@ -213,7 +216,8 @@ public static class ExclusionReasons
     }.ToFrozenDictionary();
 
     /// <summary>
-    /// Those who were not counted, as minutes name them. Why somebody is suspended is nobody's business who reads them: of these there stands only how many they are.
+    /// Lists the people who were not counted, for the minutes. Suspended members appear only as a number, because readers must not learn
+    /// about a person's suspension.
     /// </summary>
     public static IEnumerable<(string Name, string Reason)> OnMinutes(
         IReadOnlyCollection<(string Name, string Reason)> excluded

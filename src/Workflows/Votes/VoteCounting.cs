@@ -8,8 +8,9 @@ namespace Procedures.Votes;
 public static class VoteCounting
 {
     /// <summary>
-    /// What does not add up. Ballot: for + against = valid ≤ collected ≤ issued ≤ present ≤ base. Card: for + against + no opinion = present ≤ base.
-    /// Written opinions count as ballots, present being the answers, and are for committees only. Empty: the sheet may be counted.
+    /// Checks that the counts add up. Ballot: for + against = valid ≤ collected ≤ issued ≤ present ≤ base. Card: for + against + no opinion
+    /// = present ≤ base. Written opinions are for committees only. They count as ballots, and "present" is the number of answers. An empty
+    /// result means that the sheet may be counted.
     /// </summary>
     public static ImmutableArray<VoteProblem> Check(VoteSheet sheet, int @base, bool committee)
     {
@@ -53,7 +54,7 @@ public static class VoteCounting
     }
 
     /// <summary>The result of a sheet without problems. Quorum first: with too few present there was no meeting, whatever was voted.</summary>
-    /// <param name="basis">named in the words, where given</param>
+    /// <param name="basis">if given, the result's sentence cites it</param>
     public static VoteResult Count(
         VoteSheet sheet,
         VoteBase @base,

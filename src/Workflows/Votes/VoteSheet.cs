@@ -17,7 +17,7 @@ public enum VoteForm
     WrittenOpinion,
 }
 
-/// <summary>The counts of one vote as the tellers write them down. Counts alone: nobody's choice is ever stored.</summary>
+/// <summary>The counts of one vote as the tellers write them down. Only totals are stored, never a person's choice.</summary>
 /// <param name="Present">members of the base who are present (by written opinion: who answered)</param>
 /// <param name="Issued">ballots handed out; not asked when voting by card, nor are collected and valid</param>
 /// <param name="NoOpinion">by card only: neither for nor against</param>
@@ -37,7 +37,7 @@ public sealed record VoteSheet(
 /// <param name="Path">the field, "valid"; "base" when nobody is entitled to vote</param>
 public sealed record VoteProblem(string Path, string Vi, string En);
 
-/// <summary>What a vote came to.</summary>
+/// <summary>The verdict of a vote.</summary>
 [JsonConverter(typeof(NamesOnly<VoteVerdict>))]
 public enum VoteVerdict
 {
@@ -52,9 +52,9 @@ public enum VoteVerdict
 }
 
 /// <summary>The computed result; nobody picks it. Its words show the arithmetic.</summary>
-/// <param name="PresentNeeded">members present that make a meeting; 0 when the base is empty</param>
-/// <param name="Needed">votes for that reach the threshold; 0 when the base is empty</param>
-/// <param name="Missing">votes for that are lacking; 0 when reached</param>
+/// <param name="PresentNeeded">how many members must be present for a valid meeting; 0 when the base is empty</param>
+/// <param name="Needed">the votes in favour that reach the threshold; 0 when the base is empty</param>
+/// <param name="Missing">the votes in favour that are lacking; 0 when the threshold is reached</param>
 public sealed record VoteResult(
     VoteVerdict Verdict,
     int Base,

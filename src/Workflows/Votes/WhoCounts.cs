@@ -5,16 +5,16 @@ using Procedures.Rules;
 namespace Procedures.Votes;
 
 /// <summary>
-/// Who of a roll is in a base, as a rule of content list says it (<c>vote.base.*</c>). Of a committee all members count; only <see cref="WithoutSuspended"/> and
-/// <see cref="WithPersonConcerned"/> are read of it.
+/// Says which members of a roll are in a base, from a list rule (<c>vote.base.*</c>). In a committee all members count, and only
+/// <see cref="WithoutSuspended"/> and <see cref="WithPersonConcerned"/> apply.
 /// </summary>
 public sealed record WhoCounts
 {
-    /// <summary>Bases of a threshold that are no rule: all members of the body; those of the meeting's base who came.</summary>
+    /// <summary>The bases of a threshold that are not rules: all members of the body, and those of the meeting's base who came.</summary>
     public const string MembersOfBody = "members-of-body",
         Present = "present";
 
-    /// <summary>What every committee has when its threshold names no rule.</summary>
+    /// <summary>The default for a committee whose threshold names no rule.</summary>
     public static readonly WhoCounts Everybody = new();
 
     private const string Official = "official-on-meeting-date",
@@ -44,22 +44,22 @@ public sealed record WhoCounts
     public bool OnlyWithRightToVote { get; private init; }
     public bool WithoutSuspended { get; private init; }
 
-    /// <summary>Who is exempt counts only when he comes.</summary>
+    /// <summary>An exempt member counts only when present.</summary>
     public bool WithoutExemptAndAbsent { get; private init; }
 
-    /// <summary>Who is in temporary activity elsewhere never counts.</summary>
+    /// <summary>A member in temporary activity elsewhere never counts.</summary>
     public bool WithoutElsewhere { get; private init; }
 
-    /// <summary>Who is in temporary activity elsewhere counts only when he comes.</summary>
+    /// <summary>A member in temporary activity elsewhere counts only when present.</summary>
     public bool WithoutElsewhereAndAbsent { get; private init; }
 
-    /// <summary>Who was absent from the whole meeting for an accepted reason does not count.</summary>
+    /// <summary>A member who missed the whole meeting for an accepted reason does not count.</summary>
     public bool WithoutExcused { get; private init; }
 
     /// <summary>The person whom the case is about counts; else he is taken out.</summary>
     public bool WithPersonConcerned { get; private init; }
 
-    /// <exception cref="UnfitRule">No list, or one with a word that says nothing about a base: silently ignored it would decide a vote wrongly.</exception>
+    /// <exception cref="UnfitRule">The rule is not a list, or has an unknown word. Ignoring that word could give a wrong result.</exception>
     public static WhoCounts By(RuleValue rule) =>
         rule.Items.FirstOrDefault(word => !Words.Contains(word)) is { } unknown
             ? throw new UnfitRule(rule.Id, $"list with “{unknown}”", "base of a vote")
@@ -78,7 +78,7 @@ public sealed record WhoCounts
         };
 }
 
-/// <summary>Who came to a meeting, and whose absence was accepted. Before anybody has said it: nobody.</summary>
+/// <summary>Who came to a meeting, and whose absence was accepted. Both sets are empty until the attendance is entered.</summary>
 public sealed record Attendance(ImmutableHashSet<PersonId> Came, ImmutableHashSet<PersonId> Excused)
 {
     public static readonly Attendance Unknown = new([], []);

@@ -15,7 +15,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         Changes = "changes",
         Disagree = "disagree";
 
-    /// <summary>Among what an answer is given: the name of the organisation that asks.</summary>
+    /// <summary>The value, passed to each answer, that holds the name of the asking organisation.</summary>
     public const string AskedBy = "asked.by";
 
     public override string Kind => "consultation";
@@ -25,7 +25,10 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     internal override ImmutableArray<Field>? FormWithoutQuestion =>
         Asked is { Question: null, Instructions: null } ? Form : null;
 
-    /// <summary>How long there is to answer, by how much that is extended once when too few have, and how many are enough; the last two may be missing.</summary>
+    /// <summary>
+    /// The rules for the time to answer, for one extension when too few have answered, and for how many answers are enough. The last two
+    /// are optional.
+    /// </summary>
     public required string AnswerWithin { get; init; }
     public string? Extension { get; init; }
     public string? Minimum { get; init; }
@@ -53,7 +56,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     internal override CampaignLaunched Launched(CaseState @case, Facts facts, IValues values, DateOnly today)
     {
         var launched = base.Launched(@case, facts, values, today);
-        // a question has no period: one organisation may be asked twice in a month
+        // a question has no period, because one organisation may be asked twice in a month
         return launched with
         {
             Period = null,
@@ -64,7 +67,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         };
     }
 
-    /// <summary>Answers are numbered behind this. A second consultation of a case gets "-L2", or its numbers would be taken.</summary>
+    /// <summary>Returns the prefix of the answers' numbers. A second consultation of a case gets "-L2", so that its numbers are unique.</summary>
     private string NumberOfRound(CaseState @case)
     {
         var ended = @case
@@ -77,7 +80,9 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         return others == 0 ? @case.Number : $"{@case.Number}-L{others + 1}";
     }
 
-    /// <summary>The organisation that did the last step: a commune asks, also in a case about one of its cells.</summary>
+    /// <summary>
+    /// Returns the name of the organisation that did the last step. So a commune is the asker, even in a case about one of its cells.
+    /// </summary>
     private static string Asker(CaseState @case, Facts facts) =>
         facts.Organisations.NameOf(@case.Visits.Values.MaxBy(visit => visit.Number)?.Handler ?? @case.Organisation);
 
@@ -124,7 +129,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
             );
     }
 
-    // who was reached half stays on the list of names, whatever the asking case does
+    // with receipts, members who were not reached yet stay on the list after the asking case has moved on
     internal override bool EndsItsCases(bool answered) => !answered || !HasReceipts;
 
     private int Needed(StepContext context, CampaignCounts counts) =>
@@ -141,7 +146,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     private DateOnly After(DateOnly from, IValues values) =>
         values.AddWorkingDays(from, values.Rule(AnswerWithin).Whole ?? 0);
 
-    /// <summary>"12/30", never "12 + 11": who is silent agrees with nothing.</summary>
+    /// <summary>Writes the counts as "12/30", never "12 + 11", because silence does not count as agreement.</summary>
     private Text Words(CampaignCounts counts, int silent)
     {
         var said = Answers
@@ -228,7 +233,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
         new(AnswerDrawing.Silent, RecordPath.Number, new("Im lặng", "Silent")),
     ];
 
-    // without a word everybody has answered alike
+    // if the scenario gives no counts, everybody has given the same answer
     internal override Command? Automatic(WorkItem item, JsonObject? told)
     {
         if (!AtOnce && item.Part != Adjusting)
@@ -248,7 +253,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
 
 internal static class ConsultationKind
 {
-    /// <summary>They belong to the answer, and not to who asks for it.</summary>
+    /// <summary>These properties belong to the answer, not to the step that asks for it.</summary>
     private static readonly string[] OfAnswer =
     [
         "fields",

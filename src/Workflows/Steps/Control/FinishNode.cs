@@ -13,7 +13,7 @@ public sealed record FinishNode(string Id, Text Label, string Result) : Node(Id,
     public override string TypeName => "Elsa.Finish";
     public override ImmutableArray<string> Ports => [];
 
-    // a withdrawal of which others are told ends here
+    // a withdrawal that first notifies others also ends at a finish node
     internal override void Arrive(Run run, Token token, Returned? returned) =>
         run.Finish(Result, withdrawn: Result == Withdrawn);
 }

@@ -12,14 +12,16 @@ public sealed record FlowSwitch(string Id, Text Label, ImmutableArray<SwitchCase
     public override string TypeName => "Elsa.FlowSwitch";
     public const string Default = "Default";
 
-    /// <summary>More cases than these are not tried in every combination.</summary>
+    /// <summary>With more cases than this, not every combination is tried.</summary>
     private const int MostTogether = 4;
 
     public override ImmutableArray<string> Ports => [.. Cases.Select(each => each.Port), Default];
     public override IEnumerable<Use> Uses =>
         Cases.SelectMany(each => Use.Condition($"cases[{each.Port}].condition", each.Condition));
 
-    /// <summary>Of many cases that may hold together each alone and all at once.</summary>
+    /// <summary>
+    /// Returns the combinations of ports to try. When many cases may match together, it tries only each case alone and all of them at once.
+    /// </summary>
     internal override IEnumerable<ImmutableArray<string>> Ways =>
         !MatchAny || Cases.Length < 2 ? base.Ways
         : Cases.Length <= MostTogether
@@ -30,7 +32,7 @@ public sealed record FlowSwitch(string Id, Text Label, ImmutableArray<SwitchCase
             ]
         : [.. base.Ways, [.. Cases.Select(each => each.Port)]];
 
-    /// <summary>Every choice of one port or more.</summary>
+    /// <summary>Returns every non-empty subset of the ports.</summary>
     private static IEnumerable<ImmutableArray<string>> Some(ImmutableArray<string> ports) =>
         Enumerable
             .Range(1, (1 << ports.Length) - 1)

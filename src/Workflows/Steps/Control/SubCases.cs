@@ -14,11 +14,11 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     public const string Complete = "complete",
         Incomplete = "incomplete";
 
-    /// <summary>Somebody looks at the scope and launches; then it is adjusted as often as needed, until the system ends the step.</summary>
+    /// <summary>The two parts. Somebody reviews the scope and launches. Then the scope can be adjusted until the system ends the step.</summary>
     public const string Launching = "launch",
         Adjusting = "adjust";
 
-    /// <summary>Of an earlier case: the rows whose cases are not done.</summary>
+    /// <summary>The path, in an earlier case, to the rows whose sub-cases are not done.</summary>
     internal const string Left = "left";
     private const string Rows = "rows",
         Change = "change",
@@ -33,13 +33,13 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     public override bool IsUnattended => AtOnce;
     public bool AtOnce { get; init; }
 
-    // launching asks for nothing
+    // the launch part has no fields
     public override Text? Act => Fields.IsEmpty ? new("Phát động", "Launch") : new("Ghi thay đổi", "Write it down");
 
     private bool OfMembers => Opened.Opens.Any(opens => opens.For is MembersIn);
     private bool OfBoth => OfMembers && Opened.Opens.Any(opens => opens.For is OrganisationsIn);
 
-    /// <summary>Who comes back after the last day goes on where he was: the scope is laid down once.</summary>
+    /// <summary>A case that returns after the last day continues with adjusting, because the scope is fixed only once.</summary>
     internal override Part? First(StepContext context) =>
         context.Case.Visits.ContainsKey(Id) ? Part(Adjusting) : base.First(context);
 
@@ -107,17 +107,17 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             base.Arrive(run, token, returned);
     }
 
-    /// <summary>What is launched from here now.</summary>
+    /// <summary>Returns the event that launches the campaign of this step now.</summary>
     internal virtual CampaignLaunched Launched(CaseState @case, Facts facts, IValues values, DateOnly today) =>
         Launch.Of(Id, Label, Opened, @case, facts, values, today);
 
-    /// <summary>What it comes to now that its cases were counted; null: it goes on.</summary>
+    /// <summary>Returns the step's result for these counts of its cases; null: it keeps waiting.</summary>
     internal override Settled? End(StepContext context, CampaignCounts counts)
     {
         var enough = Opened.Waits switch
         {
             Campaign.All => counts.Open == 0,
-            // for nobody: it goes on at once, or on its last day
+            // the step waits for no case: it continues at once, or on its last day
             Campaign.None => Opened.Until is null,
             var rule => counts.Done >= context.Rule(rule).Threshold.Threshold.VotesNeeded(Math.Max(1, counts.Scope)),
         };
@@ -228,7 +228,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             _ => null,
         };
 
-    // without what has become of its cases all are done
+    // if the scenario gives no counts, all sub-cases are done
     internal override Command? Automatic(WorkItem item, JsonObject? told) =>
         !AtOnce && item.Part != Adjusting
             ? null
@@ -280,7 +280,10 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     public override ImmutableArray<RecordPath> Paths =>
         [.. Found, .. Opened.Results.Select(result => OfResults.Of(result.Id, result.Label))];
 
-    /// <summary>A result beside the other figures of the campaign: of whom it is, where several procedures have one of its name.</summary>
+    /// <summary>
+    /// Adds a path for each result to the campaign's figures. Its label names the subjects, because several procedures may have a result
+    /// with the same name.
+    /// </summary>
     internal override IEnumerable<RecordPath> PaperWords =>
         [
             .. Found,

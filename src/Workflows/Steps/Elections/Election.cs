@@ -10,8 +10,8 @@ using Procedures.Votes.Elections;
 namespace Procedures.Steps;
 
 /// <summary>
-/// A meeting elects one office: a list is made, then a ballot held, as often as it takes. Who is elected is computed from the counts. See <see cref="ElectionCourse"/> for
-/// the arithmetic and <see cref="ElectionDay"/> for the meeting it belongs to.
+/// A meeting elects one office. It makes a list and then holds as many ballots as needed. The counts determine who is elected. See
+/// <see cref="ElectionCourse"/> for the arithmetic and <see cref="ElectionDay"/> for the meeting it belongs to.
 /// </summary>
 public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
 {
@@ -25,7 +25,7 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
 
     public override bool Elects => true;
 
-    /// <summary>The meeting whose day, roll and quorum hold.</summary>
+    /// <summary>The meeting step whose day, roll and quorum apply.</summary>
     public required string Meeting { get; init; }
 
     /// <summary>What is elected: the seats of a body, or the one who holds a post.</summary>
@@ -38,7 +38,7 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>Path to the names that the committee puts forward.</summary>
     public string? Proposed { get; init; }
 
-    /// <summary>Path to those who alone may stand; nobody there: whoever may stand at all.</summary>
+    /// <summary>Path to the only people who may stand. If it names nobody, everybody who is eligible may stand.</summary>
     public string? Among { get; init; }
     public string? SurplusRequired { get; init; }
     public string? SurplusPrepared { get; init; }
@@ -51,7 +51,7 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
     public string? Bound { get; init; }
     public required string Threshold { get; init; }
 
-    /// <summary>Rule: whether the most votes decide between equals.</summary>
+    /// <summary>Rule: whether the most votes are enough in a round between tied candidates.</summary>
     public string? Tie { get; init; }
 
     /// <summary>Rule: after how many rounds it ends; none, or a rule of 0: the meeting decides.</summary>
@@ -103,7 +103,10 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
     private IElectionWork Work(StepContext context) =>
         context.Part!.Id == List ? new ElectionListWork(this, context) : new ElectionBallotWork(this, context);
 
-    /// <summary><c>{"of": 17, "votes": [16, 14, 11, 8]}</c>: ballots given out, all valid unless said otherwise, and the votes of the names in the order of the list.</summary>
+    /// <summary>
+    /// Applies a scenario's short form, <c>{"of": 17, "votes": [16, 14, 11, 8]}</c>: the ballots issued (all valid by default), and the
+    /// votes for each name in the order of the list.
+    /// </summary>
     internal override void Lay(JsonObject example, JsonObject told)
     {
         foreach (var (name, value) in told)

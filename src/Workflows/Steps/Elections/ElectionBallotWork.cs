@@ -82,7 +82,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                 ElectionFields.MeetingDate or ElectionFields.RollChanges or ElectionFields.Complaints => true,
                 ElectionFields.Counts => !tooFew && !IsVoid,
                 ElectionFields.Next => !tooFew && !IsVoid && left is not null,
-                // between equals nobody new stands
+                // a tie round takes no new candidates
                 ElectionFields.ReopenList => !tooFew && !IsVoid && left is { Kind: not RoundKind.Tie },
                 ElectionFields.VoidReason => !tooFew && IsVoid,
                 _ => !tooFew,
@@ -278,7 +278,7 @@ internal sealed class ElectionBallotWork : IElectionWork
         return settled with { Record = Settled.Recorded(Record(course, words)) };
     }
 
-    /// <summary>What the round comes to as far as it is typed; null while counts are missing or do not add up.</summary>
+    /// <summary>Returns the election's course after the round as typed so far; null while counts are missing or do not add up.</summary>
     private ElectionCourse? Counted(JsonElement data) =>
         !IsVoid
         && day.TooFew() is null
@@ -388,7 +388,7 @@ internal sealed class ElectionBallotWork : IElectionWork
         ).Printing(course);
     }
 
-    /// <summary>Who was elected with what the level above asks of him.</summary>
+    /// <summary>Returns an elected member with the details that the level above asks for.</summary>
     private ElectedRow ElectedRow(ElectedMember member)
     {
         var record = look.Facts.Member(member.Member, day.On);
@@ -411,7 +411,7 @@ internal sealed class ElectionBallotWork : IElectionWork
         );
     }
 
-    /// <summary>Of the base, cut off after two decimals.</summary>
+    /// <summary>Returns the votes as a percentage of the base, truncated to two decimals.</summary>
     private string Share(int votes) =>
         string.Create(
             CultureInfo.InvariantCulture,

@@ -8,8 +8,9 @@ using Procedures.Votes;
 namespace Procedures.Steps;
 
 /// <summary>
-/// The meeting as an election sees it: who came, who is still there, who counts, and what was elected before. Whoever comes or leaves between two ballots changes quorum and
-/// base of the rounds after it, in this election and in the next ones of the meeting; rounds that were held keep theirs.
+/// The meeting as an election sees it: who came, who is still there, who counts, and what was elected before. When somebody comes or leaves
+/// between two ballots, the quorum and base change for all later rounds, also in the meeting's next elections. Rounds that were already
+/// held do not change.
 /// </summary>
 internal sealed class ElectionDay
 {
@@ -18,7 +19,7 @@ internal sealed class ElectionDay
     private readonly ImmutableHashSet<PersonId> came;
     private readonly string threshold;
 
-    /// <summary>Null: whoever comes makes the meeting.</summary>
+    /// <summary>The quorum rule; null: the meeting is valid with any attendance.</summary>
     private readonly string? quorum;
     private readonly Meeting? meeting;
 
@@ -39,7 +40,7 @@ internal sealed class ElectionDay
             .Where(row => row.Who is not null)
             .GroupBy(row => row.Who!.Value)
             .ToDictionary(rows => rows.Key, rows => rows.Last().State);
-        // a committee knows its seats; who may stand and vote is said by the register
+        // a committee's members come from its seats, but the register says who may stand and vote
         ImmutableArray<RollMember> members = IsOfCell
             ? look.Facts.Roll(Organisation, On)
             :
@@ -92,10 +93,13 @@ internal sealed class ElectionDay
 
     public RuleValue Rule(string id) => look.Rule(id);
 
-    /// <summary>Whoever belongs to the meeting, those here for a time too.</summary>
+    /// <summary>Everybody who belongs to the meeting, including temporary members.</summary>
     public ImmutableArray<RollMember> Everybody => IsOfCell ? look.Facts.WhoMeets(Organisation, On) : Members;
 
-    /// <summary>The sheets ask for people of the cell. Another meeting counts by its own people, and may put forward anybody of its organisation.</summary>
+    /// <summary>
+    /// Adapts the fields, which by default offer the people of the cell. In any other meeting, its own members count the ballots, and
+    /// anybody of its organisation may be nominated.
+    /// </summary>
     public ImmutableArray<Field> Asked(IEnumerable<Field> fields) =>
         [.. fields.Select(field => IsOfCell ? field : Asked(field, null))];
 
@@ -118,7 +122,10 @@ internal sealed class ElectionDay
                 .Select(member => new FieldOption($"{member.Person}", new Text(member.Name))),
         ];
 
-    /// <summary>Who may be on a list: of a congress of delegates also those of its organisation who are no delegates.</summary>
+    /// <summary>
+    /// Returns the people who may be on a list. At a congress of delegates, this includes nominees of its organisation who are not
+    /// delegates.
+    /// </summary>
     public ImmutableArray<RollMember> Electable(IEnumerable<PersonId> named) =>
         IsOfCell
             ? Members
@@ -137,7 +144,7 @@ internal sealed class ElectionDay
                     .Select(RollMember.Of),
             ];
 
-    /// <summary>Of whom a share is taken: whoever came at any time is not absent from the whole meeting.</summary>
+    /// <summary>Returns the base of the vote. Whoever came at any time does not count as absent from the whole meeting.</summary>
     public VoteBase Base(RuleValue threshold) =>
         Base(threshold, new Attendance(came, roll.Attendance.Excused.Except(came)));
 
@@ -152,7 +159,7 @@ internal sealed class ElectionDay
             look.Concerned
         );
 
-    /// <summary>Votes needed by how many who count: from the fewest with whom the meeting goes on to everybody.</summary>
+    /// <summary>Returns the votes needed for each size of the base, from the quorum up to everybody.</summary>
     public ImmutableArray<NeededRow> Shares(RuleValue threshold)
     {
         var all = new Attendance([.. Members.Select(member => member.Person)], []);
@@ -164,7 +171,7 @@ internal sealed class ElectionDay
         );
     }
 
-    /// <summary>Why somebody of the meeting cannot count ballots now; null: he is there.</summary>
+    /// <summary>Returns why a member of the meeting cannot count ballots now; null: the member is present.</summary>
     public Text? Absence(PersonId person) =>
         !Here.Contains(person) && Members.FirstOrDefault(member => member.Person == person) is { } away
             ? MeetingDuties.Absent(away.Name)
@@ -173,7 +180,7 @@ internal sealed class ElectionDay
     /// <summary>Those of a base who are there now.</summary>
     public int Present(VoteBase @base) => @base.Counted.Count(member => Here.Contains(member.Member));
 
-    /// <summary>Too few are left to vote: the sentence. Null: enough are there.</summary>
+    /// <summary>Returns the message that too few are left to vote; null: enough are present.</summary>
     public Text? TooFew()
     {
         var rule = Rule(quorum ?? threshold);
@@ -195,7 +202,10 @@ internal sealed class ElectionDay
             );
     }
 
-    /// <summary>Who sat in the body, or held the post, until the day before. A cell's secretary and deputy led it, whether or not the register gives them a seat.</summary>
+    /// <summary>
+    /// Checks whether the person sat in the body, or held the post, on the day before. A cell's secretary and deputy count as members of
+    /// its committee, even if the register gives them no seat.
+    /// </summary>
     public bool Sat(Election step, PersonId person)
     {
         var roles = look
@@ -222,7 +232,7 @@ internal sealed class ElectionDay
         look.Facts.Organisations.NameOf(person) ?? look.Facts.Member(person, On)?.Name;
 }
 
-/// <summary>Reads what was typed: text of a draft and numbers alike.</summary>
+/// <summary>Reads typed values, both from the text of a draft and from numbers.</summary>
 internal static class ElectionForm
 {
     public static PersonId? Person(JsonElement row, string field) =>
@@ -241,7 +251,7 @@ internal static class ElectionForm
             ? rows.EnumerateArray()
             : [];
 
-    /// <summary>People at a path: one of them, several, or rows that name one each.</summary>
+    /// <summary>Returns the people in a value: one person, several, or rows that each name one.</summary>
     public static ImmutableArray<PersonId> People(Value value) =>
         [
             .. value

@@ -59,7 +59,7 @@ internal sealed class ElectionListWork : IElectionWork
         };
     }
 
-    /// <summary>What the parts before came to; of a meeting that broke off, what it had elected by then.</summary>
+    /// <summary>Returns the record of the earlier parts. If an earlier meeting broke off, it returns what that meeting had elected.</summary>
     public static ElectionRecord SoFar(Election step, StepContext context) =>
         ElectionRecord.Read(context.Finished.LastOrDefault()?.Record)
         ?? (
@@ -73,7 +73,7 @@ internal sealed class ElectionListWork : IElectionWork
                 : new()
         );
 
-    /// <summary>A post has one seat, and a list made anew is for the seats that are left.</summary>
+    /// <summary>Seats are asked only for the first list of a body. A post has one seat, and a new list is for the seats that are left.</summary>
     private bool AsksSeats => step.Body is not null && before.Course.Rounds.IsEmpty;
 
     private bool IsAnew => !before.Course.Rounds.IsEmpty;
@@ -118,7 +118,8 @@ internal sealed class ElectionListWork : IElectionWork
                                 $"At most {list.Most}: those with most supporters; between equals the meeting chooses."
                             ),
                         },
-                        // without enough names of the committee some have to come from the floor, put forward by official, probationary and temporary members alike
+                        // If the committee proposes too few names, the floor must nominate. Official, probationary and temporary members may
+                        // all nominate.
                         ElectionFields.Floor => field with
                         {
                             Required = Proposed.Length < Seats(look.Typed),
@@ -148,7 +149,7 @@ internal sealed class ElectionListWork : IElectionWork
         var data = new JsonObject { [ElectionFields.ListFor] = electorate.Present, [ElectionFields.ListAgainst] = 0 };
         if (AsksSeats && step.Seats?.Of(look.Values).Number is { } seats)
             data[ElectionFields.Seats] = seats;
-        // whoever counted at the list before, but for those who stand now
+        // start with the counting board of the previous list, without those who are candidates or absent
         var earlier = day.Before.Reverse().Select(other => other.Step.Id);
         var board = (IsAnew ? earlier.Prepend(step.Id) : earlier)
             .Select(other =>
@@ -168,7 +169,7 @@ internal sealed class ElectionListWork : IElectionWork
         return data;
     }
 
-    /// <summary>Everybody agrees; from the floor come as many names as the list lacks.</summary>
+    /// <summary>In the example everybody agrees, and the floor nominates as many names as the list lacks.</summary>
     public JsonObject Example()
     {
         var data = Prefill();

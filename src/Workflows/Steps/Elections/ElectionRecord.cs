@@ -10,7 +10,7 @@ namespace Procedures.Steps;
 /// <summary>Somebody who came after the roll was closed, or left.</summary>
 public sealed record RollChange(PersonId Member, bool Came);
 
-/// <summary>A name on the list, as it stands on the ballot, and how it came there.</summary>
+/// <summary>A name as it is printed on the ballot, and how it came onto the list.</summary>
 internal sealed record CandidateRow(int Number, PersonId Member, string Name, string How);
 
 /// <summary>A name in the minutes of a round, in the order of votes.</summary>
@@ -28,8 +28,8 @@ internal sealed record CountedRow(
 /// <summary>A round in the minutes of the meeting.</summary>
 internal sealed record HeldRow(int Round, string Kind, string Words);
 
-/// <summary>Somebody elected, as the list for the level above has him.</summary>
-/// <param name="Again">"tái cử" for who sat there before</param>
+/// <summary>An elected member, as a row of the list for the level above.</summary>
+/// <param name="Again">"tái cử" for somebody who is re-elected</param>
 internal sealed record ElectedRow(
     PersonId Member,
     string Name,
@@ -44,7 +44,8 @@ internal sealed record ElectedRow(
 );
 
 /// <summary>
-/// What an election has come to, as conditions, register and papers read it, with the round that was held last. <see cref="Course"/> is what the next part goes on from.
+/// The result of an election so far, with its last round. Conditions, the register and papers read it. The next part continues from
+/// <see cref="Course"/>.
 /// </summary>
 internal sealed record ElectionRecord
 {
@@ -69,7 +70,7 @@ internal sealed record ElectionRecord
     public ImmutableArray<CandidateRow> Ahead { get; init; } = [];
     public int? AheadSeats { get; init; }
 
-    /// <summary>Those ballots have a box for and one against each name.</summary>
+    /// <summary>The ballots of the next round have a "for" and an "against" box for each name.</summary>
     public bool Boxes { get; init; }
 
     public int? Round { get; init; }
@@ -88,22 +89,22 @@ internal sealed record ElectionRecord
     /// <summary>All rounds so far.</summary>
     public ImmutableArray<HeldRow> Held { get; init; } = [];
 
-    /// <summary>How many votes elect, of how many who count.</summary>
+    /// <summary>The votes needed to be elected, for each size of the base.</summary>
     public ImmutableArray<NeededRow> Shares { get; init; } = [];
 
     /// <summary>Why the round held last does not count; null: it does.</summary>
     public string? Voided { get; init; }
 
-    /// <summary>What was said against it.</summary>
+    /// <summary>The complaint against the round.</summary>
     public string? Complaint { get; init; }
 
-    /// <summary>The ballots of the round held last had a box for and one against each name.</summary>
+    /// <summary>The ballots of the last round had a "for" and an "against" box for each name.</summary>
     public bool HadBoxes { get; init; }
 
     public ImmutableArray<RollChange> Changes { get; init; } = [];
     public ElectionCourse Course { get; init; } = new();
 
-    /// <summary>The same with what stands on the ballots of the round ahead.</summary>
+    /// <summary>Returns this record with the content of the next round's ballots.</summary>
     public ElectionRecord Printing(ElectionCourse course) =>
         course is { Stage: ElectionStage.Ballot, Next: { } round }
             ? this with
@@ -124,7 +125,7 @@ internal sealed record ElectionRecord
             ? found.Deserialize<ElectionRecord>(CaseJson.Options)
             : null;
 
-    /// <summary>What papers alone say.</summary>
+    /// <summary>The paths that only papers use.</summary>
     public static readonly ImmutableArray<RecordPath> OnPaper =
     [
         new("held", RecordPath.Rows, new("Từng lần bầu", "All rounds"))

@@ -4,12 +4,12 @@ using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
-/// <summary>What a day is called that another one is held against: "ngày họp", "ngày họp ở bước “Chi bộ xét”", "mốc tính từ ngày ký".</summary>
+/// <summary>Names the day that a date is compared with: "ngày họp", "ngày họp ở bước “Chi bộ xét”", "mốc tính từ ngày ký".</summary>
 internal static class DayNames
 {
     private static readonly Text SomeDay = new("ngày", "the day");
 
-    /// <param name="beside">the fields that stand beside the one that is checked</param>
+    /// <param name="beside">the sibling fields of the field that is checked</param>
     public static Text Of(Term term, IValues values, ImmutableArray<Field> beside) =>
         term switch
         {

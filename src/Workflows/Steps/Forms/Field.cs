@@ -21,7 +21,7 @@ public enum FieldType
 
 public sealed record FieldOption(string Id, Text Label)
 {
-    /// <summary>Where there is little room; null: it has no shorter name.</summary>
+    /// <summary>A shorter name for tight spaces; null: there is none.</summary>
     public Text? Short { get; init; }
 }
 
@@ -35,13 +35,13 @@ public sealed record Field(string Id, FieldType Type, Text Label)
     public decimal? Min { get; init; }
     public decimal? Max { get; init; }
 
-    /// <summary>Of a number: people, ballots and other things that have no parts.</summary>
+    /// <summary>For a number: only whole numbers are allowed, as for people or ballots.</summary>
     public bool Whole { get; init; }
     public int? MinItems { get; init; }
     public int? MaxItems { get; init; }
     public ImmutableArray<Field> Fields { get; init; } = [];
 
-    /// <summary>Of <see cref="FieldType.Scores"/>: by what points are given.</summary>
+    /// <summary>For <see cref="FieldType.Scores"/>: how the points are given.</summary>
     public Scores? Scores { get; init; }
     public ImmutableArray<Term> NotBefore { get; init; } = [];
     public ImmutableArray<Term> NotAfter { get; init; } = [];
@@ -52,7 +52,7 @@ public sealed record Field(string Id, FieldType Type, Text Label)
     public Condition? ShownWhen { get; init; }
     public Term? Prefill { get; init; }
 
-    /// <summary>Of a field for an organisation: the types that its search offers. Empty: all.</summary>
+    /// <summary>For an organisation field: the types that its search offers. Empty: all.</summary>
     public ImmutableArray<string> For { get; init; } = [];
     public Term? Example { get; init; }
     public bool ReadOnly { get; init; }
@@ -61,15 +61,17 @@ public sealed record Field(string Id, FieldType Type, Text Label)
     /// <summary>The kind of the step gives it its value or its options while the case runs.</summary>
     internal bool IsFedByKind { get; init; }
 
-    /// <summary>Among the facts shown first where somebody decides.</summary>
+    /// <summary>The field is a key fact: it is shown first to the person who decides.</summary>
     public bool Key { get; init; }
 
-    /// <summary>The part of the step in which it is asked; null: the last, or that of the kind's own field of this id.</summary>
+    /// <summary>
+    /// The part of the step that asks for the field; null: the part of the kind's own field with this id, or else the last part.
+    /// </summary>
     public string? Part { get; init; }
 
     /// <summary>A second open case of the procedure with the same value is refused.</summary>
     public bool Identity { get; init; }
 
-    /// <summary>Of a column: no two rows have the same value.</summary>
+    /// <summary>For a column: no two rows may have the same value.</summary>
     public bool Unique { get; init; }
 }

@@ -6,7 +6,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
-/// <summary>What must hold of a form's values once they have their types.</summary>
+/// <summary>Checks a form's values after they were converted to their types.</summary>
 internal sealed class FieldChecks(
     DateOnly today,
     IFormDirectory directory,
@@ -14,7 +14,7 @@ internal sealed class FieldChecks(
     ImmutableArray<FieldError>.Builder errors
 )
 {
-    /// <summary>The values that could not be read. They are not called missing too.</summary>
+    /// <summary>The values that could not be read. They are not also reported as missing.</summary>
     private readonly HashSet<string> unread = [.. errors.Select(error => error.Path)];
 
     public void Group(ImmutableArray<Field> fields, JsonObject data, IValues values, string prefix)
@@ -247,7 +247,7 @@ internal sealed class FieldChecks(
 
     private void Refuse(string path, Text sentence) => errors.Add(new FieldError(path, sentence));
 
-    /// <summary>What is typed in a hidden field does not matter, nor what was wrong with it.</summary>
+    /// <summary>Removes the errors of a hidden field, because its content does not matter.</summary>
     private void Forget(string path)
     {
         var inRows = path + "[";
@@ -260,7 +260,9 @@ internal sealed class FieldChecks(
 
     private static string Print(decimal number) => Value.Of(number).Print();
 
-    /// <summary>A row under check: its fields are read as they are now, since prefilled and hidden ones change on the way.</summary>
+    /// <summary>
+    /// The row that is being checked. Its fields are read anew each time, because prefilled and hidden fields change during the check.
+    /// </summary>
     private sealed class RowInForm(IValues form, JsonObject row) : IValues
     {
         private IValues Now => form.InRow(new ObjectValue(JsonSerializer.SerializeToElement(row)));

@@ -15,7 +15,7 @@ internal static partial class FieldConversion
         LongTextLength = 10_000,
         MaxRows = FormReader.MostRows;
 
-    /// <summary>More than anything that an office counts, and far from where sums end.</summary>
+    /// <summary>Larger than anything that an office counts, and small enough that sums do not overflow.</summary>
     internal const decimal MostNumber = 1_000_000_000_000_000;
 
     public static JsonObject Group(
@@ -115,7 +115,7 @@ internal static partial class FieldConversion
                     return Refuse("cần một danh sách các dòng.", "a list of rows is needed.");
                 if (sent.GetArrayLength() > MaxRows)
                     return Refuse($"nhiều quá {MaxRows} dòng.", $"more than {MaxRows} rows.");
-                // A row somebody added and left empty is no row; the others keep the numbers they were sent with, so that errors stand where they were typed.
+                // Empty rows at the end are dropped. The other rows keep their indexes, so that errors appear where the values were typed.
                 var rows = sent.EnumerateArray()
                     .Select((row, i) => Group(field.Fields, row, $"{path}[{i}].", errors))
                     .ToList();

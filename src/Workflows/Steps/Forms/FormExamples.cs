@@ -48,7 +48,7 @@ internal static class FormExamples
         field.Type switch
         {
             FieldType.MultiChoice or FieldType.File or FieldType.Repeat => Value.Of(value.Items).ToJson(),
-            // "cell-officials" as an example's literal would be a source, not a person; ids print as numbers or texts.
+            // A literal such as "cell-officials" names a source of options, not a person. Ids print as numbers or texts.
             FieldType.Member or FieldType.Organisation => value.Number is { } id
                 ? JsonValue.Create((int)id)
                 : First(directory.Options(value.Print())),
@@ -57,7 +57,7 @@ internal static class FormExamples
             _ => value.ToJson(),
         };
 
-    /// <summary>Rows that are there already, with what each still asks for.</summary>
+    /// <summary>Completes existing rows with examples for the fields that they still lack.</summary>
     private static JsonArray Whole(Field group, Value rows, IValues values, DateOnly today, IFormDirectory directory) =>
         new([
             .. rows.Items.Select(
@@ -81,7 +81,10 @@ internal static class FormExamples
             ? null
             : JsonValue.Create(id);
 
-    /// <summary>As many rows as the example says, else the fewest allowed, at least one; the required fields of each.</summary>
+    /// <summary>
+    /// Returns example rows with their required fields. There are as many as the example says, or else the fewest allowed, but at least
+    /// one.
+    /// </summary>
     private static JsonArray Rows(
         Field field,
         IValues values,
@@ -96,7 +99,7 @@ internal static class FormExamples
                 .Where(row => asked is not null || !LacksSomebody(field, row)),
         ]);
 
-    /// <summary>A row about somebody is none while there is nobody to name.</summary>
+    /// <summary>Checks whether a row lacks a required member, because there is nobody to name.</summary>
     private static bool LacksSomebody(Field group, JsonObject row) =>
         group.Fields.Any(field =>
             field is { Type: FieldType.Member, Required: true, ShownWhen: null } && !row.ContainsKey(field.Id)
@@ -128,7 +131,7 @@ internal static class FormExamples
     private static bool Belongs(Value member, FieldOption cell, IValues values) =>
         values.MembersOf(Value.Of(cell.Id)).Any(other => other.At("subject.person").IsSameAs(member));
 
-    /// <summary>In the n-th row the n-th member, cell or item of a list: two sponsors are two people.</summary>
+    /// <summary>Returns the n-th member, cell or list item for the n-th row, so that two sponsors are two different people.</summary>
     private static JsonValue? Nth(Field field, int n, IValues values, IFormDirectory directory)
     {
         if (n > 0 && field is { Type: FieldType.Text, Example: null, Prefill: null })
@@ -143,7 +146,7 @@ internal static class FormExamples
         var options = field.OptionsFrom is null
             ? directory.Options("members")
             : FormReader.Options(field, values, directory);
-        // a row that sends a member to a cell does not name his own
+        // a row that sends a member to a cell must not name the member's own cell
         if (field.OptionsFrom == FormReader.Cells && values.At(MembersTerm.Member) is { IsEmpty: false } member)
             options = [.. options.Where(cell => !Belongs(member, cell, values)).Take(n + 1)];
         return n >= options.Length ? null

@@ -11,15 +11,16 @@ namespace Procedures.Steps;
 /// </summary>
 public static class FormReader
 {
-    /// <summary>The most rows of a repeat: the candidates of a large examination fit.</summary>
+    /// <summary>The maximum number of rows of a repeat. It is enough for the candidates of a large examination.</summary>
     public const int MostRows = 5_000;
 
     /// <summary>A number as a form reads it: 72.5, "72,5" or "1.950". Null for anything else.</summary>
     public static decimal? NumberOf(JsonElement typed) => FieldConversion.NumberOf(typed);
 
     /// <summary>
-    /// The normalised data, and what is wrong with it. <paramref name="values"/> is the case as the step sees it; the form's own fields are put in front of it here,
-    /// and <c>outcome</c> names the outcome being chosen. An outcome that returns, asks for a supplement or leaves the step unfinished demands no field but those with <c>requiredWhen</c>; what is filled in must be right.
+    /// Returns the normalised data and its errors. <paramref name="values"/> is the case as the step sees it. The form's own fields take
+    /// precedence over it, and <c>outcome</c> names the chosen outcome. An outcome that returns, asks for a supplement or leaves the step
+    /// unfinished requires only the fields with <c>requiredWhen</c>. Values that are filled in must still be valid.
     /// </summary>
     public static FormResult Read(
         HumanStep step,
@@ -34,7 +35,7 @@ public static class FormReader
         var form = new FormValues(step, outcome?.Id, values);
 
         data = CarriedRows.Restore(step.Fields, data, values, errors);
-        // First every value by its type, then the conditions between fields: a field may depend on one that stands below it.
+        // Convert all values first and check the conditions afterwards, because a field may depend on a field below it.
         form.Data = FieldConversion.Group(step.Fields, data, "", errors);
         var check = new FieldChecks(today, directory, Demands(outcome), errors);
         check.Group(step.Fields, form.Data, form, "");
@@ -60,7 +61,7 @@ public static class FormReader
         return [.. values.At(from).Items.Select((item, i) => RowOption(item, i))];
     }
 
-    /// <summary>In front of a kind of record: the rows that the register has of the subject.</summary>
+    /// <summary>The prefix of a kind of record. The options are the subject's records of that kind in the register.</summary>
     internal const string Records = "records.";
 
     /// <summary>The cells of the case's organisation and below.</summary>
@@ -85,10 +86,10 @@ public static class FormReader
     }
 
     /// <summary>
-    /// An example of every field that passes the checks of the form, as far as the fields' example terms say: today, the first option, the first fitting member, 1, "Mẫu".
-    /// The counts of a vote come from whoever knows its base.
+    /// Returns an example for every field. It passes the form's checks as far as the fields' example terms allow. The defaults are today,
+    /// the first option, the first fitting member, 1 and "Mẫu". The counts of a vote come from the code that knows its base.
     /// </summary>
-    /// <param name="outcome">the one that is likely chosen: what is asked only for it has an example, too</param>
+    /// <param name="outcome">the likely outcome; fields that are asked only for it also get an example</param>
     public static JsonElement Example(
         HumanStep step,
         string? outcome,
@@ -109,7 +110,7 @@ public static class FormReader
     }
 }
 
-/// <summary>The form being filled in, in front of the case.</summary>
+/// <summary>The values of the form that is being filled in. They take precedence over the values of the case.</summary>
 internal sealed class FormValues(HumanStep step, string? outcome, IValues @case, ObjectValue? row = null) : IValues
 {
     public JsonObject Data { get; set; } = [];

@@ -6,7 +6,7 @@ namespace Procedures.Steps;
 /// <summary>A field that was filled in wrongly: its path, e.g. <c>sponsors[0].togetherSince</c>, and a sentence.</summary>
 public sealed record FieldError(string Path, Text Sentence);
 
-/// <summary>What a form came to: the normalised data, and the errors (none: the data may be stored).</summary>
+/// <summary>The result of reading a form: the normalised data and the errors. Without errors the data may be stored.</summary>
 public sealed record FormResult(JsonElement Data, ImmutableArray<FieldError> Errors)
 {
     public bool IsValid => Errors.IsEmpty;

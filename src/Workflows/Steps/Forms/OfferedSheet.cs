@@ -4,7 +4,10 @@ using Procedures.Votes;
 
 namespace Procedures.Steps;
 
-/// <summary>What stands beside a form: by what it is measured, and what it comes to as far as it is filled in. Pages and robots show it without knowing the kind.</summary>
+/// <summary>
+/// The information beside a form: the numbers that it is measured against, and its result so far. Pages and robots show it without knowing
+/// the kind.
+/// </summary>
 public sealed record OfferedSheet
 {
     public ImmutableArray<OfferedNumber> Numbers { get; init; } = [];
@@ -13,16 +16,16 @@ public sealed record OfferedSheet
     /// <summary>The result so far, with its arithmetic; null: nothing can be said yet.</summary>
     public Text? Result { get; init; }
 
-    /// <summary>Why it cannot be measured as it is filled in, and what to do. The form stays, so that the day can be mended.</summary>
+    /// <summary>Why no result can be computed from the form, and what to do. The form stays visible, so that the date can be corrected.</summary>
     public Text? Trouble { get; init; }
 
-    /// <summary>What stands on a ballot with several grades, and what each needs: enough to find the result while it is typed.</summary>
+    /// <summary>The grades on a ballot and the votes that each needs. This is enough to compute the result during typing.</summary>
     public OfferedBallot? Ballot { get; init; }
 
     /// <summary>How many of the case's group may have a grade.</summary>
     public OfferedQuota? Quota { get; init; }
 
-    /// <summary>What the property <c>vote</c> of a work item tells; of a Vote alone.</summary>
+    /// <summary>The content of a work item's <c>vote</c> property. Only a Vote sets it.</summary>
     public OfferedVote? Vote { get; init; }
 }
 
@@ -31,9 +34,9 @@ public sealed record OfferedSheet
 public sealed record OfferedNumber(string Id, Text Label, decimal Value);
 
 /// <param name="Grades">in the order in which votes are added up</param>
-/// <param name="Base">of how many the share is taken</param>
-/// <param name="Needed">votes that make a result when they are added up</param>
-/// <param name="Decides">every grade; else the body only proposes some of them</param>
+/// <param name="Base">the number of people from which the share is calculated</param>
+/// <param name="Needed">the sum of votes that is needed when votes are added up</param>
+/// <param name="Decides">true: the body may decide every grade; false: it only proposes some of them</param>
 public sealed record OfferedBallot(
     ImmutableArray<OfferedGrade> Grades,
     int Base,
@@ -48,7 +51,7 @@ public sealed record OfferedBallot(
     /// <summary>What one of the grades is called: "hình thức"; null: "mức".</summary>
     public Text? One { get; init; }
 
-    /// <summary>What is put first, by card; null: nothing.</summary>
+    /// <summary>The question that is decided by card before the ballot; null: there is none.</summary>
     public Text? Question { get; init; }
 }
 
@@ -92,5 +95,5 @@ public sealed record OfferedRows(string Id, Text Label, ImmutableArray<OfferedRo
         ];
 }
 
-/// <param name="Note">why he does not count, how many votes he has</param>
+/// <param name="Note">for example, why the person does not count, or how many votes the person has</param>
 public sealed record OfferedRow(string Name, Text? Note = null, PersonId? Person = null);

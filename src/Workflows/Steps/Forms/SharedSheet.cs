@@ -4,35 +4,38 @@ using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
-/// <summary>A step that is done on one sheet together with those of other cases: its work stands there as a row.</summary>
+/// <summary>Settings for a step that is done on one sheet together with other cases. Each case's work is a row of the sheet.</summary>
 /// <param name="Sheet">name of the sheet; all steps that name it share it, also those of other procedures</param>
 public sealed record SharedSheet(string Sheet)
 {
-    /// <summary>Its work stands there only while this holds when it opens: a cell has a meeting for it, a committee a page. Null: always.</summary>
+    /// <summary>
+    /// The work goes on the sheet only if this holds when it opens. For example, a cell uses a meeting and a committee uses a page. Null:
+    /// always.
+    /// </summary>
     public Condition? When { get; init; }
 
     /// <summary>Fields that are typed once for all rows.</summary>
     public ImmutableArray<string> Header { get; init; } = [];
 
-    /// <summary>Fields that each row has beside its name; all others open below it.</summary>
+    /// <summary>Fields that each row shows beside its name. All other fields open below the row.</summary>
     public ImmutableArray<string> Columns { get; init; } = [];
 
-    /// <summary>Rows for which this is the same are one line, done at once.</summary>
+    /// <summary>Rows with the same value of this term form one line and are completed together.</summary>
     public Term? Group { get; init; }
 
-    /// <summary>In which order the rows stand, and are written.</summary>
+    /// <summary>The order in which the rows are shown and written.</summary>
     public Term? Order { get; init; }
 
     /// <summary>One answer counts for the whole list; a row may be taken out and answered for itself.</summary>
     public bool List { get; init; }
 
-    /// <summary>What this part of a sitting is called; null: after what is done on it.</summary>
+    /// <summary>The name of this part of a sitting; null: it is named after the work that is done on it.</summary>
     public Text? Name { get; init; }
 
-    /// <summary>Answers that all rows are given at one tap: then only the exceptions are typed.</summary>
+    /// <summary>Answers that one tap gives to all rows, so that only the exceptions are typed.</summary>
     public ImmutableArray<SameForAll> Same { get; init; } = [];
 
-    /// <summary>What makes a row worth a look before all others are done at once.</summary>
+    /// <summary>Marks for the rows that should be reviewed before all the others are completed at once.</summary>
     public ImmutableArray<RowMark> Marks { get; init; } = [];
 
     internal static SharedSheet? Read(Source source) =>
@@ -52,7 +55,7 @@ public sealed record SharedSheet(string Sheet)
             };
 }
 
-/// <summary>Rows for which a condition holds can be looked at alone: "differs from what the cell proposed".</summary>
+/// <summary>Marks the rows for which a condition holds, so that they can be viewed alone: "differs from what the cell proposed".</summary>
 public sealed record RowMark(string Id, Text Label, Condition When)
 {
     internal static RowMark? Read(Source source)
@@ -64,8 +67,8 @@ public sealed record RowMark(string Id, Text Label, Condition When)
     }
 }
 
-/// <summary>What every row of a sheet is answered with at one tap: "all done in time", "as they rate themselves".</summary>
-/// <param name="Set">by field; each row has its own value</param>
+/// <summary>An answer that one tap gives to every row of a sheet: "all done in time", "as they rate themselves".</summary>
+/// <param name="Set">a term for each field; it is evaluated for each row</param>
 public sealed record SameForAll(Text Label, ImmutableSortedDictionary<string, Term> Set)
 {
     internal static SameForAll Read(Source source)
@@ -83,7 +86,7 @@ public sealed record SameForAll(Text Label, ImmutableSortedDictionary<string, Te
         );
     }
 
-    /// <summary>What this row is answered with; what has no value is left out.</summary>
+    /// <summary>Returns the answer for one row. Empty values are left out.</summary>
     internal JsonElement Of(IValues values) =>
         JsonSerializer.SerializeToElement(
             Set.Select(pair => (pair.Key, Value: pair.Value.Of(values)))

@@ -3,16 +3,19 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Steps;
 
-/// <summary>A day as people type it: 5/1/2026, 05.01.2026, 05012026 where a phone's keypad has no stroke, 2026-01-05 as it is stored. The year has four figures.</summary>
+/// <summary>
+/// Reads a day as people type it: 5/1/2026, 05.01.2026, 05012026 (for a phone keypad without a slash), or 2026-01-05 as it is stored. The
+/// year has four digits.
+/// </summary>
 public static partial class TypedDay
 {
     private static readonly string[] Forms = ["d/M/yyyy", "ddMMyyyy", "d-M-yyyy", "d.M.yyyy", "d M yyyy", "yyyy-MM-dd"];
 
-    /// <summary>Nothing that the product writes down lies outside these years; a year that does is a slip.</summary>
+    /// <summary>The product records no date outside these years. Any other year is a typing mistake.</summary>
     private const int FirstYear = 1900,
         LastYear = 2200;
 
-    /// <summary>The day; null for what is none: 31/2/2026, 10/3/1896, "hôm qua".</summary>
+    /// <summary>Returns the day, or null for invalid text: 31/2/2026, 10/3/1896, "hôm qua".</summary>
     public static DateOnly? Read(string? text) =>
         DateOnly.TryParseExact(
             Spelling.Figures(text),
@@ -24,7 +27,9 @@ public static partial class TypedDay
             ? day
             : null;
 
-    /// <summary>What is wrong with a text that is no day: that no calendar has it, that its year is a slip or too short, or how a day is written.</summary>
+    /// <summary>
+    /// Explains why a text is not a day: the date does not exist, the year is implausible or too short, or the format is wrong.
+    /// </summary>
     public static Text Wrong(string? text)
     {
         var match = Parts().Match(Spelling.Figures(text));

@@ -23,7 +23,7 @@ public static partial class TypedTime
         return hour > 23 || minute > 59 ? null : new TimeOnly(hour, minute);
     }
 
-    /// <summary>"7h - 9h tối" says it once for both times. "10h - 2h chiều" says it of the end alone.</summary>
+    /// <summary>In "7h - 9h tối", the part of the day applies to both times. In "10h - 2h chiều", it applies only to the end.</summary>
     private static bool IsAfterNoon(Match found, int hour)
     {
         var half = found.Groups["half"];

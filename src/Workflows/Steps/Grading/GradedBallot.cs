@@ -9,7 +9,7 @@ using Procedures.Votes.Grades;
 
 namespace Procedures.Steps;
 
-/// <summary>A ballot with several grades on its day: who counts, what stands on it, and what it came to as it is typed.</summary>
+/// <summary>A ballot with several grades on a given day: who counts, which grades it lists, and the result of the typed counts.</summary>
 internal sealed class GradedBallot
 {
     private readonly GradedVote step;
@@ -21,7 +21,7 @@ internal sealed class GradedBallot
     private readonly ImmutableSortedDictionary<string, Text> barred;
     private readonly Func<string, Power?> may;
 
-    /// <summary>In the record of a meeting that did not come about: what the ballot before it had come to.</summary>
+    /// <summary>The key, in the record of a meeting that did not take place, that holds the result of the previous ballot.</summary>
     internal const string Before = "before";
 
     public GradedBallot(GradedVote step, StepContext look)
@@ -47,7 +47,7 @@ internal sealed class GradedBallot
     private int Present => Typed(VoteSheetFields.Present);
     private string Name => look.Case.Subject.Name;
 
-    /// <summary>Of how many the share is taken: of the base, or of those who came.</summary>
+    /// <summary>The number from which the share is calculated: the size of the base, or the number present.</summary>
     private int Whole => threshold.Threshold.Base == WhoCounts.Present ? Present : @base.Size;
     private int Needed => NeededBy(threshold);
     private int PresentNeeded => quorum.Threshold.Threshold.VotesNeeded(Math.Max(1, @base.Size));
@@ -58,10 +58,10 @@ internal sealed class GradedBallot
     public ImmutableArray<BallotGrade> Open =>
         [.. Named.Where(grade => !barred.ContainsKey(grade.Id)).Select(OnBallot)];
 
-    /// <summary>Those that the competence table gives to this body, barred ones too.</summary>
+    /// <summary>The grades that the competence table gives to this body, including barred ones.</summary>
     private IEnumerable<Grade> Named => grades.Grades.Where(grade => may(grade.Id) is not null);
 
-    /// <summary>A row for each of them, not counted yet.</summary>
+    /// <summary>A row with zero votes for each open grade.</summary>
     public JsonArray NoVotes => GradedFields.Rows(Open.Select(on => KeyValuePair.Create(on.Grade.Id, 0)));
 
     private BallotGrade OnBallot(Grade grade) =>
@@ -69,7 +69,7 @@ internal sealed class GradedBallot
             ? new(grade, Needed, true)
             : new(grade, grade.ToPropose is { } rule ? NeededBy(look.Rule(rule)) : Needed, false);
 
-    /// <summary>What the votes come to; null: nobody has counted any.</summary>
+    /// <summary>Returns the result of the votes; null: no votes were entered.</summary>
     public GradedResult? Count()
     {
         var votes = GradedFields.VotesIn(look.Typed);
@@ -120,7 +120,7 @@ internal sealed class GradedBallot
             },
         };
 
-    /// <summary>As many as came, or all, mark the first grade that is open.</summary>
+    /// <summary>Returns an example in which everybody present, or else the whole base, votes for the first open grade.</summary>
     public JsonObject Example()
     {
         var came = Present >= Math.Max(Needed, PresentNeeded) && Present <= @base.Size ? Present : @base.Size;
@@ -241,7 +241,7 @@ internal sealed class GradedBallot
         );
     }
 
-    /// <summary>One count holds for the whole list: the case gets the grade with which it stands there.</summary>
+    /// <summary>Settles a vote on a list. One count applies to the whole list, and the case gets the grade that it has on the list.</summary>
     private Settled? OnList(string listed, Errors errors)
     {
         if (NotOpen(listed) is { } why)
@@ -321,7 +321,10 @@ internal sealed class GradedBallot
             )
         : null;
 
-    /// <summary>Who may decide may also propose, where nothing else is drawn; never the other way round. Null: only a decision is drawn, and the body may not take it.</summary>
+    /// <summary>
+    /// Returns the outcome for a grade. A body that may decide only proposes when no other outcome is drawn, but a proposal never becomes a
+    /// decision. Null: only a decision is drawn, and the body may not take it.
+    /// </summary>
     private string? Ending(BallotGrade on) =>
         (
             (string?[])
@@ -369,7 +372,7 @@ internal sealed class GradedBallot
             );
     }
 
-    /// <summary>Who is graded neither leads nor counts his own row.</summary>
+    /// <summary>Checks that the person who is graded does not chair, take the minutes or count the votes for his own row.</summary>
     private void SeeWhoActs(Errors errors)
     {
         if (look.Concerned is not { } concerned)
@@ -392,7 +395,7 @@ internal sealed class GradedBallot
             ? look.Rule(rule)
             : threshold;
 
-    /// <param name="before">the ballot that still holds when this one did not come about</param>
+    /// <param name="before">the earlier ballot that stays valid when this one did not take place</param>
     private System.Text.Json.JsonElement Record(
         BallotGrade? result,
         string? how,

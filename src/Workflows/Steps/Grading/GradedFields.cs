@@ -6,7 +6,7 @@ using static Procedures.Steps.VoteSheetFields;
 
 namespace Procedures.Steps;
 
-/// <summary>The sheet of a ballot with several grades. Its head has the ids of every vote's sheet.</summary>
+/// <summary>The sheet of a ballot with several grades. Its header fields have the same ids as on every vote's sheet.</summary>
 public static class GradedFields
 {
     public const string Votes = "votes",
@@ -138,14 +138,14 @@ public static class GradedFields
             },
         ];
 
-    // of who is on the roll nobody is left out: he who is graded chairs and counts for the others
+    // everybody on the roll is offered, because a person who is graded may chair and count for the others
     private static Field Person(string id, string vi, string en, string from = "meeting-members") =>
         new(id, FieldType.Member, new(vi, en)) { OptionsFrom = from };
 
     private static Field Number(string id, string vi, string en) =>
         new(id, FieldType.Number, new(vi, en)) { Min = 0, Whole = true };
 
-    /// <summary>While a row stands on a list nobody asks for ballots of its own.</summary>
+    /// <summary>Makes a ballot field required, but hides it while the row is voted on as part of a list.</summary>
     private static Field Ballot(GradedVote step, Field field) =>
         field with
         {

@@ -31,10 +31,10 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     public override bool VotesOnList => IsList;
     public required VotingBody Body { get; init; }
 
-    /// <summary>Rule of content grades.</summary>
+    /// <summary>The id of a grades rule.</summary>
     public required string Grades { get; init; }
 
-    /// <summary>Grades that are not on the ballot: a rule of content gates, or the path of a field of points.</summary>
+    /// <summary>What bars grades from the ballot: a gates rule, or the path of a field of points.</summary>
     public string? Gates { get; init; }
 
     /// <summary>Rule id of the threshold, or <see cref="VotingBody.OfCompetence"/>.</summary>
@@ -44,14 +44,14 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>Rule id of the smallest base that may meet.</summary>
     public string? Minimum { get; init; }
 
-    /// <summary>Put first, by card; without a yes there is no ballot.</summary>
+    /// <summary>A question that is decided by card first. The ballot is held only if the answer is yes.</summary>
     public FirstQuestion? Asked { get; init; }
 
     /// <summary>Path to the grade that the case has on a list.</summary>
     public string? Proposed { get; init; }
     public Quota? Quota { get; init; }
 
-    /// <summary>One count may hold for many cases.</summary>
+    /// <summary>One count may apply to many cases.</summary>
     public bool IsList { get; init; }
 
     internal override ImmutableArray<Field> OwnFields => GradedFields.Of(this);
@@ -69,7 +69,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     {
         if (visit.Record is not { } record)
             return null;
-        // no ballot was held: what was before still holds
+        // no ballot was held, so the previous ballot stays valid
         if (visit.Outcome == NoMeeting)
             return record.TryGetProperty(GradedBallot.Before, out var before)
                 ? before.Deserialize<LastBallot>(CaseJson.Options)
@@ -174,7 +174,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     public override ImmutableArray<RecordPath> Paths =>
         [.. Found, new("votes.*", RecordPath.Number, new("Số phiếu của một mức", "Votes of a grade"))];
 
-    /// <summary>Where no ballot was held nobody counted.</summary>
+    /// <summary>The tellers are not required when no ballot was held.</summary>
     internal override ImmutableArray<Field> Sheet(StepContext context) =>
         StepContext.Try(() => new GradedBallot(this, context), out _) is { IsHeld: false }
             ?
@@ -200,7 +200,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         return start;
     }
 
-    /// <summary>Whether the grade is still open is found when the list is decided.</summary>
+    /// <summary>Prefills the proposed grade of a list row. Whether that grade is still open is checked when the list is decided.</summary>
     internal override JsonObject PrefillOfRow(StepContext context) =>
         IsList && Proposed is { } path && context.Values.At(path).Print() is { Length: > 0 } proposed
             ? new() { [GradedFields.Listed] = proposed }
@@ -210,7 +210,10 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     internal override JsonObject Example(StepContext context) =>
         StepContext.Try(() => new GradedBallot(this, context).Example(), out _) ?? [];
 
-    /// <summary>Whoever is graded leaves his own row to others; ballots that nobody counted apart are as many as were handed out.</summary>
+    /// <summary>
+    /// Replaces the person who is graded as chair, minutes taker or teller of his own row. An empty ballot count takes the value of the
+    /// count before it (present, issued, collected, valid).
+    /// </summary>
     internal override JsonElement Fill(StepContext context)
     {
         if (context.Typed.ValueKind != JsonValueKind.Object)
@@ -287,7 +290,10 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     internal override Settled? Settle(StepContext context, JsonElement data, Errors errors) =>
         new GradedBallot(this, context with { Typed = data }).Settle(errors);
 
-    /// <summary><c>"grades": {"excellent": 12, "good": 4, "of": 17, "invalid": 1}</c>; what is a field of the sheet may stand beside them.</summary>
+    /// <summary>
+    /// Applies a scenario's short form: <c>"grades": {"excellent": 12, "good": 4, "of": 17, "invalid": 1}</c>. It may also contain fields
+    /// of the sheet.
+    /// </summary>
     internal override void Lay(JsonObject example, JsonObject told)
     {
         var votes = told.Where(pair => Field(pair.Key) is null && pair.Key is not ("of" or "invalid"))
@@ -468,7 +474,7 @@ internal static class GradedVoteKind
             : step with
             {
                 Question = null, // elsewhere the title of the page: here it is put to the body
-                // it may be answered with no
+                // the first question may be answered with no, so the outcome "none" is not optional
                 Outcomes =
                 [
                     .. step.Outcomes.Select(outcome =>

@@ -5,18 +5,21 @@ using Procedures.Votes.Grades;
 
 namespace Procedures.Steps;
 
-/// <summary>How many of a group may have a grade. It binds a list of cases, not one case: whoever has the whole list before him counts it (<see cref="QuotaCounting"/>).</summary>
-/// <param name="Rule">of content cap</param>
-/// <param name="Group">like is compared with like: the words of the group</param>
+/// <summary>
+/// How many of a group may have a grade. The limit applies to a list of cases, not to one case, so the code that has the whole list counts
+/// it (<see cref="QuotaCounting"/>).
+/// </summary>
+/// <param name="Rule">the id of a cap rule</param>
+/// <param name="Group">the name of the group; cases are compared only within their group</param>
 public sealed record Quota(string Rule, string Grade, Term Group)
 {
-    /// <summary>Rule with the words of the groups in their order.</summary>
+    /// <summary>The rule that lists the group names in order.</summary>
     public string? Groups { get; init; }
 
-    /// <summary>Place whose whole list is counted; null: where it is decided.</summary>
+    /// <summary>The place whose whole list is counted; null: the place where the matter is decided.</summary>
     public string? Within { get; init; }
 
-    /// <summary>Null: it refuses where the grade is decided, and is only shown elsewhere.</summary>
+    /// <summary>When the quota refuses a list. Null: it refuses where the grade is decided, and is only shown elsewhere.</summary>
     public Condition? Refuses { get; init; }
 
     /// <summary>Path of the points by which rows are ordered.</summary>
@@ -53,7 +56,7 @@ public sealed record Quota(string Rule, string Grade, Term Group)
         ];
 
     /// <summary>The quota with the row of this case.</summary>
-    /// <param name="grade">as it stands in the form; null: none yet</param>
+    /// <param name="grade">the grade in the form; null: none yet</param>
     internal OfferedQuota Offer(StepContext context, string? grade, bool refuses)
     {
         var values = context.Values;
@@ -147,11 +150,11 @@ public sealed record Quota(string Rule, string Grade, Term Group)
     );
 }
 
-/// <summary>A quota as it counts for one case on its day.</summary>
-/// <param name="Groups">their words in order</param>
+/// <summary>A quota as it applies to one case on its day.</summary>
+/// <param name="Groups">the group names in order</param>
 /// <param name="Within">the organisation whose whole list is counted</param>
-/// <param name="Refuses">a list that is over it cannot be decided</param>
-/// <param name="Row">this case; whoever has the list gives it its key</param>
+/// <param name="Refuses">a list that exceeds the quota cannot be decided</param>
+/// <param name="Row">the row of this case; the code that has the list sets its key</param>
 public sealed record OfferedQuota(
     CapRule Cap,
     string Grade,

@@ -10,7 +10,7 @@ namespace Procedures.Steps;
 
 /// <summary>Something for which points are typed: a criterion, a group of them, or all.</summary>
 /// <param name="Kind">points, met (all or none) or computed</param>
-/// <param name="Points">of a computed one</param>
+/// <param name="Points">the points of a computed line</param>
 public sealed record ScoreLine(
     string Id,
     string? Group,
@@ -23,8 +23,8 @@ public sealed record ScoreLine(
 
 /// <summary>A column of points by the rules of a day: what may be given, and what follows from what was given.</summary>
 /// <param name="rule">a rule's value on that day</param>
-/// <param name="values">what gates and criteria look at</param>
-/// <param name="reasonOf">the words with which a gate explains itself</param>
+/// <param name="values">the values that gates and criteria read</param>
+/// <param name="reasonOf">returns the text that explains a gate</param>
 internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IValues values, Func<Gate, Text> reasonOf)
 {
     private readonly CriteriaRule criteria = rule(drawn.Criteria).Criteria;
@@ -78,7 +78,7 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
                 var typed => typed.Number,
             };
 
-    /// <summary>All points together, as of the whole; null while a line is missing.</summary>
+    /// <summary>Returns the sum of the points, scaled to the total of all criteria; null while a line is missing.</summary>
     public decimal? SumOf(JsonElement given)
     {
         var points = Lines.Select(line => PointsOf(line, given)).ToArray();
@@ -138,7 +138,7 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
     /// <summary>The field as it is stored: what was typed, and what follows from it.</summary>
     public JsonObject Found(JsonElement given)
     {
-        // what is not asked for any more is left out
+        // lines that no longer apply are left out
         var lines = Lines
             .Select(line => (Line: line, Points: PointsOf(line, given)))
             .Where(entry => entry.Points is not null)

@@ -3,8 +3,8 @@ using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
-/// <summary>A column of points on a form: by what they are given, and what follows from them.</summary>
-/// <param name="Criteria">rule of content criteria</param>
+/// <summary>A column of points on a form: how they are given, and what follows from them.</summary>
+/// <param name="Criteria">the id of a criteria rule</param>
 /// <param name="By">what is typed: <see cref="ByCriteria"/>, <see cref="ByGroups"/> or <see cref="ByTotal"/></param>
 /// <param name="Column">who gives them</param>
 public sealed record Scores(string Criteria, string By, string Column)
@@ -26,22 +26,22 @@ public sealed record Scores(string Criteria, string By, string Column)
         Grade = "grade",
         Differs = "differs";
 
-    /// <summary>Of a grade, as papers ask: <c>points.shut.excellent</c>, it is not open.</summary>
+    /// <summary>The path with which papers ask whether a grade is barred: <c>points.shut.excellent</c>.</summary>
     public const string Shut = "shut";
 
     /// <summary>Paths to the columns that others filled in before, or to a grade that was given.</summary>
     public ImmutableArray<string> Before { get; init; } = [];
 
-    /// <summary>Rule of content bands: the grade by points.</summary>
+    /// <summary>A bands rule, which gives the grade for the points.</summary>
     public string? Bands { get; init; }
 
-    /// <summary>Rule of content gates: what bars grades whatever the points.</summary>
+    /// <summary>A gates rule, which bars grades regardless of the points.</summary>
     public string? Gates { get; init; }
 
-    /// <summary>The choice beside it that may not go beyond the ceiling, and starts with it.</summary>
+    /// <summary>The choice field for the grade. It starts with the ceiling and may not exceed it.</summary>
     public string? Chosen { get; init; }
 
-    /// <summary>The text beside it that says why the grade is another than in the column before.</summary>
+    /// <summary>The text field that explains why the grade differs from the previous column.</summary>
     public string? Reason { get; init; }
 
     private static readonly ImmutableSortedDictionary<string, Text> Columns = new Dictionary<string, Text>
@@ -53,7 +53,7 @@ public sealed record Scores(string Criteria, string By, string Column)
         ["review"] = new("lần xem xét lại", "the review"),
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
-    /// <summary>As it stands in a sentence.</summary>
+    /// <summary>The column's name as it is written in a sentence.</summary>
     public Text ColumnName => Columns.GetValueOrDefault(Column) ?? new(Column);
 
     internal static Scores Read(Source source) =>
@@ -70,12 +70,12 @@ public sealed record Scores(string Criteria, string By, string Column)
             Reason = source["reason"].Text,
         };
 
-    /// <summary>Whether a path behind the field's own names something that it holds.</summary>
+    /// <summary>Checks whether a path below the field names a value that the field holds.</summary>
     internal static bool Holds(string path) =>
         path is Sum or Band or Ceiling or Blocked or Grade or Differs or $"{Blocked}.{Grade}"
         || path.Split('.') is [Group or Given or Shut, _];
 
-    /// <summary>The rules that it names, by the property.</summary>
+    /// <summary>The rules that it refers to, each with the property that names it.</summary>
     internal IEnumerable<(string Property, string Rule, Type Content)> Rules =>
         [
             ("criteria", Criteria, typeof(Procedures.Rules.CriteriaRule)),

@@ -5,8 +5,8 @@ using System.Text.Json.Nodes;
 namespace Procedures.Steps;
 
 /// <summary>
-/// Points as they are sent: one number, or an object by criterion or group; also what another column holds, which is brought into the shape that this one asks for. It comes back
-/// as <c>{"given": {…}}</c>; what follows from it is found once the whole form is read.
+/// Reads the points that were sent: one number, or an object by criterion or group. It also converts the content of another column to the
+/// shape of this one. The result is <c>{"given": {…}}</c>. Derived values are computed after the whole form is read.
 /// </summary>
 internal static class TypedScores
 {

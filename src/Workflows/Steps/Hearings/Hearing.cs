@@ -9,7 +9,10 @@ using Procedures.Running;
 
 namespace Procedures.Steps;
 
-/// <summary>Before a body decides about somebody, one of its members hears him. Who does not come must have been invited often enough, in time and with proof.</summary>
+/// <summary>
+/// Before a body decides about a person, one of its members hears that person. A person who does not come must have been invited often
+/// enough, in time and with proof.
+/// </summary>
 public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 {
     public const string Heard = "heard",
@@ -21,13 +24,16 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 
     public override bool IsHeldIn(string? part) => true;
 
-    /// <summary>The place from which who hears comes; of <see cref="Places.Decider"/> and <see cref="Places.Proposer"/> the body that the competence table names.</summary>
+    /// <summary>
+    /// The place whose member conducts the hearing. For <see cref="Places.Decider"/> and <see cref="Places.Proposer"/> it is the body that
+    /// the competence table names.
+    /// </summary>
     public required string Of { get; init; }
 
-    /// <summary>Path to who is heard; null: whom the case is about.</summary>
+    /// <summary>Path to the person who is heard; null: the person whom the case is about.</summary>
     public string? Person { get; init; }
 
-    /// <summary>Rule: how many invitations must be proved before he counts as absent.</summary>
+    /// <summary>Rule: how many invitations must be proved before the person counts as absent.</summary>
     public required string Invitations { get; init; }
 
     /// <summary>Rule: how long before the day an invitation must have arrived.</summary>
@@ -35,7 +41,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override ImmutableArray<Field> OwnFields => HearingFields.All;
 
-    // another body hears him anew
+    // each hearing is separate, because another body hears the person again
     public override bool StandsAlone => true;
     public override Text? Act => new("Ghi kết quả nghe trình bày", "Record the hearing");
 
@@ -57,7 +63,9 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 
     public override ImmutableArray<RecordPath> Paths => Found;
 
-    /// <summary>With these he has had his say, or the chance of it. Whatever is drawn beside them puts it off and asks for nothing.</summary>
+    /// <summary>
+    /// With these outcomes the person was heard, or had the chance. Any other drawn outcome postpones the hearing and requires no fields.
+    /// </summary>
     private static bool Ends(string outcome) => outcome is Heard or Written or Declined or Absent;
 
     internal override ImmutableArray<Field> Sheet(StepContext context)
@@ -84,14 +92,14 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         ];
     }
 
-    /// <summary>More people are looked for by name.</summary>
+    /// <summary>With more people than this, the form offers a search by name instead of a list.</summary>
     private const int MostToChoose = 60;
 
     private static bool IsAsked(string field, string outcome) =>
         Ends(outcome) && field is HearingFields.HeardOn or HearingFields.HeardBy or HearingFields.MinutesKeptAt
         || outcome is Heard or Written && field is HearingFields.Statement or HearingFields.SignedByPerson;
 
-    /// <summary>A hearing that was put off goes on with its invitations; whoever sits on the body hears himself.</summary>
+    /// <summary>A postponed hearing keeps its invitations. If the user is a member of the body, he is prefilled as the hearer.</summary>
     internal override JsonObject Prefill(StepContext context)
     {
         var start = new JsonObject();
@@ -109,7 +117,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         return start;
     }
 
-    /// <summary>He was invited week after week, in time, and came: with that every outcome passes.</summary>
+    /// <summary>In the example the person was invited every week, in time, and came. With this data every outcome passes.</summary>
     internal override JsonObject Example(StepContext context) =>
         StepContext.Try(
             () =>
@@ -146,7 +154,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         static string Iso(DateOnly on) => on.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
     }
 
-    /// <summary>Where nobody spoke or wrote there is no statement, whatever was typed before that was clear.</summary>
+    /// <summary>Removes the statement when the person declined or was absent, even if one was typed earlier.</summary>
     internal override JsonElement Fill(StepContext context)
     {
         if (context.Chosen is not { Id: Declined or Absent } || context.Typed.ValueKind != JsonValueKind.Object)
@@ -291,7 +299,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 
     /// <summary>An invitation as it was typed.</summary>
     /// <param name="Row">its number in the form, from 0</param>
-    /// <param name="HoldsFrom">the first day on which he may be heard by it; null: it is not known to have arrived</param>
+    /// <param name="HoldsFrom">the first day for which this invitation is valid; null: it is not known to have arrived</param>
     private sealed record Invitation(int Row, DateOnly For, DateOnly? HoldsFrom, bool IsExcused)
     {
         public bool Holds(DateOnly day) => HoldsFrom <= day;
@@ -312,7 +320,10 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             ),
         ];
 
-    /// <summary>For how many days up to this one he was invited in time and with proof, and has asked for no other with a reason. Two letters for one day are one invitation.</summary>
+    /// <summary>
+    /// Counts the days, up to the event date, for which the person was invited in time and with proof, and did not ask for another day with
+    /// a reason. Two letters for the same day count as one invitation.
+    /// </summary>
     private int MissedOf(StepContext context, JsonElement data) =>
         Invited(context, data)
             .Where(invitation =>
@@ -323,7 +334,10 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 
     private sealed record Body(Text Name, ImmutableArray<OfferedRow> Members);
 
-    /// <summary>Who may hear him: the members of the body that decides, of the whole committee where a place is named, of the cell in a cell. Never he himself.</summary>
+    /// <summary>
+    /// Returns who may conduct the hearing: the members of the deciding body, of the whole committee if a place is named, or of the cell in
+    /// a cell. The person who is heard is never included.
+    /// </summary>
     private Body BodyOf(StepContext context)
     {
         var directory = context.Facts.Organisations;
@@ -462,7 +476,7 @@ internal static class HearingKind
             },
             Kind
         );
-        // nobody is asked for a proposal where none is drawn to choose from
+        // drop the field for the person's own proposal when the drawing gives it no options
         return step with
         {
             Fields =

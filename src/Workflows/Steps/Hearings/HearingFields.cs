@@ -26,10 +26,10 @@ public static class HearingFields
         Answer = "answer",
         Reason = "reason";
 
-    /// <summary>He asks for another day; with a reason he has not missed this one.</summary>
+    /// <summary>The person asks for another day. If he gives a reason, this day does not count as missed.</summary>
     public const string AsksDelay = "asks-delay";
 
-    /// <summary>What is said and signed; there is none of it where nobody spoke or wrote.</summary>
+    /// <summary>The fields of the statement and its signing. They are dropped when the person neither spoke nor wrote.</summary>
     internal static readonly ImmutableArray<string> OfStatement = [Statement, OwnProposal, SignedByPerson, Witnesses];
 
     private static readonly Condition Unsigned = Condition.Parse(
@@ -96,7 +96,7 @@ public static class HearingFields
             Fields = [new("member", FieldType.Member, new("Đồng chí", "Member")) { Required = true }],
         },
         new(Statement, FieldType.LongText, new("Nội dung trình bày", "Statement")),
-        // what may be proposed is drawn
+        // the drawing supplies the options
         new(OwnProposal, FieldType.Choice, new("Tự đề nghị hình thức", "Own proposal")),
         new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Where the minutes are kept")),
         new(SignedByPerson, FieldType.YesNo, new("Người trình bày ký biên bản", "Signed by who was heard")),

@@ -9,7 +9,8 @@ using Procedures.Running;
 namespace Procedures.Steps;
 
 /// <summary>
-/// A body meets. First it is convened, where that is drawn; then its roll says who came, and the machine whether it may decide and what it adopted by member card.
+/// A meeting of a body. It is convened first, if the drawing says so. Then the roll says who came, and the system computes whether the
+/// meeting may decide and what it adopted by member card.
 /// </summary>
 public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 {
@@ -31,19 +32,19 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>Path to the repeat whose members meet (delegates, learners), in place of a body.</summary>
     public string? Rows { get; init; }
 
-    /// <summary>Rule of the share that has to be present; none: whoever comes makes the meeting.</summary>
+    /// <summary>The rule for the share that must be present; null: the meeting is valid with any attendance.</summary>
     public string? Quorum { get; init; }
 
     /// <summary>Rule of the smallest base that may meet.</summary>
     public string? Minimum { get; init; }
 
-    /// <summary>Rule of the share of the organisations directly below of which somebody has to be present; none: nobody asks where they come from.</summary>
+    /// <summary>The rule for the share of the organisations directly below that must have somebody present; null: this is not checked.</summary>
     public string? Represented { get; init; }
 
-    /// <summary>Rule of the minutes that it should last at least: a shorter one counts, and is called short.</summary>
+    /// <summary>The rule for the minimum length in minutes. A shorter meeting is valid, but is marked as short.</summary>
     public string? Minutes { get; init; }
 
-    /// <summary>The same of a meeting whose field <c>combined</c> says that it was two in one.</summary>
+    /// <summary>The rule for the minimum length when the field <c>combined</c> says that two meetings were held as one.</summary>
     public string? MinutesCombined { get; init; }
 
     /// <summary>How it is convened; null: it has no such part.</summary>
@@ -54,7 +55,9 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     public string? Lines { get; init; }
     public bool Confirmed { get; init; }
 
-    /// <summary>Of a sitting: the step at which the votes of other cases are put on its agenda. Null: it decides none.</summary>
+    /// <summary>
+    /// For a sitting: the step at which the votes of other cases are put on its agenda. Null: the meeting decides no other cases.
+    /// </summary>
     public string? AgendaStep { get; init; }
 
     public bool IsSitting => AgendaStep is not null;
@@ -70,7 +73,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             ]
             : [];
 
-    /// <summary>The members of a cell meet, and not a committee or those whom a step names.</summary>
+    /// <summary>The members of a cell meet, not a committee or the people whom a step names.</summary>
     internal bool IsOfCell => Rows is null && Body.IsCell;
 
     public override bool IsConfirmed => Confirmed;
@@ -102,7 +105,10 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             },
         ];
 
-    /// <summary>A new invitation after a postponement; none for a day that has passed, nor to go on with a meeting for which too few came.</summary>
+    /// <summary>
+    /// Starts with the invitation, also after a postponement. Skips it when the planned day is today or earlier, or when the last meeting
+    /// had no quorum.
+    /// </summary>
     internal override Part? First(StepContext context) =>
         Convening is not null
         && context.Case.Visits.GetValueOrDefault(Id)?.Outcome != NoMeeting
@@ -115,7 +121,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         if (IsConvened(context) || Convening?.ByItself is not { } rule || Planned(context) is not { } day)
             return null;
         var on = context.Values.LastWorkingDayOnOrBefore(context.Before(day, rule));
-        // too late to invite anybody: on its day it waits for the result
+        // if it is too late to invite anybody, the part ends on the meeting's day, and the step then waits for the result
         return on > context.Today ? on : day;
     }
 
@@ -205,7 +211,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 
     private static bool IsConvened(StepContext context) => context.Part?.Id != Convene;
 
-    /// <summary>The day for which it is planned: as the last invitation, a postponement or the drawing says.</summary>
+    /// <summary>Returns the planned day, from the last invitation, a postponement or the drawing.</summary>
     internal DateOnly? Planned(StepContext context)
     {
         if (context.Finished.LastOrDefault(part => part.Part == Convene) is { } invited)
@@ -256,9 +262,9 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             ? null
             : new(chosen.Id)
             {
-                // what those named have come to stands, whether or not this one takes place
+                // keep the participants' attendance counts, although this meeting does not take place
                 Record = Rows is null ? null : MeetingRecord.Kept(context.Visit(Id)?.Record),
-                // who was invited to a day that has not come yet
+                // notify the people who were invited to a day that has not passed
                 Brings =
                     Invited(context) is { } invited && invited.Day >= context.Today && !IsInvitedElsewhere(invited.Said)
                         ?
@@ -269,7 +275,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
                         : [],
             };
 
-    /// <summary>A day that the result would be refused for is refused before anybody is invited to it.</summary>
+    /// <summary>Refuses a day outside the case's period before anybody is invited, because the result would be refused for that day.</summary>
     private static bool IsOutOfPeriod(StepContext context, JsonElement data, string field, Text name, Errors errors)
     {
         if (Value.At(data, field).Day is not { } day || context.Case.Occasion?.Refuses(name, day) is not { } refusal)
@@ -278,11 +284,11 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         return true;
     }
 
-    /// <summary>Nobody is written to twice: who invites by other means tells of changes there too.</summary>
+    /// <summary>Checks whether the invitation went out by other means. Changes then go the same way, so that nobody is notified twice.</summary>
     private static bool IsInvitedElsewhere(JsonElement invitation) =>
         Value.At(invitation, MeetingFields.InvitedElsewhere).YesNo == true;
 
-    /// <summary>The day that was last said to who is invited, and what the invitation said.</summary>
+    /// <summary>Returns the day that was last announced to the invited people, and the data of the invitation.</summary>
     private (DateOnly Day, JsonElement Said)? Invited(StepContext context)
     {
         if (
@@ -301,7 +307,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             : null;
     }
 
-    /// <summary>Says beside who came that the meeting was short.</summary>
+    /// <summary>Adds a note to the attendance sentence when the meeting was too short.</summary>
     internal Text Measured(StepContext context, JsonElement data, Text words) =>
         Value.At(data, MeetingFields.Length).Print() is var typed
         && int.TryParse(typed, NumberStyles.None, CultureInfo.InvariantCulture, out var lasted)
@@ -363,9 +369,9 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 }
 
 /// <summary>How a meeting is convened.</summary>
-/// <param name="Planned">the day that it begins with</param>
+/// <param name="Planned">the initial planned day</param>
 /// <param name="Notice">rule: the least time between invitation and meeting</param>
-/// <param name="ByItself">rule: so long before the day an untouched invitation goes out</param>
+/// <param name="ByItself">rule: how long before the day an untouched invitation goes out automatically</param>
 public sealed record Convening(Term Planned, string? Notice, string? ByItself)
 {
     /// <summary>The day by which the invitation goes out. The step's own deadline then begins after it.</summary>
@@ -374,7 +380,7 @@ public sealed record Convening(Term Planned, string? Notice, string? ByItself)
 
 /// <summary>Something a meeting decides by member card.</summary>
 /// <param name="Threshold">rule of the share that it needs</param>
-/// <param name="Required">it has to be put; else only where somebody types its counts</param>
+/// <param name="Required">true: the motion must be put; false: it is put only if somebody types its counts</param>
 /// <param name="When">it is put only while this holds; null: always</param>
 public sealed record Motion(string Id, Text Label, string Threshold, bool Required, Condition? When = null)
 {

@@ -22,7 +22,9 @@ internal static class MeetingDuties
             $"The roll says that {name} was not present. Choose somebody who was, or correct the roll."
         );
 
-    /// <summary>A guest may lead a class: whoever is not on the roll is not asked about.</summary>
+    /// <summary>
+    /// Checks that the holders of the duties were present. People who are not on the roll are skipped, because a guest may lead a class.
+    /// </summary>
     public static void Check(MeetingRoll roll, JsonElement data, Errors errors)
     {
         foreach (var duty in Duties)

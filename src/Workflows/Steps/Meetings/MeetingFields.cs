@@ -4,7 +4,9 @@ using Procedures.Votes;
 
 namespace Procedures.Steps;
 
-/// <summary>The fields that every meeting has: of its invitation, and of what came of it. The head has the ids of a vote's sheet.</summary>
+/// <summary>
+/// The fields that every meeting has, for its invitation and its result. The header fields have the same ids as on a vote's sheet.
+/// </summary>
 public static class MeetingFields
 {
     public const string PlannedOn = "plannedOn",
@@ -97,7 +99,7 @@ public static class MeetingFields
                 Fields =
                 [
                     new(Member, FieldType.Member, new("Đảng viên", "Member")) { Required = true },
-                    // who has none yet is named once, above the roll
+                    // not required here: the members without a state are listed in one error above the roll
                     new(State, FieldType.Choice, new("Có mặt hay vắng", "Present or absent"))
                     {
                         Options = [.. RollStates.All.Select(state => new FieldOption(state, RollStates.Of(state)))],
@@ -180,7 +182,7 @@ public static class MeetingFields
         ];
     }
 
-    /// <summary>What the roll comes to.</summary>
+    /// <summary>The values that are computed from the roll.</summary>
     internal static readonly ImmutableArray<RecordPath> Found =
     [
         new("summoned", "number", new("Số được tính để họp", "Counted for the quorum")),
@@ -223,7 +225,7 @@ public static class MeetingFields
         new("other", new("Khác", "Other")),
     ];
 
-    // left empty it is computed, so it is demanded of nobody
+    // not required, because an empty count is computed
     private static Field Count(string id, string vi, string en) =>
         new(id, FieldType.Number, new(vi, en)) { Min = 0, Whole = true };
 

@@ -9,10 +9,13 @@ using Procedures.Votes;
 
 namespace Procedures.Steps;
 
-/// <summary>The form of a meeting: what it starts with, what its roll says, and what stands beside it while it is filled in.</summary>
+/// <summary>The form of a meeting: its initial values, and the roll and counts that are read from it.</summary>
 internal static class MeetingForm
 {
-    /// <summary>The invitation: the planned day, and the rest as an earlier one said; hour and place as last time.</summary>
+    /// <summary>
+    /// Returns the invitation's initial values: the planned day, and the rest from an earlier invitation. Time and place default to those
+    /// of the last meeting.
+    /// </summary>
     public static JsonObject Convening(Meeting meeting, StepContext context)
     {
         var before = Earlier(meeting, context);
@@ -30,7 +33,7 @@ internal static class MeetingForm
         return start;
     }
 
-    /// <summary>The same with a day where the planned one has passed: the last of its period.</summary>
+    /// <summary>Returns the invitation's initial values. If the planned day has passed, it uses the last day of the period.</summary>
     public static JsonObject Announced(Meeting meeting, StepContext context)
     {
         var start = Convening(meeting, context);
@@ -39,7 +42,7 @@ internal static class MeetingForm
         return start;
     }
 
-    /// <summary>The last day on which what is entered today may have been.</summary>
+    /// <summary>Returns the latest possible day of the meeting: the end of the period for a planned case, or else today.</summary>
     private static DateOnly LastDay(StepContext context) =>
         context.Case.Occasion is { Planned: not null, Period.End: var end } ? end : context.Today;
 
@@ -49,7 +52,10 @@ internal static class MeetingForm
         ?? context.Visit(meeting.Id)?.Data
         ?? CaseJson.Empty;
 
-    /// <summary>The result: day and place as convened; everybody on the roll, with what is known of him already. Nobody is present before somebody says so.</summary>
+    /// <summary>
+    /// Returns the initial values of the result: the day and place of the invitation, and the whole roll with the states that are already
+    /// known. Nobody is marked present in advance.
+    /// </summary>
     public static JsonObject Holding(Meeting meeting, StepContext context)
     {
         var latest = LastDay(context) is var last && last < context.Today ? last : context.Today;
@@ -66,7 +72,7 @@ internal static class MeetingForm
         {
             if (Value.At(invited.Data, MeetingFields.Place) is { IsEmpty: false } place)
                 start[MeetingFields.Place] = place.ToJson();
-            // what was announced was discussed, unless it is unticked
+            // the announced items count as discussed, unless the user unticks them
             var announced = Value
                 .At(invited.Data, MeetingFields.Agenda)
                 .Print()
@@ -85,7 +91,7 @@ internal static class MeetingForm
         var leads = Leads(meeting, context, day, members);
         if (!leads.IsEmpty)
             start[MeetingFields.Chair] = leads[0].Value;
-        // who wrote last time writes again; in a cell the first time whoever leads beside the chair, or he himself
+        // Keep the last minutes taker. In a cell without one, take the second leader, or else the chair.
         if (
             Before(MeetingFields.MinutesTaker).Whole is { } writer
             && (!meeting.IsOfCell || members.Any(member => member.Person.Value == writer))
@@ -95,7 +101,7 @@ internal static class MeetingForm
             start[MeetingFields.MinutesTaker] = leads[Math.Min(1, leads.Length - 1)].Value;
         if (Before(MeetingFields.MinutesKeptAt) is { IsEmpty: false } kept)
             start[MeetingFields.MinutesKeptAt] = kept.ToJson();
-        // a class goes on with who led it last, where it was
+        // a class keeps the people and places of its last session
         if (meeting.Rows is not null && context.Visit(meeting.Id)?.Data is { } earlier)
             foreach (
                 var field in (string[])
@@ -108,7 +114,7 @@ internal static class MeetingForm
         Value Before(string field) => context.Values.At($"previous.{meeting.Id}.{field}");
     }
 
-    /// <summary>Who leads the body, then his deputies: those who belong to it and are not away.</summary>
+    /// <summary>Returns the leader of the body, then the deputies. It includes only those who belong to the body and are not away.</summary>
     private static ImmutableArray<PersonId> Leads(
         Meeting meeting,
         StepContext context,
@@ -132,7 +138,7 @@ internal static class MeetingForm
         ];
     }
 
-    /// <summary>The roll of the same meeting in another case: who is not named there came.</summary>
+    /// <summary>Copies the roll of the same meeting from another case. Members who are not listed there were present.</summary>
     public static void TakeOver(JsonObject start, JsonElement away)
     {
         if (start[MeetingFields.Roll] is not JsonArray roll)
@@ -172,7 +178,10 @@ internal static class MeetingForm
                 : null,
         };
 
-    /// <summary>Whose state the register knows need not be said, nor that of everybody else where it is said of all; without a word all motions were put.</summary>
+    /// <summary>
+    /// Fills in missing roll states from the register, or from the state given for everybody else. If no motions are given, all motions
+    /// were put.
+    /// </summary>
     public static JsonElement Filled(Meeting meeting, StepContext context)
     {
         if (context.Typed.ValueKind != JsonValueKind.Object)
@@ -199,7 +208,7 @@ internal static class MeetingForm
         return JsonSerializer.SerializeToElement(typed);
     }
 
-    /// <summary>Who belongs to the body on the meeting's day, by name; of a cell those here for a time too.</summary>
+    /// <summary>Returns the members of the body on the meeting's day, sorted by name. For a cell this includes temporary members.</summary>
     public static ImmutableArray<RollMember> Members(Meeting meeting, StepContext context)
     {
         var found = meeting.Rows is { } rows
@@ -215,7 +224,7 @@ internal static class MeetingForm
         return [.. found.OrderBy(member => NameOrder.Of(member.Name), StringComparer.Ordinal)];
     }
 
-    /// <summary>The roll as typed, against the register of the day; adds what is wrong with it.</summary>
+    /// <summary>Reads the typed roll, checks it against the register of that day, and adds its errors.</summary>
     public static MeetingRoll Roll(Meeting meeting, StepContext context, JsonElement data, Errors errors)
     {
         var members = Members(meeting, context).ToDictionary(member => member.Person.ToString());
@@ -288,7 +297,7 @@ internal static class MeetingForm
     }
 
     /// <summary>Who is counted for a share, by the base that its rule names.</summary>
-    /// <param name="summoned">who is counted for the quorum; null while that is being asked</param>
+    /// <param name="summoned">the base of the quorum; null when that base itself is being computed</param>
     public static VoteBase Base(
         Meeting meeting,
         StepContext context,
@@ -337,7 +346,7 @@ internal static class MeetingForm
         );
     }
 
-    /// <summary>What a motion came to; null: it was not put.</summary>
+    /// <summary>Returns the counts of a motion; null: it was not put.</summary>
     public static MotionCount? Counted(
         Meeting meeting,
         StepContext context,
@@ -366,11 +375,11 @@ internal static class MeetingForm
         int? Number(string field) => typed is { } row && Value.At(row, field).Number is { } number ? (int)number : null;
     }
 
-    /// <summary>Where the counts of a motion are typed.</summary>
+    /// <summary>Returns the form path of a motion's counts.</summary>
     public static string PathOf(JsonElement data, Motion motion) =>
         $"{MeetingFields.Motions}[{Rows(data, MeetingFields.Motions, MeetingFields.Motion).Where(row => row.Key == motion.Id).Select(row => row.Number).FirstOrDefault()}].{MeetingFields.For}";
 
-    /// <summary>The rows of a repeat that name something, with their place in it.</summary>
+    /// <summary>Returns the rows of a repeat that have a key, each with its index.</summary>
     private static IEnumerable<(string Key, JsonElement Row, int Number)> Rows(
         JsonElement data,
         string repeat,
@@ -384,11 +393,14 @@ internal static class MeetingForm
                 .Where(row => row.Key.Length > 0)
             : [];
 
-    // a number that is printed has points between its figures
+    // Print() would put thousands separators into a number
     private static string KeyOf(Value value) =>
         value.Number is { } id ? ((int)id).ToString(CultureInfo.InvariantCulture) : value.Print();
 
-    /// <summary>The suspended do not come; who is exempt, elsewhere or suspended is said by the register alone.</summary>
+    /// <summary>
+    /// Checks whether a state contradicts the register. A suspended member cannot attend. Only the register says who is exempt, elsewhere
+    /// or suspended.
+    /// </summary>
     private static bool Contradicts(RollMember member, string state) =>
         RollStates.KnownOf(member) == RollStates.Suspended
             ? state != RollStates.Suspended
@@ -405,7 +417,9 @@ internal static class MeetingForm
         );
     }
 
-    /// <summary>How many meetings in a row each had missed: before this one in the case, or at the end of the case before.</summary>
+    /// <summary>
+    /// Returns how many meetings in a row each member had missed, from this case's last meeting or else from the previous case.
+    /// </summary>
     private static Dictionary<PersonId, int> MissedBefore(Meeting meeting, StepContext context)
     {
         var record = context.Visit(meeting.Id)?.Record is { } here
@@ -421,7 +435,7 @@ internal static class MeetingForm
             : [];
     }
 
-    /// <summary>What is known before the meeting: by the register, or because he has said that he will be away.</summary>
+    /// <summary>Returns the state that is known before the meeting, from the register or from an absence that the member announced.</summary>
     private static string? Excuse(RollMember member, DateOnly day, StepContext context) =>
         RollStates.KnownOf(member)
         ?? (context.Facts.Organisations.IsAbsent(member.Person, day) ? RollStates.Excused : null);

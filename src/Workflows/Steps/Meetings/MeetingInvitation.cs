@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Steps;
 
-/// <summary>What those who belong to a body are told of its meeting.</summary>
+/// <summary>Builds the notifications that the members of a body get about its meeting.</summary>
 internal static class MeetingInvitation
 {
     private static readonly ImmutableArray<string> Told =
@@ -28,7 +28,7 @@ internal static class MeetingInvitation
         };
     }
 
-    /// <summary>Who was invited hears that it is on another day, or not at all.</summary>
+    /// <summary>Notifies the invited people that the meeting is postponed or called off.</summary>
     public static MeetingCalled CalledOff(
         Meeting meeting,
         StepContext context,
@@ -43,7 +43,7 @@ internal static class MeetingInvitation
             }
             : Of(meeting, context, MeetingNews.CalledOff, invitedFor, invitation);
 
-    /// <summary>Whoever was invited and no longer belongs to the body hears that the meeting is off for him.</summary>
+    /// <summary>Cancels the invitation of everybody who no longer belongs to the body.</summary>
     public static ImmutableArray<CaseEvent> CancelledForLeavers(Meeting meeting, StepContext context) =>
         HasBegun(meeting, context)
             ? Cancelled(
@@ -55,7 +55,7 @@ internal static class MeetingInvitation
             : [];
 
     /// <summary>The cancellation for everybody who holds an invitation to a day that has not passed.</summary>
-    /// <param name="staying">the meeting goes on for these</param>
+    /// <param name="staying">the people whose invitation stays valid</param>
     public static ImmutableArray<CaseEvent> Cancelled(
         Meeting meeting,
         StepContext context,
@@ -113,12 +113,12 @@ internal static class MeetingInvitation
 
     private static ImmutableArray<Recipient> Invitees(Meeting meeting, StepContext context)
     {
-        // the roll of today: that of a day to come is not known yet
+        // use today's roll, because the roll of a future day is not known yet
         var invited = MeetingForm
             .Members(meeting, context with { On = context.Today })
             .Where(member => member is { HasMail: true, Suspended: false, TemporaryElsewhere: false })
             .Select(member => new Recipient(member.Person, member.Name, "member"));
-        // nobody comes in his place where the cell has none
+        // also invite the member who is assigned to the cell; if the cell has none, nobody is invited instead
         var follows = meeting.IsOfCell
             ? context
                 .Facts.Organisations.PostAt(

@@ -5,10 +5,10 @@ using Procedures.Votes;
 
 namespace Procedures.Steps;
 
-/// <summary>What stands beside the form of a meeting while it is filled in.</summary>
+/// <summary>The information beside the form of a meeting while it is filled in.</summary>
 internal static class MeetingOffer
 {
-    /// <summary>Who is on the roll and how he counts, how many have to come, what it comes to.</summary>
+    /// <summary>Returns who is on the roll and how each person counts, how many must be present, and the result so far.</summary>
     public static OfferedSheet Of(Meeting meeting, StepContext context) =>
         StepContext.Try(() => Measured(meeting, context), out var trouble) ?? new OfferedSheet { Trouble = trouble };
 
@@ -35,7 +35,7 @@ internal static class MeetingOffer
                 new("summoned", new("Được tính", "Counted"), count.Summoned.Size),
                 new("present", new("Có mặt", "Present"), count.Present),
                 new("needed", new("Cần có mặt", "Must be present"), count.Needed),
-                // who counts only when he comes may raise what is needed
+                // members who count only when they are present may raise the quorum
                 .. present.Size == absent.Size
                     ? []
                     : Enumerable
@@ -97,7 +97,7 @@ internal static class MeetingOffer
         };
     }
 
-    /// <summary>All in one state, but those of whom another is known.</summary>
+    /// <summary>Returns a roll on which everybody has the given state, except those whose state is known.</summary>
     private static MeetingRoll Everybody(ImmutableArray<RollMember> members, string state, MeetingRoll? known = null) =>
         new([
             .. members.Select(member =>

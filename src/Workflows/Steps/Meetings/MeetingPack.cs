@@ -6,11 +6,15 @@ using Procedures.Votes;
 namespace Procedures.Steps;
 
 /// <summary>
-/// What a meeting that has to vote takes along on paper: who is invited, and how many must agree of how many who count. So nothing need be typed in the hall.
+/// The data that is printed for a meeting that has to vote: who is invited, and the votes needed for each size of the base. With it, nobody
+/// has to type anything in the hall.
 /// </summary>
 internal static class MeetingPack
 {
-    /// <summary>Known from the invitation until the meeting is held; the last two once it was.</summary>
+    /// <summary>
+    /// Returns the pack's paths. They have values from the invitation until the meeting is held. The last two have values after it was
+    /// held.
+    /// </summary>
     public static ImmutableArray<RecordPath> PathsOf(Meeting meeting) =>
         !MustVote(meeting)
             ? []

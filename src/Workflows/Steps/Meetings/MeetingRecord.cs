@@ -6,13 +6,15 @@ using Procedures.Votes;
 
 namespace Procedures.Steps;
 
-/// <summary>What a meeting found, as <see cref="MeetingFields.PathsOf"/> names it, and what the next one has to know of it.</summary>
+/// <summary>
+/// The stored result of a meeting, with the paths of <see cref="MeetingFields.PathsOf"/>, and what the next meeting needs from it.
+/// </summary>
 internal static class MeetingRecord
 {
-    /// <summary>Person → meetings in a row that he has missed; who has missed none is left out.</summary>
+    /// <summary>Person → number of meetings missed in a row. People who have missed none are left out.</summary>
     public const string Missed = "missed";
 
-    /// <summary>Of those whom a step names: how many of its meetings each has come to, and missed.</summary>
+    /// <summary>For participants whom a step names: how many of its meetings each has attended and missed.</summary>
     public const string Sessions = "sessions";
     private const string Came = "came",
         Stayed = "missed";
@@ -31,7 +33,7 @@ internal static class MeetingRecord
         ],
     };
 
-    /// <param name="before">what they had come to before this meeting</param>
+    /// <param name="before">the record with the attendance counts before this meeting</param>
     public static JsonArray SessionsOf(MeetingRoll roll, JsonElement? before)
     {
         var known = before is { } record
@@ -53,13 +55,13 @@ internal static class MeetingRecord
             known.TryGetValue(row.Member.Person.Value, out var had) ? Value.At(had.Json, column).Whole ?? 0 : 0;
     }
 
-    /// <summary>What stands of it where the next meeting does not take place.</summary>
+    /// <summary>Returns the part of the record that is kept when the next meeting does not take place.</summary>
     public static JsonElement? Kept(JsonElement? before) =>
         before is { } record && Value.At(record, Sessions) is { IsEmpty: false } sessions
             ? JsonSerializer.SerializeToElement(new JsonObject { [Sessions] = sessions.ToJson() })
             : null;
 
-    /// <param name="sessions">null: a body meets, whose members nobody counts so</param>
+    /// <param name="sessions">null for the meeting of a body, whose members' sessions are not counted</param>
     public static JsonElement Of(
         MeetingRoll roll,
         MeetingCount count,
@@ -91,7 +93,7 @@ internal static class MeetingRecord
                             (JsonNode?)
                                 new JsonObject
                                 {
-                                    // after a meeting for which too few came no motion holds
+                                    // a meeting without a quorum adopts no motion
                                     ["adopted"] = count.IsValid && motion.Count.IsAdopted,
                                     ["for"] = motion.Count.For,
                                     ["against"] = motion.Count.Against,

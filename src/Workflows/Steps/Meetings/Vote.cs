@@ -110,7 +110,9 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
         },
     ];
 
-    /// <summary>All who count came, or as many as the meeting's sheet says already, and all are for it.</summary>
+    /// <summary>
+    /// Returns an example in which everybody votes in favour. The whole base is present, unless the sheet already has a sufficient number.
+    /// </summary>
     internal override JsonObject Example(StepContext context)
     {
         if (StepContext.Try(() => Measure(context), out _) is not { } vote)

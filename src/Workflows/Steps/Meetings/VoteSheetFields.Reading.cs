@@ -6,7 +6,7 @@ using Procedures.Votes;
 
 namespace Procedures.Steps;
 
-/// <summary>Sheets as they are typed, told in a scenario, and filled in by example.</summary>
+/// <summary>Reads typed sheets, applies a scenario's short form, and builds examples.</summary>
 public static partial class VoteSheetFields
 {
     /// <summary>The counts as typed on the sheet.</summary>
@@ -42,7 +42,10 @@ public static partial class VoteSheetFields
             .Where(row => row.Member is not null)
             .Select(row => (new PersonId(row.Member!.Value), row.Reason));
 
-    /// <summary>A secret ballot of as many as came, all in favour; the first of the base have the parts that a meeting needs.</summary>
+    /// <summary>
+    /// Returns a secret ballot in which everybody present is in favour. The first members of the base are chair, minutes taker and second
+    /// person.
+    /// </summary>
     internal static JsonObject Unanimous(VoteBase @base, int came)
     {
         var sheet = new JsonObject
@@ -59,7 +62,7 @@ public static partial class VoteSheetFields
         return sheet;
     }
 
-    /// <summary>How a scenario tells the counts: <c>for</c>, <c>of</c> and what else differs.</summary>
+    /// <summary>Applies a scenario's short form of the counts: <c>for</c>, <c>of</c> and any other field that differs.</summary>
     internal static void Lay(JsonObject example, JsonObject told)
     {
         string[] ballots = [Present, Issued, Collected, Valid];

@@ -36,14 +36,17 @@ public static partial class VoteSheetFields
     /// <summary>What one meeting has in common for all the cases it decides. Counts and what is said of a person stay in their case.</summary>
     public static readonly ImmutableArray<string> OfMeeting = [Place, Chair, MinutesTaker, Form, Present, SecondPerson];
 
-    /// <summary>What a roll says of the meeting beside them: how many came, and of how many.</summary>
+    /// <summary>The values that a roll adds to a meeting: how many came, and how many were expected.</summary>
     public const string Attended = "attended",
         Expected = "due";
 
     /// <summary>The points of a meeting that was scored.</summary>
     public const string Score = "score";
 
-    /// <summary>Of a sheet, and of what was found from it, only what <see cref="OfMeeting"/> and the roll name: who did not come stands there, the others did. What was left empty is left out.</summary>
+    /// <summary>
+    /// Extracts the meeting's shared data from a sheet and its record: the fields of <see cref="OfMeeting"/> and the roll. The roll lists
+    /// only those who did not come. Empty values are left out.
+    /// </summary>
     public static JsonElement MeetingOf(JsonElement sheet, JsonElement? found = null)
     {
         var meeting = OfMeeting

@@ -13,7 +13,7 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
     /// <summary>The column in which a poll hands the name of a group on to the next one.</summary>
     public const string GroupName = "groupName";
 
-    /// <summary>The term of the places reads by this name which group it is asked about.</summary>
+    /// <summary>The field from which the term for the places reads the current group.</summary>
     private static readonly Field GroupOfPlaces = new("group", FieldType.Text, new("Nhóm đang xét", "The group"));
 
     public static readonly ImmutableArray<StepInput> Inputs =
@@ -80,7 +80,7 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
             ]
             : context.Standing.At(path).Items;
 
-    /// <summary>Everybody who has a name.</summary>
+    /// <summary>Returns a contender for each row that has a name.</summary>
     public ImmutableArray<Contender> In(StepContext context)
     {
         var groups = GroupsIn(context);

@@ -14,7 +14,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     public const string Passed = "passed";
     public const string Nobody = "nobody";
 
-    /// <summary>A ballot names one person for a title. Otherwise every name stands alone.</summary>
+    /// <summary>A ballot names one person for a title. Otherwise each name is voted on separately.</summary>
     public bool NamesOne { get; init; }
 
     public required string Quorum { get; init; }
@@ -81,7 +81,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
                 ?? []
         );
 
-    /// <summary>Nine meet, and all are for the first name of each group.</summary>
+    /// <summary>In the example nine people meet, and all vote for the first name of each group.</summary>
     internal override JsonObject Example(StepContext context)
     {
         const int Ballots = 9;
@@ -105,7 +105,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
         return example;
     }
 
-    /// <summary>A scenario tells <c>summoned</c>, <c>present</c> and the <c>votes</c> in the order of the names.</summary>
+    /// <summary>Applies a scenario's short form: <c>summoned</c>, <c>present</c> and the <c>votes</c> in the order of the names.</summary>
     internal override void Lay(JsonObject example, JsonObject told)
     {
         JsonNode? total = null;
@@ -217,7 +217,7 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
 
     private Shortlist ShortlistOf(StepContext context, JsonElement data, IGrouping<string, Contender> group)
     {
-        // the order of the list stays, so that it does not tell the result
+        // keep the order of the list, so that it does not reveal the result
         if (Threshold is null)
             return new([.. group], [], 0);
         var places = Candidates.PlacesOf(context, group.Key);

@@ -131,7 +131,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
             };
     }
 
-    /// <summary>Who has the minimum: group by group, the best first.</summary>
+    /// <summary>Returns the contenders who have the minimum points, group by group, the best first.</summary>
     private Contender[] Qualified(StepContext context)
     {
         var minimum = Minimum is null ? 0 : context.Rule(Minimum).Count;

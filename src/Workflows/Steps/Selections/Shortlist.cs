@@ -17,7 +17,7 @@ internal sealed record Contender(int Row, string Name, FieldOption Group)
 }
 
 /// <summary>Who gets the places of one group, as far as the numbers say.</summary>
-/// <param name="Tied">equals who are more than the places that are left</param>
+/// <param name="Tied">the tied contenders, when there are more of them than places left</param>
 internal sealed record Shortlist(ImmutableArray<Contender> Certain, ImmutableArray<Contender> Tied, int PlacesLeft)
 {
     public static Shortlist Of(IEnumerable<Contender> qualified, int places)

@@ -7,7 +7,7 @@ using static Procedures.Steps.VoteSheetFields;
 namespace Procedures.Steps;
 
 /// <summary>Fills in the form of a vote from the form of its sitting.</summary>
-/// <param name="context">at the vote, with the sitting's form as what is typed</param>
+/// <param name="context">the context of the vote step, with the sitting's form as its typed data</param>
 /// <param name="number">the item's number on the agenda</param>
 /// <param name="isBefore">the item is restricted: it has no number, and comes before the one with this number</param>
 internal sealed class ItemSheet(StepContext context, int number, bool isBefore = false)
@@ -44,7 +44,9 @@ internal sealed class ItemSheet(StepContext context, int number, bool isBefore =
             );
     }
 
-    /// <summary>Counts that nobody typed: everybody present got a ballot and gave a valid one back, and nobody was against.</summary>
+    /// <summary>
+    /// Fills in the counts that nobody typed. It assumes that everybody present returned a valid ballot, and that nobody was against.
+    /// </summary>
     public void FillCounts(JsonObject form, bool withoutObjection, Errors errors)
     {
         if (withoutObjection)

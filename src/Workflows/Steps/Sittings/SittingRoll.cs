@@ -55,7 +55,7 @@ internal sealed class SittingRoll(JsonElement form)
         ]);
     }
 
-    /// <param name="items">how many the agenda has. The other topics follow them</param>
+    /// <param name="items">the number of items on the agenda. The other topics follow them</param>
     public void Check(int items, Errors errors)
     {
         var present = AtFirst.ToHashSet();

@@ -7,7 +7,7 @@ namespace Procedures.Votes.Elections;
 /// <summary>Somebody whose name is on a list of an election.</summary>
 public sealed record Candidate(PersonId Member, string Name);
 
-/// <summary>Somebody whom the committee or the floor named and who is not on the list, with the sentence why.</summary>
+/// <summary>Somebody whom the committee or the floor nominated but who is not on the list, with the reason.</summary>
 public sealed record TurnedAway(PersonId Member, string Name, string Vi, string En);
 
 /// <summary>
@@ -40,9 +40,9 @@ public static class Standing
         [HoldsPost] = ("đã trúng cử chức danh khác tại đại hội này", "elected to another post at this congress"),
     }.ToFrozenDictionary();
 
-    /// <summary>Every reason why somebody may not stand; none: he may.</summary>
-    /// <param name="member">his row on the roll of the organisation that day; null: he is not of it</param>
-    /// <param name="among">those who alone may stand, where an office is filled from a committee just elected</param>
+    /// <summary>Returns every reason why a person may not stand. Empty: the person may stand.</summary>
+    /// <param name="member">the person's row on the organisation's roll that day; null: the person does not belong to it</param>
+    /// <param name="among">the only people who may stand, when an office is filled from a committee that was just elected</param>
     public static ImmutableArray<string> ReasonsAgainst(
         PersonId person,
         RollMember? member,
@@ -67,7 +67,7 @@ public static class Standing
     /// <summary>"{name} không được ứng cử, nhận đề cử: {reasons}."</summary>
     internal static TurnedAway Away(Candidate who, IEnumerable<string> reasons, DateOnly on, string organisation)
     {
-        // no other word stands beside it
+        // a barred person gets only this neutral sentence, without any other reason
         if (reasons.Contains(Barred))
             return new(
                 who.Member,

@@ -90,7 +90,7 @@ public sealed record CandidateList(
         return reasons.IsEmpty;
     }
 
-    /// <summary>Why a name from the floor does not come before the meeting at all.</summary>
+    /// <summary>Returns why a nomination from the floor is not put to the meeting at all; null if it is.</summary>
     private static TurnedAway? Refused(FloorName name, ListSheet sheet, ListRules rules, Electorate electorate)
     {
         var who = electorate.Named(name.Member);
@@ -123,7 +123,10 @@ public sealed record CandidateList(
             );
     }
 
-    /// <summary>Whom the meeting keeps; where it did not say, those with most supporters, the committee's names first. Null: equals stand at the cut, or too many were kept, and the meeting has to choose.</summary>
+    /// <summary>
+    /// Returns the candidates whom the meeting keeps. If it did not choose, the committee's names come first, then those with the most
+    /// supporters. Null: there is a tie at the cut-off, or too many were kept, so the meeting has to choose.
+    /// </summary>
     private static ImmutableArray<Candidate>? Kept(
         List<(Candidate Who, int Supporters)> standing,
         ImmutableArray<PersonId> keep,

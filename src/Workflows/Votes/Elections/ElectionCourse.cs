@@ -5,14 +5,14 @@ namespace Procedures.Votes.Elections;
 
 /// <summary>Somebody elected.</summary>
 /// <param name="Round">in which round</param>
-/// <param name="Rank">his place in the order of rounds and votes; equals share one</param>
+/// <param name="Rank">the position by round, then by votes; people with equal votes in a round share a rank</param>
 public sealed record ElectedMember(PersonId Member, string Name, int Votes, int Round, int Rank);
 
 /// <summary>A round that was held, as its minutes have it.</summary>
 /// <param name="Void">why it does not count; null: it does</param>
 public sealed record HeldRound(Round Round, RoundCount Count, int Base, RoundResult? Result, string? Void = null);
 
-/// <summary>Where an election stands after a round, and what the meeting has to say.</summary>
+/// <summary>The stage of an election, which says what the meeting has to do next.</summary>
 [JsonConverter(typeof(Rules.NamesOnly<ElectionStage>))]
 public enum ElectionStage
 {
@@ -35,7 +35,10 @@ public enum ElectionStage
     Incomplete,
 }
 
-/// <summary>The election of one office, from its list to the last seat: lists and rounds in their order. A value; what was held is never changed.</summary>
+/// <summary>
+/// The election of one office, from its list to the last seat: lists and rounds in their order. It is immutable, and past rounds never
+/// change.
+/// </summary>
 public sealed record ElectionCourse
 {
     public int Seats { get; init; }
@@ -156,7 +159,10 @@ public sealed record ElectionCourse
         };
     }
 
-    /// <summary>Seats are left and the meeting votes again, with those who were not elected, or with a new list. Between equals nobody new stands.</summary>
+    /// <summary>
+    /// Starts another vote for the seats that are left, with those who were not elected or with a new list. A tie round never gets a new
+    /// list.
+    /// </summary>
     public ElectionCourse Again(bool newList) =>
         this with
         {

@@ -3,7 +3,7 @@ using Procedures.Rules;
 
 namespace Procedures.Votes.Elections;
 
-/// <summary>What an election came to, in a sentence with its arithmetic and its source.</summary>
+/// <summary>Writes the result of an election as a sentence, with its arithmetic and its legal basis.</summary>
 public static class ElectionWords
 {
     /// <summary>"Trúng cử 3/3: Nguyễn Văn An 16, Rơ Châm Bình 14, Trần Thị Cúc 11 (cần 9/17 phiếu, trên 1/2 đảng viên được tính – 190-QĐ/TW ngày 10-10-2024, điều 30)".</summary>

@@ -4,24 +4,24 @@ using Procedures.Rules;
 namespace Procedures.Votes.Elections;
 
 /// <summary>A name from the floor.</summary>
-/// <param name="By">who put him forward; himself when he stands of his own accord</param>
-/// <param name="Supporters">how many present agree that he stands; not asked where no rule demands it</param>
+/// <param name="By">the person who nominated the candidate; for a self-nomination, the candidate</param>
+/// <param name="Supporters">how many of those present support the nomination; asked only when a rule requires it</param>
 public sealed record FloorName(PersonId Member, PersonId? By, bool Agreed, int? Supporters);
 
 /// <summary>Somebody who asks to be taken off the list; the meeting decides.</summary>
 public sealed record Withdrawal(PersonId Member, bool Allowed);
 
-/// <summary>One of the counting board.</summary>
+/// <summary>A member of the counting board.</summary>
 public sealed record Teller(PersonId Member, bool Head);
 
 /// <summary>What a meeting decided about the list of candidates for an office.</summary>
-/// <param name="Proposed">names of the committee that convened; in a reopened list those who were not elected</param>
+/// <param name="Proposed">the names that the convening committee proposes; in a reopened list, those who were not elected</param>
 public sealed record ListSheet(int Seats, ImmutableArray<PersonId> Proposed)
 {
     public ImmutableArray<FloorName> Floor { get; init; } = [];
     public ImmutableArray<Withdrawal> Withdrawn { get; init; } = [];
 
-    /// <summary>Whom the meeting keeps of a list that is too long; empty: those with most supporters.</summary>
+    /// <summary>The candidates whom the meeting keeps when the list is too long; empty: those with the most supporters.</summary>
     public ImmutableArray<PersonId> Keep { get; init; } = [];
 
     /// <summary>Members who agree to the list, by card.</summary>
@@ -40,13 +40,13 @@ public sealed record ListRules(Threshold Motion)
     /// <summary>There must be more names than seats.</summary>
     public bool SurplusRequired { get; init; }
 
-    /// <summary>How many more; null: as many as there are.</summary>
+    /// <summary>The limit on the number of names beyond the seats; null: no limit.</summary>
     public CapRule? SurplusMax { get; init; }
 
     /// <summary>The share of those present who must agree to a name from the floor; null: nobody is asked.</summary>
     public Threshold? Support { get; init; }
 
-    /// <summary>Who sits on the committee that convened may neither nominate outside its list nor stand without being on it.</summary>
+    /// <summary>A member of the convening committee may neither nominate outside its list nor stand without being on that list.</summary>
     public bool BindsCommittee { get; init; }
 }
 
@@ -65,13 +65,13 @@ public sealed record Electorate(
     /// <summary>The committee that convened the meeting.</summary>
     public IReadOnlySet<PersonId> Committee { get; init; } = ImmutableHashSet<PersonId>.Empty;
 
-    /// <summary>Who alone may stand; null: every official member.</summary>
+    /// <summary>The only people who may stand; null: every official member may.</summary>
     public IReadOnlySet<PersonId>? Among { get; init; }
 
-    /// <summary>Who was elected to another post, or to the same body, at this meeting: nobody is elected twice.</summary>
+    /// <summary>The people whom this meeting has already elected to another post, or to the same body. Nobody is elected twice.</summary>
     public IReadOnlySet<PersonId> Posts { get; init; } = ImmutableHashSet<PersonId>.Empty;
 
-    /// <summary>Who gets no post for a time; nobody at the meeting is told why.</summary>
+    /// <summary>The people who are temporarily barred from posts. The meeting is not told why.</summary>
     public IReadOnlySet<PersonId> Barred { get; init; } = ImmutableHashSet<PersonId>.Empty;
 
     /// <summary>Names of people who are not on the roll.</summary>
@@ -79,7 +79,7 @@ public sealed record Electorate(
 
     public RollMember? Find(PersonId person) => Members.FirstOrDefault(member => member.Person == person);
 
-    /// <summary>Every reason why somebody may not stand here; none: he may.</summary>
+    /// <summary>Returns every reason why a person may not stand here. Empty: the person may stand.</summary>
     public ImmutableArray<string> ReasonsAgainst(PersonId person) =>
         [
             .. Standing.ReasonsAgainst(person, Find(person), On, Among),

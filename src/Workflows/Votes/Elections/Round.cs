@@ -5,7 +5,7 @@ using Procedures.Rules;
 
 namespace Procedures.Votes.Elections;
 
-/// <summary>Why people vote: for the first time, for the seats that are left, or between equals.</summary>
+/// <summary>The purpose of a round: the first vote, a vote for the seats that are left, or a vote between tied candidates.</summary>
 [JsonConverter(typeof(NamesOnly<RoundKind>))]
 public enum RoundKind
 {
@@ -19,28 +19,35 @@ public enum RoundKind
     Tie,
 }
 
-/// <summary>One name as the counting board has it. Without a surplus there is a box against as well; who marked both or neither counts in no box.</summary>
+/// <summary>
+/// The votes for one name. Without a surplus the ballot also has an "against" box. A ballot with both or neither box marked counts for
+/// neither.
+/// </summary>
 public sealed record NameCount(PersonId Member, int For, int? Against = null);
 
-/// <summary>The counts of one round. Counts alone: nobody's choice is ever stored.</summary>
+/// <summary>The counts of one round. Only totals are stored, never a person's choice.</summary>
 /// <param name="Present">members with a right to vote who are there when ballots are given out</param>
 public sealed record RoundCount(int Present, int Issued, int Collected, int Valid, ImmutableArray<NameCount> Names);
 
-/// <summary>What a round came to.</summary>
-/// <param name="Needed">votes that elect; 0 in a tie round, where the most votes do</param>
+/// <summary>The result of a round.</summary>
+/// <param name="Needed">the votes needed to be elected; 0 in a tie round in which the most votes win</param>
 /// <param name="Elected">by votes, most first</param>
-/// <param name="Tied">who has the same votes across the last seat and stands again, alone</param>
+/// <param name="Tied">the candidates who are tied for the last seat; only they stand in the next round</param>
 public sealed record RoundResult(int Needed, ImmutableArray<NameCount> Elected, ImmutableArray<PersonId> Tied);
 
 /// <summary>A ballot ahead: who stands, for how many seats.</summary>
 /// <param name="Number">from 1; a voided round keeps its number</param>
 public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate> Names, int Seats)
 {
-    /// <summary>More names than seats: one strikes out whom one does not elect. Else each name has a box for and one against.</summary>
+    /// <summary>
+    /// With more names than seats, voters strike out the names that they do not want. Otherwise each name has a "for" and an "against" box.
+    /// </summary>
     [JsonIgnore]
     public bool HasSurplus => Names.Length > Seats;
 
-    /// <summary>What does not add up. With a surplus: each name ≤ valid ≤ sum of the names ≤ valid × seats. Without: for + against ≤ valid.</summary>
+    /// <summary>
+    /// Checks that the counts add up. With a surplus: each name ≤ valid ≤ sum of the names ≤ valid × seats. Without: for + against ≤ valid.
+    /// </summary>
     public ImmutableArray<VoteProblem> Check(RoundCount count)
     {
         var problems = ImmutableArray.CreateBuilder<VoteProblem>();
@@ -109,10 +116,10 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
     }
 
     /// <summary>
-    /// Who is elected by a count without problems: who has the votes needed, the most first, no more than there are seats. Equals across the last seat stand again, alone.
-    /// In a tie round the most votes are enough. No age or seniority decides.
+    /// Finds who is elected by a count that has no problems. Candidates with the needed votes fill the seats, most votes first. Those tied
+    /// for the last seat stand again in a round of their own. In a tie round the most votes are enough. Age and seniority never decide.
     /// </summary>
-    /// <param name="mostDecides">whether the rules let the most votes win between equals; else they need the threshold as in every round</param>
+    /// <param name="mostDecides">whether the rules let the most votes win a tie round; otherwise the threshold applies as in every round</param>
     public RoundResult Result(RoundCount count, int @base, Threshold threshold, bool mostDecides = true)
     {
         var needed = Kind == RoundKind.Tie && mostDecides ? 0 : threshold.VotesNeeded(@base);

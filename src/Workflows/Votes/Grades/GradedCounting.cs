@@ -3,7 +3,7 @@ using Procedures.Rules;
 
 namespace Procedures.Votes.Grades;
 
-/// <summary>A grade that stands on a ballot.</summary>
+/// <summary>A grade that is listed on a ballot.</summary>
 /// <param name="Needed">how many votes of its own make it the result</param>
 /// <param name="Decides">the body may decide it; else it only proposes it</param>
 public sealed record BallotGrade(Grade Grade, int Needed, bool Decides);
@@ -11,11 +11,11 @@ public sealed record BallotGrade(Grade Grade, int Needed, bool Decides);
 /// <summary>Votes added up from the first grade to this one.</summary>
 public readonly record struct RunningSum(Grade Grade, int Sum);
 
-/// <summary>What a ballot of several grades came to.</summary>
+/// <summary>The result of a ballot with several grades.</summary>
 /// <param name="Result">null: no grade was reached</param>
 /// <param name="How"><see cref="GradedCounting.Majority"/> or <see cref="GradedCounting.Accumulated"/>; null without a result</param>
 /// <param name="Sum">the votes that made it the result; without one, all that were added up</param>
-/// <param name="Running">what was added up, where no grade reached it alone</param>
+/// <param name="Running">the running sums, when no grade had enough votes of its own</param>
 public sealed record GradedResult(BallotGrade? Result, string? How, int Sum, ImmutableArray<RunningSum> Running);
 
 /// <summary>Finds the result of a ballot on which one of several grades is marked.</summary>
@@ -25,12 +25,13 @@ public static class GradedCounting
         Accumulated = "accumulated";
 
     /// <summary>
-    /// A grade that has enough votes of its own; else votes are added up from the first grade on, and the first whose sum is enough is the result, unless no sum may end there. Spoilt and
-    /// missing ballots are for no grade.
+    /// Finds the result: a grade that has enough votes of its own. If there is none, votes are added up from the first grade on. The first
+    /// grade whose sum is enough is then the result, unless that grade may not be reached by adding up. Spoilt and missing ballots count
+    /// for no grade.
     /// </summary>
     /// <param name="ballot">in the order in which votes are added up</param>
-    /// <param name="votes">by grade; who is not named has none</param>
-    /// <param name="needed">how many make a result of votes that are added up</param>
+    /// <param name="votes">the votes by grade; a missing grade has no votes</param>
+    /// <param name="needed">the sum of votes that is needed when votes are added up</param>
     public static GradedResult Count(
         ImmutableArray<BallotGrade> ballot,
         IReadOnlyDictionary<string, int> votes,
@@ -48,7 +49,8 @@ public static class GradedCounting
             running.Add(new(on.Grade, sum));
             if (on.Grade.Accumulates == Accumulates.Never || sum < needed)
                 continue;
-            // what may only be proposed is not made of votes that were for something else: the whole tally goes up
+            // if the body may only propose this grade, votes for other grades cannot make it the result; the whole tally goes to the level
+            // above
             if (on.Grade.Accumulates == Accumulates.Deciding && !on.Decides)
                 break;
             return new(on, Accumulated, sum, running.ToImmutable());

@@ -1,10 +1,10 @@
 namespace Procedures.Votes.Grades;
 
-/// <summary>Says a result with its arithmetic.</summary>
+/// <summary>Writes a result as a sentence with its arithmetic.</summary>
 public static class GradedWords
 {
-    /// <param name="called">what a result is called: "xếp loại"; null: it is named alone</param>
-    /// <param name="one">what each of them is called: "hình thức"; null: "mức"</param>
+    /// <param name="called">the word for a result: "xếp loại"; null: only the grade is named</param>
+    /// <param name="one">the word for one grade: "hình thức"; null: "mức"</param>
     public static Text Of(GradedResult result, int needed, int @base, Text? called, Text? one = null)
     {
         var (each, added) = (
@@ -37,7 +37,7 @@ public static class GradedWords
         );
     }
 
-    /// <summary>Why somebody cannot have a grade. A reason that is a sentence of its own is said alone.</summary>
+    /// <summary>Explains why somebody cannot have a grade. A reason that is already a full sentence is returned unchanged.</summary>
     public static Text NotOpen(string name, Text grade, Text why) =>
         why.Vi.EndsWith('.')
             ? why

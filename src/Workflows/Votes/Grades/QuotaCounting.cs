@@ -3,32 +3,35 @@ using Procedures.Rules;
 
 namespace Procedures.Votes.Grades;
 
-/// <summary>Somebody who is graded, as a quota sees him.</summary>
+/// <summary>The data that a quota needs about somebody who is graded.</summary>
 /// <param name="Key">tells the rows of a list apart</param>
-/// <param name="Group">like is compared with like; the words of the group</param>
-/// <param name="Votes">for his grade</param>
-/// <param name="Base">of how many</param>
+/// <param name="Group">the name of the group; rows are compared only within their group</param>
+/// <param name="Votes">the votes for the row's grade</param>
+/// <param name="Base">the base of those votes</param>
 public sealed record QuotaRow(string Key, string Group, string Grade, decimal? Points, int Votes, int Base)
 {
-    /// <summary>What he got when the body chose between equals; null: it has not.</summary>
+    /// <summary>The votes that the row got when the body decided a tie; null: there was no such vote.</summary>
     public int? TieFor { get; init; }
 
-    /// <summary>Decided on another day: he takes a place, and nobody moves him.</summary>
+    /// <summary>The row was decided on another day. It takes a place and cannot be moved.</summary>
     public bool Fixed { get; init; }
 
-    /// <summary>He was moved down, or is not decided yet: at the grade of the quota he counts as one of the next lower.</summary>
+    /// <summary>The row was moved down, or is not decided yet. If it has the quota's grade, it counts as the next lower grade.</summary>
     public bool TakesNoPlace { get; init; }
 
-    /// <summary>The ballot that grades him: a sheet may have several, of members, of committees and of their organisations, or of two years, and each has places of its own.</summary>
+    /// <summary>
+    /// The ballot that grades this row. Each ballot has its own places. One sheet may have several ballots: for members, for committees and
+    /// for their organisations, or for two years.
+    /// </summary>
     public string Ballot { get; init; } = "";
     public bool IsOrganisation { get; init; }
 }
 
 /// <summary>How many of a group may have a grade, and who has to give it up.</summary>
 /// <param name="Base">those at the next lower grade or better</param>
-/// <param name="Over">keys of those who get none of the places, the last first</param>
+/// <param name="Over">keys of the rows that get no place, the lowest-ranked first</param>
 /// <param name="Tied">keys of those between whom the body has to choose</param>
-/// <param name="Places">for them</param>
+/// <param name="Places">the places that are left for the tied rows</param>
 public sealed record QuotaGroup(
     string Name,
     int Base,
@@ -52,10 +55,10 @@ public sealed record QuotaGroup(
             $"Group {Name}: {Count} of {Allowed} places at {Small(grade.En)} ({Base} at {Small(lower.En)} or better)"
         );
 
-    /// <summary>What moves those who are over.</summary>
+    /// <summary>The label of the action that moves the rows over the quota down one grade.</summary>
     public Text Move => new($"Đưa {Over.Length} {Those} xuống mức dưới", $"Move {Over.Length} to the grade below");
 
-    /// <summary>Why the list cannot be decided as it stands; null: nobody is over.</summary>
+    /// <summary>Explains why the list cannot be decided as it is; null: the quota is not exceeded.</summary>
     public Text? Refusal(Text grade) =>
         !IsOver ? null
         : Tied.IsEmpty
@@ -71,13 +74,13 @@ public sealed record QuotaGroup(
     private static string Small(string word) => word.Length == 0 ? word : char.ToLowerInvariant(word[0]) + word[1..];
 }
 
-/// <summary>Holds a list of grades to the share that a group may have of the best one. The order of the rows never matters.</summary>
+/// <summary>Checks a list of grades against the share of a group that may have the best grade. The order of the rows never matters.</summary>
 public static class QuotaCounting
 {
     /// <param name="grades">best first</param>
-    /// <param name="grade">the one of which there may be only so many</param>
-    /// <param name="groups">their words in order: a small one joins the next; others stand behind them</param>
-    /// <param name="tieNeeded">votes without which nobody wins a place among equals</param>
+    /// <param name="grade">the grade that the quota limits</param>
+    /// <param name="groups">the group names in order. A small group joins the next one, and unlisted groups come last</param>
+    /// <param name="tieNeeded">the fewest votes with which a tied row can win a place</param>
     public static ImmutableArray<QuotaGroup> Count(
         CapRule cap,
         ImmutableArray<string> grades,
@@ -147,7 +150,7 @@ public static class QuotaCounting
         if (free == 0 || Best.Compare(open[free - 1], open[free]) != 0)
             return group with { Over = Keys(open.Skip(free)) };
 
-        // equals on both sides of the line
+        // there is a tie across the last place
         var line = open[free];
         QuotaRow[] equals = [.. open.Where(row => Best.Compare(row, line) == 0)],
             behind = [.. open.Where(row => Best.Compare(row, line) > 0)];
@@ -158,7 +161,10 @@ public static class QuotaCounting
         return group with { Over = Keys(equals.Where(row => !chosen.Contains(row)).Concat(behind)) };
     }
 
-    /// <summary>The most votes win, with enough of them; equals at the last place get none of it.</summary>
+    /// <summary>
+    /// Chooses the rows with the most votes among those that have the needed votes. If rows are tied for the last place, none of them gets
+    /// it.
+    /// </summary>
     private static HashSet<QuotaRow> Chosen(IEnumerable<QuotaRow> equals, int places, int needed)
     {
         QuotaRow[] reached = [.. equals.Where(row => row.TieFor >= needed).OrderByDescending(row => row.TieFor)];

@@ -21,16 +21,16 @@ public static class Scoring
         return criterion.Max * (worth?.PerCent ?? 0) / 100;
     }
 
-    /// <summary>Points of the criteria that are asked for, as if all were: cut off after one decimal.</summary>
-    /// <param name="asked">the most points that could be had</param>
-    /// <param name="whole">the same with those that were left out</param>
+    /// <summary>Scales the points of the criteria that apply up to the total of all criteria. The result is truncated to one decimal.</summary>
+    /// <param name="asked">the maximum points of the criteria that apply</param>
+    /// <param name="whole">the maximum points of all criteria, including those that were left out</param>
     public static decimal Scaled(decimal points, decimal asked, decimal whole) =>
         asked == whole || asked == 0 ? points : Cut(points * whole / asked, 0.1m);
 
     /// <summary>Whether points are given in steps of this size.</summary>
     public static bool Fits(decimal points, decimal step) => step <= 0 || points % step == 0;
 
-    // a third of 30 is 10, though no decimal is a third
+    // round before truncating, so that a third of 30 is 10 although a decimal cannot hold 1/3 exactly
     private static decimal Cut(decimal points, decimal step) =>
         step <= 0 ? points : decimal.Truncate(decimal.Round(points / step, 12)) * step;
 }
