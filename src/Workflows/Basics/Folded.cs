@@ -4,8 +4,9 @@ using System.Text;
 namespace Procedures;
 
 /// <summary>
-/// A text as people search for it: "Nguyễn  Đức" → "nguyen duc". Marks are dropped (composed and decomposed letters alike), đ (and what looks like it) becomes d,
-/// letters small, spaces single. Written into one column, searched with LIKE for each word.
+/// The search form of a text: "Nguyễn  Đức" → "nguyen duc". Diacritics are dropped from composed and decomposed
+/// letters, đ and its look-alikes become d, letters become lower case, and spaces are collapsed. It is stored in one
+/// column and searched with LIKE for each word.
 /// </summary>
 public static class Folded
 {

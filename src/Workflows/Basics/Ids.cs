@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Procedures;
 
-/// <summary>A case (hồ sơ). Made by the host, so that the engine stays free of chance.</summary>
+/// <summary>The id of a case (hồ sơ). The host creates it, so that the engine needs no randomness.</summary>
 [JsonConverter(typeof(CaseIdJson))]
 public readonly record struct CaseId(Guid Value) : IComparable<CaseId>
 {
@@ -21,7 +21,7 @@ public readonly record struct CaseId(Guid Value) : IComparable<CaseId>
     }
 }
 
-/// <summary>A person of the register: applicant, member or somebody without membership. Stays his when he becomes a member.</summary>
+/// <summary>The id of a person in the register: an applicant, a member or a non-member. A person keeps it on becoming a member.</summary>
 [JsonConverter(typeof(PersonIdJson))]
 public readonly record struct PersonId(int Value) : IComparable<PersonId>
 {

@@ -17,7 +17,7 @@ public readonly record struct Instant(long Milliseconds) : IComparable<Instant>
     public static Instant StartOf(DateOnly day) =>
         From(new DateTimeOffset(day.ToDateTime(TimeOnly.MinValue), VietnamOffset));
 
-    /// <summary>The day it is in Vietnam.</summary>
+    /// <summary>The date in Vietnam at this instant.</summary>
     public DateOnly Day => DateOnly.FromDateTime(InVietnam.DateTime);
 
     public DateTimeOffset InVietnam => DateTimeOffset.FromUnixTimeMilliseconds(Milliseconds).ToOffset(VietnamOffset);

@@ -1,9 +1,10 @@
 namespace Procedures;
 
 /// <summary>
-/// What a pure function has answered lately, for cases that come by the thousand and ask the same. It never grows: an answer stays until another takes its place. Any number of threads may ask.
+/// A thread-safe cache of a pure function's recent results, for thousands of cases that need the same value. Its size
+/// is fixed: a result stays until another one takes its slot.
 /// </summary>
-/// <param name="answer">the same for keys that are equal, and never changed by whoever gets it</param>
+/// <param name="answer">must return the same result for equal keys; callers must never change the result</param>
 public sealed class Recent<TKey, TValue>(int places, Func<TKey, TValue> answer, IEqualityComparer<TKey>? same = null)
     where TKey : notnull
 {

@@ -4,12 +4,12 @@ using System.Text;
 
 namespace Procedures;
 
-/// <summary>One form for what looks the same: before a text is compared, hashed, cut or stored.</summary>
+/// <summary>Normalises texts that look the same to one form, before they are compared, hashed, cut or stored.</summary>
 public static class Spelling
 {
     private const string Breaks = "\v\f\u0085\u2028\u2029";
 
-    /// <summary>What makes it worth looking at each letter: control characters, twins of Đ, surrogates.</summary>
+    /// <summary>Characters that require a letter-by-letter pass: control characters, look-alikes of Đ, surrogates.</summary>
     private static readonly SearchValues<char> Odd = SearchValues.Create([
         .. Enumerable
             .Range(0, 0xE000)
@@ -23,8 +23,8 @@ public static class Spelling
     ]);
 
     /// <summary>
-    /// Composed letters (NFC), Đ in place of its Icelandic and African twins, which old converters write, and no control characters but line feeds and tabs:
-    /// databases refuse some of them. Half a surrogate pair is dropped.
+    /// Composes letters (NFC) and puts Đ in place of its Icelandic and African look-alikes, which old converters write. Removes control
+    /// characters except line ends and tabs, because databases refuse some of them. Half a surrogate pair is dropped.
     /// </summary>
     public static string Of(string text)
     {
@@ -47,7 +47,7 @@ public static class Spelling
     internal static string WithLineFeeds(string text) =>
         Breaks.Aggregate(text, (replaced, mark) => replaced.Replace(mark, '\n'));
 
-    /// <summary>A day or a number as it was typed, in plain figures: phones and some keyboards write "０５/０２/2026".</summary>
+    /// <summary>Converts a typed date or number to ASCII characters. Phones and some keyboards write "０５/０２/2026".</summary>
     public static string Figures(string? typed)
     {
         const char First = '\uFF01',
@@ -60,7 +60,7 @@ public static class Spelling
             : text;
     }
 
-    /// <summary>Đ (U+0110) for Ð (U+00D0) and Ɖ (U+0189), which look like it; small ones alike.</summary>
+    /// <summary>Replaces the look-alikes Ð (U+00D0) and Ɖ (U+0189) with Đ (U+0110), and their lower-case forms with đ.</summary>
     public static char Of(char letter) =>
         letter switch
         {
@@ -79,7 +79,7 @@ public static class Spelling
         return text[..length];
     }
 
-    /// <summary>The beginning and the ending of a text that is longer: what tells files apart stands at either.</summary>
+    /// <summary>Shortens a long text in the middle, because file names differ at their beginning or their end.</summary>
     public static string Shorten(string text, int length)
     {
         if (text.Length <= length)

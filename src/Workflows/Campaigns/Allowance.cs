@@ -2,11 +2,11 @@ using Procedures.Rules;
 
 namespace Procedures.Campaigns;
 
-/// <summary>How many a bounded result may have in one grassroots organisation.</summary>
+/// <summary>How many sub-cases may have a capped result in one grassroots organisation.</summary>
 public static class Allowance
 {
-    /// <param name="sizes">of each group so many stand in the results that the cap is taken of</param>
-    /// <param name="order">the groups in the order in which small ones are joined; others come after them by name</param>
+    /// <param name="sizes">for each group, how many sub-cases have one of the results from which the cap is calculated</param>
+    /// <param name="order">the order in which small groups are merged; groups that are not listed follow by name</param>
     public static int Of(CapRule cap, IReadOnlyDictionary<string, int> sizes, IReadOnlyList<string> order)
     {
         int[] ordered =

@@ -3,25 +3,28 @@ using Procedures.Definitions;
 
 namespace Procedures.Campaigns;
 
-/// <summary>What a step opens beside its own case, and what is counted of it: a case for each organisation, member or row in its scope, with milestones on the way.</summary>
+/// <summary>
+/// The sub-cases that a step opens, and how they are counted: one case for each organisation, member or row in the
+/// scope, with milestones.
+/// </summary>
 public sealed record Campaign
 {
-    /// <summary>So many milestones are counted.</summary>
+    /// <summary>The maximum number of milestones.</summary>
     public const int MostMilestones = 8;
 
-    /// <summary>So many conditions say what the done ones are like.</summary>
+    /// <summary>The maximum number of conditions in the structure.</summary>
     public const int MostOfStructure = 16;
 
-    /// <summary>What it waits for when no rule says it: all that was opened, or nothing.</summary>
+    /// <summary>What the step waits for when no rule gives a share: all sub-cases, or none.</summary>
     public const string All = "all",
         None = "none";
 
     public ImmutableArray<Opens> Opens { get; init; } = [];
 
-    /// <summary>Who is in the scope and gets no case; the first that holds says why.</summary>
+    /// <summary>Conditions for subjects in the scope that get no case. The first condition that holds gives the reason.</summary>
     public ImmutableArray<Named> Excluded { get; init; } = [];
 
-    /// <summary>The day on which the register is asked; null: the day of the launch.</summary>
+    /// <summary>The day as of which the register is read; null: the day of the launch.</summary>
     public Term? On { get; init; }
 
     /// <summary>In the order in which they are reached.</summary>
@@ -30,46 +33,51 @@ public sealed record Campaign
     /// <summary>When a sub-case counts as done; null: when it is finished.</summary>
     public Condition? Done { get; init; }
 
-    /// <summary>Further columns of the board: a sub-case stands in the first that holds. None: in the one of its result, once it is finished.</summary>
+    /// <summary>
+    /// Extra columns of the board. A sub-case counts in the first whose condition holds. If there are none, a finished
+    /// sub-case counts in the column of its outcome.
+    /// </summary>
     public ImmutableArray<Named> Results { get; init; } = [];
 
-    /// <summary>In which group of like people or units a sub-case is counted, where a result is bounded by groups; null: all are one.</summary>
+    /// <summary>
+    /// The group of similar people or units in which a sub-case counts, if a result is capped by group; null: there is one group.
+    /// </summary>
     public Term? Group { get; init; }
 
-    /// <summary>The rule with the groups in their order: small ones are counted with the next.</summary>
+    /// <summary>The rule that lists the groups in order. A small group is counted together with the next one.</summary>
     public string? Groups { get; init; }
 
-    /// <summary>What the register notes of who is excluded, so that a year without a case is no gap.</summary>
+    /// <summary>What the register records about excluded subjects, so that a year without a case is not a gap.</summary>
     public NotedExclusion? Noted { get; init; }
 
     /// <summary><see cref="All"/>, <see cref="None"/>, or the id of a rule with the share that has to be done.</summary>
     public string Waits { get; init; } = All;
 
-    /// <summary>What the done ones are like, a column for each condition: how many have a committee, how many women were elected.</summary>
+    /// <summary>Conditions that describe the done sub-cases, one column each: how many have a committee, how many women were elected.</summary>
     public ImmutableArray<Named> Structure { get; init; } = [];
 
-    /// <summary>What stands beside each sub-case where a unit sees its own; null: nothing but how it is.</summary>
+    /// <summary>The columns shown beside each sub-case when a unit views its own sub-cases; null: only the status.</summary>
     public UnitTable? Table { get; init; }
 
-    /// <summary>The milestone whose days are the plan with which the board compares what was reached; null: it does not.</summary>
+    /// <summary>The milestone whose due days are the plan that the board compares with actual progress; null: no comparison.</summary>
     public string? Plan { get; init; }
 
-    /// <summary>What a done sub-case is in the sentence of the board: "chi bộ hoàn thành đại hội".</summary>
+    /// <summary>The words for a done sub-case in the board's sentence: "chi bộ hoàn thành đại hội".</summary>
     public Text? Counted { get; init; }
 
-    /// <summary>The day on which it ends whatever is still open.</summary>
+    /// <summary>The day on which the campaign ends, even if sub-cases are still open.</summary>
     public Term? Until { get; init; }
 
-    /// <summary>Whether a milestone or a result is one of the cases of a procedure.</summary>
+    /// <summary>Whether a milestone or a result applies to the cases of a procedure.</summary>
     public static bool IsOf(string? of, string procedure) => of is null || of == procedure;
 
-    /// <summary>What stands in the answers that are asked for: kept beside each sub-case, and given to the launching case at the end.</summary>
+    /// <summary>The fields of the requested answers. They are stored with each sub-case and passed to the launching case at the end.</summary>
     public ImmutableArray<UnitColumn> Told { get; init; } = [];
 
-    /// <summary>What a sub-case reads of the launching case beside its milestones: the draft about which it is asked.</summary>
+    /// <summary>What a sub-case reads from the launching case besides its milestones, such as the draft on which it is consulted.</summary>
     public ImmutableArray<Reference> Read { get; init; } = [];
 
-    /// <summary>All that sub-cases look at.</summary>
+    /// <summary>All references that the sub-cases read.</summary>
     public IEnumerable<Reference> Looks =>
         Milestones
             .SelectMany(milestone =>
@@ -80,15 +88,15 @@ public sealed record Campaign
             .Concat(Read);
 }
 
-/// <summary>One procedure that is opened, and for whom.</summary>
-/// <param name="Under">the place below which they are looked for; null: the organisation of the case itself</param>
-/// <param name="Data">what its first form starts with</param>
+/// <summary>One procedure that the campaign opens, and for which subjects.</summary>
+/// <param name="Under">the place below which the subjects are searched; null: the organisation of the case itself</param>
+/// <param name="Data">the initial values of the sub-case's first form</param>
 public sealed record Opens(string Procedure, Scope For, string? Under, ImmutableSortedDictionary<string, Term> Data)
 {
-    /// <summary>The procedure itself, where the launching step draws it; null: it is a procedure of its own.</summary>
+    /// <summary>The procedure, if it is drawn inside the launching step; null: it is a separate procedure.</summary>
     public Definition? Drawn { get; init; }
 
-    /// <summary>With what a case begins: the version that its step draws, or the latest of the procedure.</summary>
+    /// <summary>What a sub-case starts on: the version drawn in the step, or else the latest version of the procedure.</summary>
     public string Begins => Drawn?.VersionId ?? Procedure;
 }
 
@@ -97,10 +105,10 @@ public abstract record Scope
 {
     private protected Scope() { }
 
-    /// <summary>What it looks at beside the launching case.</summary>
+    /// <summary>The references that the scope's condition reads.</summary>
     public virtual IEnumerable<Reference> References => [];
 
-    /// <summary>Whom the cases are about; null: whoever a row names.</summary>
+    /// <summary>The name of the kind of subject; null: each row names its subject.</summary>
     public virtual Text? Subjects => null;
 }
 
@@ -121,47 +129,49 @@ public sealed record MembersIn(Condition Condition) : Scope
 /// <summary>The rows of a repeat, each of which names a member or an organisation.</summary>
 public sealed record RowsAt(string Path) : Scope;
 
-/// <summary>The columns of a unit's own sub-cases.</summary>
-/// <param name="Save">on the button that completes the rows which were filled in there</param>
+/// <summary>The table in which a unit sees its own sub-cases.</summary>
+/// <param name="Save">the label of the button that completes the rows that were filled in</param>
 public sealed record UnitTable(Text? Save, ImmutableArray<UnitColumn> Columns);
 
 /// <param name="Of">what is shown: "organisation.…" of the register, or a path of the sub-case</param>
 /// <param name="Typed">the field that is typed here while its step waits on a shared sheet</param>
 public sealed record UnitColumn(string Id, Text Label, string Of, string Typed)
 {
-    /// <summary>The register is asked; else the sub-case says it.</summary>
+    /// <summary>Whether the value comes from the register. Otherwise it comes from the sub-case.</summary>
     public bool IsOfRegister => Of.StartsWith("organisation.", StringComparison.Ordinal);
 }
 
-/// <summary>A condition with its words: why somebody is left out, how a case stands.</summary>
+/// <summary>A condition with a label, such as a reason for exclusion or a result of a case.</summary>
 public sealed record Named(string Id, Text Label, Condition When)
 {
-    /// <summary>Only of cases of this procedure.</summary>
+    /// <summary>If set, the condition applies only to cases of this procedure.</summary>
     public string? Of { get; init; }
 
-    /// <summary>Of the structure: how many people of one case are counted; null: the case itself.</summary>
+    /// <summary>For a condition of the structure: how many people one case adds to the count; null: the case counts once.</summary>
     public Term? People { get; init; }
 
-    /// <summary>Of a result: how many there may be at most.</summary>
+    /// <summary>For a result: the cap on the number of sub-cases that may have it.</summary>
     public Most? Most { get; init; }
 }
 
-/// <summary>A bound on a result: a cap on those who stand in it or in the others named, counted by group within one grassroots organisation.</summary>
-/// <param name="Rule">of content cap</param>
-/// <param name="Among">ids of results, this one too: "a fifth of those who are good or better"</param>
+/// <summary>
+/// A cap on a result. It is calculated from the sub-cases with the listed results, by group within one grassroots organisation.
+/// </summary>
+/// <param name="Rule">the id of a rule value whose content is a cap</param>
+/// <param name="Among">ids of results, including this one: "a fifth of those who are good or better"</param>
 public sealed record Most(string Rule, ImmutableArray<string> Among);
 
-/// <summary>A record of each person or organisation that is in the scope without a case.</summary>
-/// <param name="Record">its kind</param>
-/// <param name="Values">the same for all of them</param>
-/// <param name="Reason">the value that takes the id of the reason</param>
+/// <summary>The record that is written for each person or organisation that is in the scope but gets no case.</summary>
+/// <param name="Record">the kind of record</param>
+/// <param name="Values">values that are the same in all these records</param>
+/// <param name="Reason">the name of the value that holds the id of the reason</param>
 public sealed record NotedExclusion(string Record, ImmutableSortedDictionary<string, Term> Values, string Reason);
 
-/// <summary>A point that every sub-case comes to.</summary>
-/// <param name="Late">what it is called while it is missed: "Chưa có lịch"</param>
-/// <param name="Due">reads the sub-case and, for its own steps, the case that launched it; null: it is only counted</param>
+/// <summary>A point that every sub-case must reach.</summary>
+/// <param name="Late">the label while it is overdue: "Chưa có lịch"</param>
+/// <param name="Due">may read the sub-case and the steps of the launching case; null: the milestone is only counted</param>
 /// <param name="Reached">steps of the sub-case, or a step with its outcome: "congress.held", "opened.congress"; one of them is enough</param>
-/// <param name="Who">who is reminded, and where the work lies; none: who has the sub-case's open work</param>
+/// <param name="Who">who is reminded and responsible; empty: whoever has the sub-case's open work</param>
 public sealed record Milestone(
     string Id,
     Text Label,
@@ -172,19 +182,19 @@ public sealed record Milestone(
     string? Ladder
 )
 {
-    /// <summary>In front of a step that the case has come to, done or not.</summary>
+    /// <summary>The prefix for a step that the case has reached, whether or not the step is done.</summary>
     public const string Opened = "opened.";
 
     /// <summary>Only for cases of this procedure, where several are opened.</summary>
     public string? Of { get; init; }
 
-    /// <summary>Only for sub-cases in which it holds.</summary>
+    /// <summary>The milestone applies only to sub-cases in which this condition holds.</summary>
     public Condition? When { get; init; }
 
-    /// <summary>Nobody waits for it while this holds: an annulled result is not ratified.</summary>
+    /// <summary>The milestone does not apply while this condition holds. For example, an annulled result is not ratified.</summary>
     public Condition? Unless { get; init; }
 
-    /// <summary>It is the committee's to do, so its lateness is told there and not of the cell.</summary>
+    /// <summary>Whether the committee is responsible for it. Then lateness is reported for the committee, not for the cell.</summary>
     public bool IsAbove =>
         Who
             is [
@@ -192,7 +202,7 @@ public sealed record Milestone(
                 ..,
             ];
 
-    /// <summary>The cell itself comes to it: its secretary can be reminded.</summary>
+    /// <summary>Whether the cell itself is responsible for it, so that its secretary can be reminded.</summary>
     public bool IsOfCell =>
         Who.IsEmpty || Who.Any(who => who.Role is not null && who.Of is null or Organisations.Places.Cell);
     public Text LateWords => Late ?? new Text($"Chậm: {Label.Vi}", Label.English is { } en ? $"Late: {en}" : null);

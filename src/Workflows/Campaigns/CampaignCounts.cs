@@ -6,7 +6,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Campaigns;
 
-/// <summary>What a campaign has come to: the paths of its step, read as "congresses.done".</summary>
+/// <summary>The counts of a campaign. They are the paths of its step, such as "congresses.done".</summary>
 public sealed record CampaignCounts
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
@@ -27,7 +27,7 @@ public sealed record CampaignCounts
     [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
     public int Done { get; init; }
 
-    /// <summary>Neither done nor ended: what is still waited for.</summary>
+    /// <summary>Sub-cases that are neither done nor ended. The campaign still waits for them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
     public int Open { get; init; }
 
@@ -38,23 +38,23 @@ public sealed record CampaignCounts
     public ImmutableSortedDictionary<string, int> Count { get; init; } = ImmutableSortedDictionary<string, int>.Empty;
     public ImmutableArray<AreaCounts> Areas { get; init; } = [];
 
-    /// <summary>Of what was asked for: numbers added up, by field.</summary>
+    /// <summary>The sums of the numbers in the answers, by field.</summary>
     public ImmutableSortedDictionary<string, decimal> Sum { get; init; } =
         ImmutableSortedDictionary<string, decimal>.Empty;
 
-    /// <summary>The answers themselves, the first of them where there are thousands.</summary>
+    /// <summary>The answers themselves. If there are very many, only the first ones are kept.</summary>
     public ImmutableArray<JsonElement> Answers { get; init; } = [];
 
-    /// <summary>Done, of those in the scope now.</summary>
+    /// <summary>The share of the current scope that is done.</summary>
     public string Share => new Share(Done, Scope).Percent;
 }
 
-/// <summary>What somebody has answered, as his sub-case tells it.</summary>
-/// <param name="Who">whom, or which organisation, was asked</param>
-/// <param name="Said">by field; <see cref="Answer"/> is the outcome</param>
+/// <summary>One answer, as its sub-case reports it.</summary>
+/// <param name="Who">the person or organisation that was asked</param>
+/// <param name="Said">the values by field; <see cref="Answer"/> is the outcome</param>
 public sealed record GivenAnswer(string Who, JsonElement Said)
 {
-    /// <summary>So many are kept word for word in the case that asked.</summary>
+    /// <summary>The maximum number of answers that are kept in full in the case that asked.</summary>
     public const int MostKept = 1_000;
     public const string Answer = "answer",
         By = "who",
@@ -65,7 +65,7 @@ public sealed record GivenAnswer(string Who, JsonElement Said)
     public OrganisationId? Organisation { get; init; }
     public PersonId? Member { get; init; }
 
-    /// <summary>What they come to beside the counts of the scope.</summary>
+    /// <summary>Adds the answers, their counts and their sums to the counts of the scope.</summary>
     public static CampaignCounts Add(CampaignCounts counts, IReadOnlyCollection<GivenAnswer> answers)
     {
         var said = answers.Where(answer => Value.TextAt(answer.Said, Answer) is not null).ToArray();
@@ -98,7 +98,7 @@ public sealed record GivenAnswer(string Who, JsonElement Said)
     }
 }
 
-/// <summary>The same of one committee directly under the province.</summary>
+/// <summary>The counts of one committee directly under the province.</summary>
 public sealed record AreaCounts(string Name, int Scope, int Done)
 {
     public string Share => new Share(Done, Scope).Percent;

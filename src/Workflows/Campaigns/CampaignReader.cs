@@ -60,7 +60,7 @@ internal static class CampaignReader
             : null;
     }
 
-    /// <summary>For whom: organisations, members, or rows of the case itself.</summary>
+    /// <summary>Reads for whom cases are opened: organisations, members, or rows of the case itself.</summary>
     internal static Scope? Scope(Source scope)
     {
         if (scope.IsNothing || !scope.IsObject || Scopes.Count(name => !scope[name].IsNothing) != 1)

@@ -4,10 +4,10 @@ using Procedures.Definitions;
 
 namespace Procedures.Campaigns;
 
-/// <summary>Values with some of another case in front: what a campaign was launched with.</summary>
+/// <summary>A case's own values, overlaid with the values that its campaign was launched with.</summary>
 public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, JsonElement> given) : IValues
 {
-    // thousands of cases are given the very same, and each asks a dozen times
+    // thousands of cases are given the same instance, and each reads it a dozen times
     private static readonly Recent<ImmutableSortedDictionary<string, JsonElement>, Dictionary<string, Value>> Read =
         new(
             16,
@@ -15,7 +15,7 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
             ReferenceEqualityComparer.Instance
         );
 
-    /// <returns>null: that was not given</returns>
+    /// <returns>null if no value was given for the path</returns>
     internal static Value? At(ImmutableSortedDictionary<string, JsonElement>? given, string path) =>
         given is null or { IsEmpty: true } ? null : Read.Of(given).GetValueOrDefault(path);
 
@@ -57,7 +57,9 @@ public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, J
             (pair.Key, pair.Value.GetRawText())
         );
 
-    /// <summary>What these terms and conditions look at and <paramref name="others"/> does not answer for, with its values now. Empty ones are left out.</summary>
+    /// <summary>
+    /// Returns the current values of the referenced paths, except empty ones and those that <paramref name="others"/> accepts.
+    /// </summary>
     internal static ImmutableSortedDictionary<string, JsonElement> Of(
         IEnumerable<Reference> references,
         Func<string, bool> others,

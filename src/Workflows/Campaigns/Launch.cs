@@ -5,10 +5,13 @@ using Procedures.Running;
 
 namespace Procedures.Campaigns;
 
-/// <summary>What a launch takes along from the launching case: the scope is laid down and its cases are opened without looking into it again.</summary>
+/// <summary>
+/// Copies what a launch needs from the launching case, so that the scope is fixed and the sub-cases are opened without
+/// reading that case again.
+/// </summary>
 internal static class Launch
 {
-    /// <summary>What a sub-case answers for itself, beside its own steps.</summary>
+    /// <summary>The first segments of the paths that a sub-case resolves itself, besides its own steps.</summary>
     private static readonly ImmutableHashSet<string> OwnHeads =
     [
         "subject",
@@ -27,7 +30,7 @@ internal static class Launch
         "today",
     ];
 
-    /// <param name="label">of the launching step: what the campaign is called where its case has no name</param>
+    /// <param name="label">the label of the launching step; it names the campaign if the case has no name</param>
     public static CampaignLaunched Of(
         string step,
         Text label,
@@ -59,7 +62,7 @@ internal static class Launch
         };
     }
 
-    /// <summary>The milestones' days that the launching case alone gives, in their order.</summary>
+    /// <summary>Returns, in order, the due days of the milestones that depend only on the launching case.</summary>
     public static IEnumerable<(Milestone Milestone, DateOnly Due)> Days(
         Campaign campaign,
         Facts facts,
@@ -73,7 +76,10 @@ internal static class Launch
         where due is not null
         select (milestone, due.Value);
 
-    /// <summary>Why two neighbours cannot stand so; null: all are in their order. Milestones with the same day of the plan are one limit.</summary>
+    /// <summary>
+    /// Returns a refusal if two neighbouring milestones are out of order, else null. Milestones with the same due term
+    /// count as one limit.
+    /// </summary>
     public static Refusal? Disorder(IReadOnlyList<(Milestone Milestone, DateOnly Due)> days) =>
         days.Zip(days.Skip(1))
             .FirstOrDefault(pair =>
@@ -83,7 +89,7 @@ internal static class Launch
             ? CampaignRefusals.Order(lower.Label, higher.Label)
             : null;
 
-    /// <summary>What somebody has called it: the field "name" of its first form.</summary>
+    /// <summary>Returns the name that somebody gave the case: the first non-empty field "name" in its forms.</summary>
     private static string? NameOf(CaseState @case) =>
         @case
             .Visits.Values.OrderBy(visit => visit.Number)
@@ -102,7 +108,7 @@ internal static class Launch
 
     private static JsonElement DataOf(Opens opens, IValues values) => ValuesOf(opens.Data, values);
 
-    /// <summary>What these terms come to now, by name; empty ones are left out.</summary>
+    /// <summary>Evaluates the terms and returns their values by name. Empty values are left out.</summary>
     internal static JsonElement ValuesOf(ImmutableSortedDictionary<string, Term> terms, IValues values) =>
         JsonSerializer.SerializeToElement(
             terms

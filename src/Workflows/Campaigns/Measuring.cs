@@ -7,7 +7,7 @@ using Procedures.Running;
 
 namespace Procedures.Campaigns;
 
-/// <summary>Says of a sub-case how far it is. What only a circle may know of it is counted nowhere.</summary>
+/// <summary>Measures the progress of a sub-case. What only a circle may know is never counted.</summary>
 internal static class Measuring
 {
     /// <param name="secret">steps of the sub-case that are need-to-know</param>
@@ -92,7 +92,7 @@ internal static class Measuring
         foreach (var way in milestone.Reached)
             if (ReachedOn(way, @case, values) is { } day && !(reached <= day))
                 reached = day;
-        // what has ended cannot become late any more
+        // a closed case cannot become late any more
         return new(reached is null && @case.IsClosed ? null : DueOf(milestone, values), reached);
     }
 
@@ -104,7 +104,7 @@ internal static class Measuring
         }
         catch (RuleFaultException)
         {
-            // a rule without a value on that day makes nobody late, and stops nobody
+            // a rule that has no value on that day must not make the case late or block it
             return null;
         }
     }

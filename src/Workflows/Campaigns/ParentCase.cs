@@ -3,44 +3,44 @@ using System.Text.Json;
 
 namespace Procedures.Campaigns;
 
-/// <summary>The step of another case that opened this one, and what it counts of it.</summary>
-/// <param name="Version">the drawing on which it was launched: its milestones hold for this case as long as it runs</param>
+/// <summary>The step of another case that opened this one, and the progress that it counts for this one.</summary>
+/// <param name="Version">the version on which the campaign was launched; its milestones apply to this case until the case ends</param>
 /// <param name="Row">for whom it was opened: a <see cref="ScopeKey"/></param>
 public sealed record ParentCase(CaseId Case, string Version, string Step, long Row)
 {
     /// <summary>What the campaign is called.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>What the milestones' days are computed from and the launching case alone knows, by path.</summary>
+    /// <summary>The values from the launching case that the milestones' due days are computed from, by path.</summary>
     public ImmutableSortedDictionary<string, JsonElement>? Given { get; init; }
 
-    /// <summary>Since when no answer is taken here any more; null: one is, or none was asked for.</summary>
+    /// <summary>The day since which this case accepts no answer; null: it still accepts one, or none was requested.</summary>
     public DateOnly? AnswersClosed { get; init; }
 
-    /// <summary>How far it is; null: nothing is counted of it but whether it is finished.</summary>
+    /// <summary>The progress of this case; null: the campaign counts only whether it is finished.</summary>
     public SubCaseProgress? Progress { get; init; }
 }
 
 /// <summary>How far a sub-case is, as its campaign counts it.</summary>
 /// <param name="Milestones">in the order of the drawing</param>
 /// <param name="Done">since when it counts as done; null: it does not</param>
-/// <param name="Result">the column of the board in which it stands beside</param>
+/// <param name="Result">the result column of the board in which it is also counted</param>
 public sealed record SubCaseProgress(
     ImmutableArray<MilestoneDay> Milestones,
     DateOnly? Done = null,
     string? Result = null
 )
 {
-    /// <summary>Nothing is counted of it yet.</summary>
+    /// <summary>The progress of a sub-case for which nothing is counted yet.</summary>
     internal static readonly SubCaseProgress Begun = new([]);
 
-    /// <summary>What it is like by the campaign's structure, as a <see cref="StructureMark"/>; of what is not done nothing.</summary>
+    /// <summary>The structure conditions that it meets, as a <see cref="StructureMark"/>; 0 if it is not done.</summary>
     public int Structure { get; init; }
 
     /// <summary>The step after which it stopped being done; null: it is done, or never was.</summary>
     public string? UndoneBy { get; init; }
 
-    /// <summary>What stands beside it in its unit's table, by column.</summary>
+    /// <summary>The values shown beside it in its unit's table, by column.</summary>
     public JsonElement? Shown { get; init; }
 
     public bool Equals(SubCaseProgress? other) =>
@@ -54,18 +54,20 @@ public sealed record SubCaseProgress(
 
     public override int GetHashCode() => HashCode.Combine(Milestones.Length, Done, Result, Structure, UndoneBy);
 
-    /// <summary>The first day on which something will be late; null: nothing will.</summary>
+    /// <summary>The earliest due day of the milestones that are not reached yet; null: there is none.</summary>
     public DateOnly? NextDue => Milestones.Where(day => day is { Due: not null, Reached: null }).Min(day => day.Due);
 
-    /// <summary>Something was reached after its day.</summary>
+    /// <summary>Whether a milestone was reached after its due day.</summary>
     public bool WasLate => Milestones.Any(day => day.Reached > day.Due);
 }
 
 public readonly record struct MilestoneDay(DateOnly? Due, DateOnly? Reached);
 
-/// <summary>The place of one case in the scope of a step: the same for the same organisation, member or row, however often the launch is begun.</summary>
+/// <summary>
+/// The key of one case in a step's scope. It is the same for the same organisation, member or row, however often the launch is started.
+/// </summary>
 /// <param name="Opens">which of the step's procedures, from 0</param>
-/// <param name="Id">of the organisation or person, or the number of the row from 1</param>
+/// <param name="Id">the id of the organisation or person, or the number of the row from 1</param>
 public readonly record struct ScopeKey(int Opens, int Id)
 {
     public long Row => ((long)Opens << 32) | (uint)Id;

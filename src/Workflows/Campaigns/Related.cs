@@ -4,9 +4,14 @@ using Procedures.Running;
 
 namespace Procedures.Campaigns;
 
-/// <summary>Other cases that terms and conditions may ask about, as "related.&lt;id&gt;.…": "members first", "the pilot before the others".</summary>
-/// <param name="Of">the place at or below which cases of the same campaign are meant, or <see cref="Subject"/>: all cases about the same subject</param>
-/// <param name="When">which of them, by what their own steps say</param>
+/// <summary>
+/// Other cases that terms and conditions may read as "related.&lt;id&gt;.…", for rules such as "members first" or "the
+/// pilot before the others".
+/// </summary>
+/// <param name="Of">
+/// a place, for the cases of the same campaign at or below it; or <see cref="Subject"/>, for all cases about the same subject
+/// </param>
+/// <param name="When">a filter that is evaluated on each of those cases</param>
 public sealed record Related(string Id, string Procedure, string Of, Condition? When)
 {
     public const string Subject = "subject";
@@ -18,7 +23,7 @@ public sealed record Related(string Id, string Procedure, string Of, Condition? 
         On = "on",
         Said = "said";
 
-    /// <summary>Whether the rest of a path behind the id is one that is answered.</summary>
+    /// <summary>Whether the rest of a path after the id is supported.</summary>
     internal static bool Answers(ReadOnlySpan<string> asked) =>
         asked switch
         {
@@ -29,10 +34,10 @@ public sealed record Related(string Id, string Procedure, string Of, Condition? 
         };
 }
 
-/// <summary>One of them, as far as everybody may know of it.</summary>
-/// <param name="Version">the drawing that launched it; null: nobody has</param>
+/// <summary>One related case, with what everybody may know about it.</summary>
+/// <param name="Version">the version of the drawing that launched it; null: no campaign launched it</param>
 /// <param name="State">planned, open, done or ended</param>
-/// <param name="Case">when a condition looks into it</param>
+/// <param name="Case">its state, present when a condition needs to read it</param>
 public sealed record RelatedCase(
     string Name,
     string? Version,

@@ -4,12 +4,12 @@ using Procedures.Definitions;
 namespace Procedures.Campaigns;
 
 /// <summary>
-/// What a done sub-case is like, in one number, so that a board adds up numbers and never reads a case: a bit for each condition of the campaign's structure, and above them
-/// how many people there are for those that count people.
+/// Packs the structure of a done sub-case into one number, so that a board adds up numbers and never reads a case. There is one bit for
+/// each condition of the campaign's structure. The higher bits hold the counts for the conditions that count people.
 /// </summary>
 public static class StructureMark
 {
-    /// <summary>So many conditions may count people, and so many people of one case.</summary>
+    /// <summary>The maximum number of conditions that count people, and of people counted for one case.</summary>
     public const int MostOfPeople = 2,
         MostPeople = (1 << Width) - 1;
 

@@ -4,7 +4,9 @@ using Procedures.Rules;
 
 namespace Procedures.Deadlines;
 
-/// <summary>Reads workflows/calendars: one file a year, so that a new notice is a new file and a change is a line in its history.</summary>
+/// <summary>
+/// Reads workflows/calendars. Each year has its own file, so a new notice adds a file and a change shows in that file's history.
+/// </summary>
 internal static class CalendarFiles
 {
     public static WorkingCalendar Read(IEnumerable<string> jsonTexts)

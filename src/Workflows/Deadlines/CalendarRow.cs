@@ -3,7 +3,7 @@ using Procedures.Rules;
 
 namespace Procedures.Deadlines;
 
-/// <summary>What a row makes of its day: a weekday off, or a Saturday (or Sunday) that is worked to make up for one.</summary>
+/// <summary>What a row says about its day: a weekday off, or a Saturday (or Sunday) that is worked to make up for one.</summary>
 [JsonConverter(typeof(NamesOnly<DayKind>))]
 public enum DayKind
 {
@@ -15,8 +15,8 @@ public enum DayKind
 }
 
 /// <summary>One day that differs from the plain Monday-to-Friday week, with the paper that says so. Tết is never computed: it is a row.</summary>
-/// <param name="Source">the document, or where it was read about</param>
-/// <param name="Provisional">true until the yearly notice is out; what leans on it says "lịch tạm tính"</param>
+/// <param name="Source">the document, or the place where it was reported</param>
+/// <param name="Provisional">true until the yearly notice is out; counts that depend on the row say "lịch tạm tính"</param>
 public sealed record CalendarRow(
     DateOnly Day,
     DayKind Kind,

@@ -5,14 +5,14 @@ using Procedures.Organisations;
 
 namespace Procedures.Deadlines;
 
-/// <summary>A day that somebody entered over the calendar files.</summary>
-/// <param name="Organisation">for it and everything below; null: for the whole province</param>
-/// <param name="Row">what the day is; null: what stands there from above does not hold, the day is as the plain week has it</param>
+/// <summary>A day that somebody entered to override the calendar files.</summary>
+/// <param name="Organisation">the edit applies to this organisation and all below it; null: to the whole province</param>
+/// <param name="Row">what the day is; null: the inherited row is removed, and the day follows the Monday-to-Friday week</param>
 public sealed record CalendarEdit(OrganisationId? Organisation, DateOnly Day, CalendarRow? Row);
 
 /// <summary>
-/// The calendars of a province: the files, the days entered for all, and days of their own for some organisations and everything below them. The
-/// nearest to an organisation wins. Immutable; a what-if is another one.
+/// The calendars of a province: the files, the days entered for everybody, and the days entered for an organisation and
+/// all below it. The entry nearest to an organisation wins. Immutable: a what-if creates a new instance.
 /// </summary>
 public sealed class Calendars
 {
@@ -42,10 +42,10 @@ public sealed class Calendars
     /// <summary>Every entered day, by day.</summary>
     public ImmutableArray<CalendarEdit> Edits { get; }
 
-    /// <summary>The calendar of whoever has no days of his own.</summary>
+    /// <summary>The calendar of the organisations that have no days of their own.</summary>
     public WorkingCalendar Province { get; }
 
-    /// <summary>The calendar of an organisation as it hangs in the tree on a day; an unknown organisation has the province's.</summary>
+    /// <summary>Returns an organisation's calendar, by its place in the tree on a day. An unknown organisation gets the province's.</summary>
     public WorkingCalendar Of(OrganisationId organisation, OrganisationDirectory tree, DateOnly on)
     {
         if (own.Count == 0 || tree.Find(organisation) is null)
@@ -58,19 +58,19 @@ public sealed class Calendars
             );
     }
 
-    /// <summary>Whether it may be a working day anywhere: false on a weekend or holiday for which nobody has entered a day of his own.</summary>
+    /// <summary>Whether the day may be a working day anywhere. False for a weekend or holiday for which no organisation has an entry.</summary>
     public bool IsWorkedAnywhere(DateOnly day) =>
         Province.IsWorkingDay(day) || own.Values.Any(edits => edits.Any(edit => edit.Day == day));
 
-    /// <summary>What if this day were entered, in place of what was entered for it?</summary>
+    /// <summary>Returns a copy with this edit, which replaces any edit of the same organisation and day.</summary>
     public Calendars With(CalendarEdit edit) =>
         new(Files, [.. Edits.Where(other => !IsOf(other, edit.Organisation, edit.Day)), edit]);
 
-    /// <summary>What if nothing had been entered for this day?</summary>
+    /// <summary>Returns a copy without the edit of this organisation and day.</summary>
     public Calendars Without(OrganisationId? organisation, DateOnly day) =>
         new(Files, Edits.Where(other => !IsOf(other, organisation, day)));
 
-    /// <summary>What was entered for the day, exactly there.</summary>
+    /// <summary>Returns the edit of the day for exactly this organisation, not an inherited one.</summary>
     public CalendarEdit? EditOf(OrganisationId? organisation, DateOnly day) =>
         Edits.FirstOrDefault(edit => IsOf(edit, organisation, day));
 

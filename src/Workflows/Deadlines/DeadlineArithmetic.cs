@@ -1,12 +1,13 @@
 namespace Procedures.Deadlines;
 
 /// <summary>
-/// From a start and a limit to the due day. The start's own day is not counted and may be any day, weekends too; the due day is included:
-/// late begins at 00:00 after it (rule value <c>deadline.count</c>). A limit in days, months or years may end on a day off and stays there.
+/// Computes the due day from a start and a limit. The start day is not counted and may be any day, even a weekend. The
+/// due day is included: lateness begins at 00:00 of the next day (rule value <c>deadline.count</c>). A limit in days,
+/// months or years may end on a day off and is not moved.
 /// </summary>
 public static class DeadlineArithmetic
 {
-    /// <summary>The last day on which the limit is still kept.</summary>
+    /// <summary>Returns the last day that is still within the limit.</summary>
     public static DateOnly Due(DateOnly start, Duration duration, WorkingCalendar calendar) =>
         duration.Unit switch
         {
@@ -16,7 +17,7 @@ public static class DeadlineArithmetic
             DeadlineUnit.Years => AddMonths(start, 12 * duration.Amount),
         };
 
-    /// <summary>The due day of so many working days from the start, with what extensions added.</summary>
+    /// <summary>Returns the due day after a number of working days from the start, plus the working days of extensions.</summary>
     public static DateOnly Due(DateOnly start, int workingDays, int extendedBy, WorkingCalendar calendar) =>
         calendar.AddWorkingDays(calendar.AddWorkingDays(start, workingDays), extendedBy);
 

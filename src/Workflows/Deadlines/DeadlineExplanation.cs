@@ -4,9 +4,9 @@ using System.Globalization;
 namespace Procedures.Deadlines;
 
 /// <summary>Why a deadline falls on its day: "30 ngày làm việc kể từ 13/04/2026, bỏ 27/4, 30/4, 1/5".</summary>
-/// <param name="DaysOff">weekdays passed over because a calendar row makes them off, in order of date</param>
+/// <param name="DaysOff">weekdays that were skipped because a calendar row makes them days off, in order of date</param>
 /// <param name="MakeUpDays">weekend days that were counted because a calendar row makes them working, in order of date</param>
-/// <param name="Provisional">the count leans on a calendar that is not official yet</param>
+/// <param name="Provisional">whether the count depends on a calendar that is not official yet</param>
 public sealed record DeadlineExplanation(
     DateOnly Due,
     string Vi,
@@ -44,7 +44,8 @@ public sealed record DeadlineExplanation(
             return new(due, vi, en, [], [], false);
         }
 
-        // Forwards the start is left out and the due day counted; backwards as well, so the span reaches from next to the start to the due day.
+        // In both directions the start is not counted and the due day is. So the range runs from the day next to the
+        // start to the due day.
         var (first, last) = back ? (due, start.AddDays(-1)) : (start.AddDays(1), due);
         var rows = calendar.Rows.Where(row => row.Day >= first && row.Day <= last).ToList();
         ImmutableArray<DateOnly> off =
@@ -77,7 +78,7 @@ public sealed record DeadlineExplanation(
 
     private static bool IsWeekend(DateOnly day) => day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday;
 
-    /// <summary>Three days or more in a row are written as one stretch; the year is named where it is not the start's.</summary>
+    /// <summary>Lists days. Three or more in a row are written as a range. The year is shown if it differs from the start's.</summary>
     private static string Days(ImmutableArray<DateOnly> days, int startYear, bool english)
     {
         var parts = new List<string>();

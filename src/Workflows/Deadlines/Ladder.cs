@@ -4,13 +4,13 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Deadlines;
 
-/// <summary>One reminder of a ladder: so far from the due day, to these posts.</summary>
+/// <summary>One reminder of a ladder: its distance from the due day, and its recipients.</summary>
 /// <param name="Offset">negative before the due day, zero on it, positive after</param>
 /// <param name="To">"handler" (who has the work item), "head" (head or secretary of the handling body), a case person ("helper"), or role@place ("organisation-officer@above")</param>
-/// <param name="Repeat">how it goes on after this rung, as "5 working-days digest": again every five working days, as a line of the digest</param>
+/// <param name="Repeat">how the rung repeats; "5 working-days digest" means every five working days, as a line of the digest</param>
 public sealed record LadderRung(int Offset, DeadlineUnit Unit, ImmutableArray<string> To, string? Repeat = null)
 {
-    /// <summary>In place of the distance the day of a month: the first such day after the due day.</summary>
+    /// <summary>A day of the month that replaces the offset. The rung falls on the first such day after the due day.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? OnDay { get; init; }
 
@@ -20,7 +20,7 @@ public sealed record LadderRung(int Offset, DeadlineUnit Unit, ImmutableArray<st
     public LadderRepeat? Again => Repeat is null ? null : LadderRepeat.Parse(Repeat);
 }
 
-/// <summary>A rung that comes again until the step is done.</summary>
+/// <summary>How a rung repeats until the step is done.</summary>
 /// <param name="Channel">"digest" (a line of the morning digest) or "mail"</param>
 public sealed record LadderRepeat(Duration Every, string Channel)
 {
@@ -42,13 +42,14 @@ public sealed record LadderRepeat(Duration Every, string Channel)
 /// <summary>Reminders before and after a deadline. A rule value (ladder.statutory, ladder.internal, ladder.recognition); its dates are computed from the due day.</summary>
 public sealed record Ladder(string Id, ImmutableArray<LadderRung> Rungs)
 {
-    /// <summary>Reminds who handles the work, so many working days before (below zero) and after the due day.</summary>
+    /// <summary>Creates a ladder that reminds the handler the given numbers of working days before (negative) or after the due day.</summary>
     public static Ladder Of(ImmutableArray<int> workingDays) =>
         new("", [.. workingDays.Select(day => new LadderRung(day, DeadlineUnit.WorkingDays, ["handler"]))]);
 
     /// <summary>
-    /// When each rung goes out, in the ladder's order. Nobody is written to on a day off: a rung that falls on one goes out on the last working
-    /// day before; one after the due day on the next working day, so that it never speaks of lateness too early. Rungs in the past are returned too.
+    /// Returns the day on which each rung is sent, in the ladder's order, including days in the past. Nothing is sent
+    /// on a day off. A rung up to the due day moves to the previous working day. A later rung moves to the next working
+    /// day, so that it never reports lateness too early.
     /// </summary>
     public IEnumerable<(DateOnly On, LadderRung Rung)> Reminders(DateOnly due, WorkingCalendar calendar)
     {
@@ -64,7 +65,7 @@ public sealed record Ladder(string Id, ImmutableArray<LadderRung> Rungs)
         }
     }
 
-    /// <summary>Of a month that is shorter its last day.</summary>
+    /// <summary>Returns the first such day of a month after the due day. In a month that is too short, the last day is used.</summary>
     private static DateOnly FirstAfter(DateOnly due, int ofMonth)
     {
         var day = In(due);
@@ -74,7 +75,7 @@ public sealed record Ladder(string Id, ImmutableArray<LadderRung> Rungs)
             new(month.Year, month.Month, Math.Min(ofMonth, DateTime.DaysInMonth(month.Year, month.Month)));
     }
 
-    /// <summary>The days up to <paramref name="until"/> on which repeated rungs come again, each after its first going out.</summary>
+    /// <summary>Returns the days up to <paramref name="until"/> on which repeating rungs are sent again after their first time.</summary>
     public IEnumerable<(DateOnly On, LadderRung Rung)> Repeats(DateOnly due, DateOnly until, WorkingCalendar calendar)
     {
         foreach (var (first, rung) in Reminders(due, calendar))

@@ -7,9 +7,9 @@ using Procedures.Steps;
 
 namespace Procedures.Deadlines;
 
-/// <summary>When a deadline would fall, tried out while somebody draws it.</summary>
-/// <param name="Due">null: a value is missing without which it has no day</param>
-/// <param name="Asks">paths of the case on which its day rests: who tries it may give them</param>
+/// <summary>A preview of when a deadline would fall, for somebody who is drawing it.</summary>
+/// <param name="Due">null: a value that is needed to compute the day is missing</param>
+/// <param name="Asks">the paths of the case on which the due day depends; the user may give values for them</param>
 public sealed record TriedDeadline(
     DateOnly? Due,
     Text Explanation,
@@ -17,8 +17,8 @@ public sealed record TriedDeadline(
     ImmutableArray<string> Asks
 )
 {
-    /// <param name="deadline">as it is drawn, finished or not</param>
-    /// <param name="start">the day that is tried: for the opening of the step, and for every date that is not given</param>
+    /// <param name="deadline">the deadline as it is drawn, possibly incomplete</param>
+    /// <param name="start">the trial day, used for the opening of the step and for every date that is not given</param>
     /// <param name="given">values by their paths</param>
     public static (TriedDeadline? Tried, Refusal? Refusal) Of(
         JsonElement deadline,
@@ -85,7 +85,7 @@ public sealed record TriedDeadline(
         new("Không có quy định về thời hạn này vào ngày đó.", "There is no such time limit on that day.")
     );
 
-    /// <summary>Where no length holds for what was tried, the usual one.</summary>
+    /// <summary>Returns the deadline's length. If no length applies to the trial values, returns the default one.</summary>
     private static Duration? LengthOf(
         StepDeadline drawn,
         DateOnly from,
@@ -99,7 +99,7 @@ public sealed record TriedDeadline(
                 : null
             : drawn.LengthFor(values) ?? drawn.Lasts[^1].Length;
 
-    /// <summary>What is given, and the day that is tried for every other date.</summary>
+    /// <summary>The given values, with the trial day for every other date.</summary>
     private sealed record TriedValues(
         DateOnly Start,
         ImmutableSortedDictionary<string, JsonElement> Given,
@@ -108,7 +108,7 @@ public sealed record TriedDeadline(
         string? Province
     ) : IValues
     {
-        /// <summary>A day that is written out, and today, need nobody who gives them.</summary>
+        /// <summary>Whether the path needs no input: it is a literal date or "today".</summary>
         public static bool IsKnown(string path) => path == "today" || Value.Of(path).Day is not null;
 
         public Value At(string path) =>

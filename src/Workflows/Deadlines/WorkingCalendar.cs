@@ -7,15 +7,15 @@ using System.Text;
 namespace Procedures.Deadlines;
 
 /// <summary>
-/// The working days of one province or organisation: Monday to Friday, except where a row says otherwise. Immutable; a what-if is another calendar.
-/// Source of the counting: the event's day is not counted, the due day is (rule value <c>deadline.count</c>).
+/// The working days of one province or organisation: Monday to Friday, except where a row says otherwise. Immutable: a what-if creates a
+/// new instance. The event's day is not counted, and the due day is (rule value <c>deadline.count</c>).
 /// </summary>
 public sealed class WorkingCalendar
 {
     private readonly FrozenDictionary<DateOnly, CalendarRow> byDay;
     private readonly FrozenSet<int> settledYears;
 
-    // the days that are not what the plain week makes of them, and by how much all of them up to each change the count
+    // the days that differ from the Monday-to-Friday week, and the running total of the working days that they add or remove
     private readonly int[] otherDays,
         changeUntil;
 
@@ -63,7 +63,10 @@ public sealed class WorkingCalendar
     /// <summary>The row of a day, when it has one.</summary>
     public CalendarRow? RowOf(DateOnly day) => byDay.GetValueOrDefault(day);
 
-    /// <summary>The n-th working day after <paramref name="from"/> (before it when negative). The day itself is not counted; zero gives it back, off or not.</summary>
+    /// <summary>
+    /// The n-th working day after <paramref name="from"/> (before it when negative). The start day is not counted. For
+    /// zero it is returned as it is, even if it is a day off.
+    /// </summary>
     public DateOnly AddWorkingDays(DateOnly from, int n)
     {
         var step = Math.Sign(n);
@@ -80,7 +83,10 @@ public sealed class WorkingCalendar
     /// <summary>Working days after <paramref name="from"/> up to and including <paramref name="to"/>; when to lies before from, the same count the other way, negative.</summary>
     public int WorkingDaysBetween(DateOnly from, DateOnly to) => Until(to.DayNumber) - Until(from.DayNumber);
 
-    /// <summary>All working days up to this one, which is counted: days are numbered from a Monday. Lists of late work ask for every line, so nobody walks from day to day.</summary>
+    /// <summary>
+    /// Counts all working days up to and including this day; day 0 is a Monday. It does not loop over days, because
+    /// lists of late work call it for every line.
+    /// </summary>
     private int Until(int day)
     {
         var at = Array.BinarySearch(otherDays, day);
@@ -102,7 +108,10 @@ public sealed class WorkingCalendar
         return day;
     }
 
-    /// <summary>Whether a count between the two days leans on a year without official notice, or on a row marked provisional. Order does not matter.</summary>
+    /// <summary>
+    /// Whether a count between the two days depends on a year without official notice or on a provisional row. The days
+    /// may be in either order.
+    /// </summary>
     public bool IsProvisional(DateOnly from, DateOnly to)
     {
         if (to < from)
@@ -116,11 +125,11 @@ public sealed class WorkingCalendar
         return false;
     }
 
-    /// <summary>What if this row were added, or took the place of the row of its day?</summary>
+    /// <summary>Returns a copy with this row, which replaces any row of the same day.</summary>
     public WorkingCalendar With(CalendarRow row) =>
         new([.. Rows.Where(other => other.Day != row.Day), row], settledYears);
 
-    /// <summary>What if the row of this day were deleted? A day without a row stays as it is.</summary>
+    /// <summary>Returns a copy without the row of this day, if there is one.</summary>
     public WorkingCalendar Without(DateOnly day) => new(Rows.Where(row => row.Day != day), settledYears);
 
     private string Fingerprint()

@@ -3,10 +3,10 @@ using Procedures.Organisations;
 namespace Procedures.Running;
 
 /// <summary>
-/// A case as it asks about itself. Cases at the same step ask alike: from what one of them has asked follows what the others are going to ask, and the host can read it for
-/// all of them at once. It is a guess; whatever else a case needs it asks for as usual.
+/// Identifies a case that asks for facts. Cases at the same step need similar facts. So the facts that one case asked for predict what
+/// the others will need, and the host can read them all at once. This is only a guess: a case asks for any other fact as usual.
 /// </summary>
-/// <param name="Path">the way to its organisation: "/1/12/"</param>
+/// <param name="Path">the path of its organisation in the tree: "/1/12/"</param>
 public sealed record Asker(CaseId Case, PersonId? Person, OrganisationId Organisation, CaseId? Campaign, string Path)
 {
     public static Asker Of(CaseState @case, OrganisationDirectory directory, DateOnly today) =>
@@ -28,8 +28,8 @@ public sealed record Asker(CaseId Case, PersonId? Person, OrganisationId Organis
             directory.Find(open.Organisation) is null ? "" : directory.PathAt(open.Organisation, today)
         );
 
-    /// <summary>What this case asks in the place of that; null: nothing follows.</summary>
-    /// <param name="by">the case that has asked it</param>
+    /// <summary>Returns the fact that this case would ask for where the other case asked for the given one; null: no prediction.</summary>
+    /// <param name="by">the case that asked for the fact</param>
     public FactKey? Instead(FactKey asked, Asker by) =>
         asked switch
         {

@@ -4,7 +4,8 @@ using System.Text.Json.Serialization;
 namespace Procedures.Running;
 
 /// <summary>
-/// Something that happened in a case. Holds every fact that decided, so that a fold needs nothing else. Names on disk never change.
+/// Something that happened in a case. It holds every fact that decided, so that a replay needs nothing else. The stored
+/// names never change.
 /// </summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
 [JsonDerivedType(typeof(CaseOpened), "case-opened")]
@@ -81,7 +82,7 @@ public abstract record CaseEvent
 {
     private protected CaseEvent() { }
 
-    /// <summary>The state after the event. Asks nobody, decides nothing.</summary>
+    /// <summary>Returns the state after the event. It looks nothing up and makes no decisions.</summary>
     public abstract CaseState ApplyTo(CaseState @case);
 }
 
@@ -107,7 +108,10 @@ public sealed record CaseEntry(
         return Close(state, Number, Person, Events);
     }
 
-    /// <summary>What every entry does to the state besides its events: the number, forgotten scopes, and whether the last act can still be taken back.</summary>
+    /// <summary>
+    /// Applies what every entry does besides its events: sets the version, drops scopes without tokens, and decides
+    /// whether the last act can still be taken back.
+    /// </summary>
     internal static CaseState Close(CaseState state, int number, PersonId? person, ImmutableArray<CaseEvent> events)
     {
         var last =

@@ -30,13 +30,13 @@ public sealed record CaseOpened(
             )
         );
 
-    /// <summary>For what it is opened once.</summary>
+    /// <summary>The occasion for which the case is opened only once.</summary>
     public Occasion? Occasion { get; init; }
 
     /// <summary>The step of another case that opened it.</summary>
     public Campaigns.ParentCase? Parent { get; init; }
 
-    /// <summary>Only a drawn circle may know of it.</summary>
+    /// <summary>Whether only a circle that the drawing defines may know of the case.</summary>
     public bool HasCircle { get; init; }
 
     internal CaseState Open() =>
@@ -100,7 +100,7 @@ public sealed record WorkItemOpened(WorkItem Item) : CaseEvent
         {
             WorkItems = @case.WorkItems.SetItem(Item.Id, Item),
             LastId = Math.Max(@case.LastId, Item.Id),
-            // what is done anew is secret anew
+            // a step that is opened again becomes secret again
             Disclosed =
                 @case.Disclosed?.Contains(Item.Step) == true ? @case.Disclosed.Remove(Item.Step) : @case.Disclosed,
         };
@@ -108,7 +108,7 @@ public sealed record WorkItemOpened(WorkItem Item) : CaseEvent
 
 /// <summary>A step was done.</summary>
 /// <param name="On">The step's event date.</param>
-/// <param name="How">Through which right: holder, substitute, deputy, on-behalf, person, administrator.</param>
+/// <param name="How">The right through which the person acted: holder, substitute, deputy, on-behalf, person, administrator.</param>
 public sealed record WorkItemCompleted(
     int WorkItem,
     string Step,
@@ -127,21 +127,21 @@ public sealed record WorkItemCompleted(
     /// <summary>It was written as a row of a shared sheet.</summary>
     public bool OnSheet { get; init; }
 
-    /// <summary>The sitting at which the vote was taken; null: it was taken alone.</summary>
+    /// <summary>The sitting at which the vote was taken; null: it was not taken at a sitting.</summary>
     public SittingLink? Sitting { get; init; }
 
-    /// <summary>The part of the step that is due now: then the outcome is the id of the part that was finished. Null: the step is done.</summary>
+    /// <summary>The part of the step that is due next; null: the step is done. If set, the outcome is the id of the finished part.</summary>
     public string? Next { get; init; }
 
-    /// <summary>What any kind but a vote found.</summary>
+    /// <summary>The result data of any kind of step other than a vote.</summary>
     public JsonElement? Record { get; init; }
     public Text? Words { get; init; }
     public Seat? Seat { get; init; }
 
-    /// <summary>The organisation whose post did it; null: the case's own.</summary>
+    /// <summary>The organisation of the post through which the step was done; null: the case's own.</summary>
     public OrganisationId? Handler { get; init; }
 
-    /// <summary>The result with its arithmetic; null: the outcome says all.</summary>
+    /// <summary>The result in words, with its arithmetic; null: the outcome needs no explanation.</summary>
     [JsonIgnore]
     public Text? Explanation => Vote is { } vote ? new(vote.Vi, vote.En) : Words;
 
@@ -195,7 +195,7 @@ public sealed record WorkItemCompleted(
     }
 }
 
-/// <summary>Finished parts of a step were voided, with all that was done after them: the first of them is due again.</summary>
+/// <summary>A finished part of a step was voided, with all parts after it. That part is due again.</summary>
 /// <param name="Part">the part that is due now</param>
 /// <param name="Entry">the entry that had finished it</param>
 public sealed record PartVoided(int WorkItem, string Step, string Part, int Entry, string Reason) : CaseEvent
@@ -216,14 +216,17 @@ public sealed record PartVoided(int WorkItem, string Step, string Part, int Entr
         );
 }
 
-/// <summary>A work item ended without being done: another branch won, the case was returned, moved or closed. What was finished in parts of its step is given up with it.</summary>
+/// <summary>
+/// A work item ended without being done: another branch won, or the case was returned, moved or closed. The finished
+/// parts of its step are dropped too.
+/// </summary>
 public sealed record WorkItemClosed(int WorkItem, string Step, string Reason) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
         (@case with { WorkItems = @case.WorkItems.Remove(WorkItem) }).With(Step, null);
 }
 
-/// <summary>Who has it now: claimed, released, delegated, reassigned or routed again.</summary>
+/// <summary>The assignment of a work item changed: it was claimed, released, delegated, reassigned or re-routed.</summary>
 /// <param name="Act">claimed, released, delegated, reassigned, rerouted.</param>
 public sealed record WorkItemAssigned(
     int WorkItem,
@@ -234,7 +237,7 @@ public sealed record WorkItemAssigned(
     string? Reason
 ) : CaseEvent
 {
-    /// <summary>The form is the same, so the item keeps its version: an open page and a draft stay good.</summary>
+    /// <summary>The form is unchanged, so the item keeps its version. An open page and a draft stay valid.</summary>
     public bool KeepsForm { get; init; }
 
     public override CaseState ApplyTo(CaseState @case)
@@ -291,7 +294,7 @@ public sealed record SheetDisputed(
     Returned Returned
 ) : CaseEvent
 {
-    /// <summary>Nobody has disputed the figures, but the second person has left. The form starts with them again.</summary>
+    /// <summary>The entered figures, if nobody disputed them but the second person has left. The form is prefilled with them.</summary>
     public JsonElement? Unconfirmed { get; init; }
 
     public override CaseState ApplyTo(CaseState @case)
@@ -320,7 +323,7 @@ public sealed record DossierTicked(string Code, DossierState Line) : CaseEvent
     public override CaseState ApplyTo(CaseState @case) => @case with { Dossier = @case.Dossier.SetItem(Code, Line) };
 }
 
-/// <summary>Papers and dossier lines lost their force; steps that stood on them count as not done. Numbers are kept.</summary>
+/// <summary>Papers and dossier lines are no longer valid. Steps that relied on them count as not done. The papers keep their numbers.</summary>
 public sealed record Lapsed(ImmutableArray<string> Codes, ImmutableArray<string> Steps, string Reason) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case)
@@ -347,13 +350,13 @@ public sealed record Lapsed(ImmutableArray<string> Codes, ImmutableArray<string>
 
 public sealed record PaperIssued(IssuedPaper Paper, string Series, int Year) : CaseEvent
 {
-    /// <summary>The term in whose book its number stands (<see cref="PaperBook.Begins"/>); 0: in the book of its year.</summary>
+    /// <summary>The term whose book holds the number (<see cref="PaperBook.Begins"/>); 0: the book of its year.</summary>
     public int Term { get; init; }
 
-    /// <summary>Another case of the same list has taken the number.</summary>
+    /// <summary>The number is shared: another case of the same list has already taken it.</summary>
     public bool Again { get; init; }
 
-    /// <summary>The register had kept the number for it.</summary>
+    /// <summary>The register of papers had held the number for this paper.</summary>
     public bool Held { get; init; }
 
     /// <summary>It corrects an earlier paper of the same code. Later steps go on citing that one.</summary>
@@ -372,7 +375,7 @@ public sealed record PaperIssued(IssuedPaper Paper, string Series, int Year) : C
             };
 }
 
-/// <summary>A deadline was started, rested, resumed, extended, restarted or counted again.</summary>
+/// <summary>A deadline was started, paused, resumed, extended, restarted or recounted.</summary>
 /// <param name="Change">started, rested, resumed, extended, restarted, recounted, moved.</param>
 public sealed record DeadlineChanged(Deadline Deadline, string Change, string? Reason) : CaseEvent
 {
@@ -384,7 +387,7 @@ public sealed record DeadlineChanged(Deadline Deadline, string Change, string? R
         };
 }
 
-/// <summary>The deadline is that of a work item.</summary>
+/// <summary>A deadline was attached to a work item.</summary>
 public sealed record DeadlineAttached(int WorkItem, int Deadline) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
@@ -394,7 +397,7 @@ public sealed record DeadlineAttached(int WorkItem, int Deadline) : CaseEvent
         };
 }
 
-/// <param name="LateDays">Working days late by the event date; 0 when kept.</param>
+/// <param name="LateDays">Working days late as of the event date; 0 if the deadline was met.</param>
 public sealed record DeadlineEnded(int Deadline, string Of, DateOnly? On, int LateDays, string? BreachReason)
     : CaseEvent
 {
@@ -402,7 +405,7 @@ public sealed record DeadlineEnded(int Deadline, string Of, DateOnly? On, int La
 }
 
 /// <summary>A rung of the ladder: a mail to these persons about this deadline. Sent once per rung.</summary>
-/// <param name="Rung">The rung it speaks of, by its place in the ladder; those before it count as sent too.</param>
+/// <param name="Rung">The index of the rung in the ladder. Earlier rungs count as sent too.</param>
 public sealed record Reminded(
     int Deadline,
     string Of,
@@ -467,7 +470,9 @@ public sealed record RulesApplied(ImmutableArray<string> Rules) : CaseEvent
     public override CaseState ApplyTo(CaseState @case) => @case with { RulesUsed = @case.RulesUsed.Union(Rules) };
 }
 
-/// <summary>Something the definition did not foresee: the token is parked for an administrator, the others go on.</summary>
+/// <summary>
+/// Something happened that the definition did not foresee. The token is parked for an administrator, and the other tokens go on.
+/// </summary>
 public sealed record TokenFaulted(int Token, string Reason) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
@@ -496,7 +501,7 @@ public sealed record Rerouted(int WorkItem, string Step, string To, DateOnly On,
         };
 }
 
-/// <summary>Something came in between: withdrawal, a move, a named event. Counts as a step in paths.</summary>
+/// <summary>An interrupt happened: a withdrawal, a move or a named event. In paths it counts as a step.</summary>
 public sealed record InterruptRaised(
     string Interrupt,
     Text Name,
@@ -571,7 +576,9 @@ public sealed record CaseFinished(string Outcome, bool Withdrawn, Instant At) : 
         };
 }
 
-/// <summary>What had not been entered in time is entered later: the case stands as before it ended by itself.</summary>
+/// <summary>
+/// A case that ended because nothing was entered in time is reopened for late entry. It returns to its state before it ended.
+/// </summary>
 public sealed record CaseReopened(CaseState Before) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => TakenBack.Restore(Before, @case) with { EnteredLater = true };
@@ -582,11 +589,11 @@ public sealed record CommentAdded(string Text) : CaseEvent
     public override CaseState ApplyTo(CaseState @case) => @case;
 }
 
-/// <summary>The case was carried over to another version of its procedure. What waits where, and the deadlines, follow as events of their own.</summary>
-/// <param name="ToVersion">the number of the version it came to</param>
+/// <summary>The case was migrated to another version of its procedure. Changes to work items and deadlines follow as separate events.</summary>
+/// <param name="ToVersion">the number of the new version</param>
 /// <param name="Mapping">steps and forks that the new version no longer has, each with the one that took its place</param>
 /// <param name="Asked">dossier lines that are new</param>
-/// <param name="Dropped">dossier lines that are asked for no longer and of which nothing had come</param>
+/// <param name="Dropped">dossier lines that are no longer required and for which nothing was received</param>
 public sealed record CaseMigrated(
     string From,
     string To,
@@ -598,10 +605,10 @@ public sealed record CaseMigrated(
     ImmutableArray<string> Dropped
 ) : CaseEvent
 {
-    /// <summary>The nodes that are gone, and the steps that ask or do something else now. Null: the entry does not know which.</summary>
+    /// <summary>The nodes that were removed, and the steps that ask or do something different in the new version. Null: not recorded.</summary>
     public ImmutableArray<string>? Redrawn { get; init; }
 
-    /// <summary>The new version draws a circle around it.</summary>
+    /// <summary>Whether the new version defines a circle for the case.</summary>
     public bool HasCircle { get; init; }
 
     public override CaseState ApplyTo(CaseState @case) =>
@@ -624,8 +631,10 @@ public sealed record CaseMigrated(
         };
 }
 
-/// <summary>A work item goes on under the drawing of another version: the same piece of work, its step perhaps under another id, its assignees found again.</summary>
-/// <param name="From">the step it was of</param>
+/// <summary>
+/// A work item continues under another version. It is the same work, but its step may have another id and its assignees are found again.
+/// </summary>
+/// <param name="From">the id of its step in the old version</param>
 public sealed record WorkItemRedrawn(WorkItem Item, string From) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case)
@@ -637,13 +646,15 @@ public sealed record WorkItemRedrawn(WorkItem Item, string From) : CaseEvent
     }
 }
 
-/// <summary>The case stands as before it was carried over. Ids already given stay used, reminders already sent stay sent.</summary>
+/// <summary>The case returns to its state before the migration. Used ids stay used, and sent reminders stay sent.</summary>
 public sealed record MigrationUndone(string From, string To, int ToVersion, string Reason, CaseState Before) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => TakenBack.Restore(Before, @case);
 }
 
-/// <summary>The author took back his last act: the case stands as before it. Ids already given stay used, reminders already sent stay sent.</summary>
+/// <summary>
+/// The author took back the last act, and the case returns to its state before it. Used ids stay used, and sent reminders stay sent.
+/// </summary>
 public sealed record TakenBack(string Step, CaseState Before) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => Restore(Before, @case);
@@ -654,7 +665,7 @@ public sealed record TakenBack(string Step, CaseState Before) : CaseEvent
             Version = @case.Version,
             LastId = @case.LastId,
             RulesUsed = @case.RulesUsed,
-            // who knew the case in between is not made to have known it never
+            // the circle is not restored, so it still shows who knew the case in the meantime
             Circle = @case.Circle ?? before.Circle,
             Deadlines = before.Deadlines.SetItems(
                 before
@@ -677,7 +688,10 @@ public sealed record TakenBack(string Step, CaseState Before) : CaseEvent
         };
 }
 
-/// <summary>Nobody has acted in this entry: the case has only followed posts, a calendar or a version. The last completion can still be taken back.</summary>
+/// <summary>
+/// Nobody acted in this entry: the case only adapted to changed posts, a calendar or a version. The last completion can
+/// still be taken back.
+/// </summary>
 public sealed record TakeBackKept(LastCompletion Last) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => @case with { Last = Last };

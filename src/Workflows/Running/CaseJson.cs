@@ -7,7 +7,9 @@ using System.Text.Unicode;
 
 namespace Procedures.Running;
 
-/// <summary>How events and states are written: compact, Vietnamese letters as they are, absent what is empty. Names on disk never change.</summary>
+/// <summary>
+/// The JSON of events and states: compact, with Vietnamese letters unescaped and default values left out. The stored names never change.
+/// </summary>
 public static class CaseJson
 {
     public static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
@@ -40,7 +42,7 @@ public static class CaseJson
     /// <summary>The same text as UTF-8.</summary>
     public static byte[] WriteUtf8(ImmutableArray<CaseEvent> events) => Lend(events).ToArray();
 
-    /// <summary>The same without a copy: it holds until this thread writes events again.</summary>
+    /// <summary>Returns the UTF-8 text without copying it. It is valid until this thread writes events again.</summary>
     public static ReadOnlySpan<byte> Lend(ImmutableArray<CaseEvent> events)
     {
         var (text, json) = writing ??= NewWriter();
@@ -67,7 +69,10 @@ public static class CaseJson
 
     public static JsonElement Empty { get; } = JsonSerializer.SerializeToElement(new { });
 
-    /// <summary>How tokens move and which days are due is most of what happens, and the same in many cases of a drawing. None of it names anybody.</summary>
+    /// <summary>
+    /// Whether the event's JSON is cached. Token moves and due days are most of all events, and are the same in many
+    /// cases of a drawing. They name no person.
+    /// </summary>
     private static bool IsCommon(CaseEvent @event) =>
         @event
             is TokenPlaced

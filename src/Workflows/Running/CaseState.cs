@@ -24,19 +24,19 @@ public sealed record CaseState
     public required OrganisationId Organisation { get; init; }
     public required Subject Subject { get; init; }
 
-    /// <summary>For what it was opened once; null of a case that anybody opens as often as he likes.</summary>
+    /// <summary>The occasion for which the case is opened only once; null for a case that may be opened any number of times.</summary>
     public Occasion? Occasion { get; init; }
 
-    /// <summary>The entry that ended it because nothing had been entered in time: it may be opened again.</summary>
+    /// <summary>The entry that ended the case because nothing was entered in time. If set, the case may be reopened.</summary>
     public int? Missed { get; init; }
 
-    /// <summary>It was opened again after its time, to be entered later.</summary>
+    /// <summary>Whether the case was reopened after its last day, for late entry.</summary>
     public bool EnteredLater { get; init; }
 
-    /// <summary>What the drawing names the case by, once it was typed.</summary>
+    /// <summary>The text of the field that names the case, once it has been filled in.</summary>
     public string? Title { get; init; }
 
-    // A is the default of the type and would be left out, and then read as B.
+    // Always written: A is the enum's default value, so it would be left out and then read back as B.
     [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
     public Confidentiality Class { get; init; } = Confidentiality.B;
     public CaseStatus Status { get; init; } = CaseStatus.Running;
@@ -68,21 +68,21 @@ public sealed record CaseState
     public ImmutableSortedDictionary<string, Visit> Visits { get; init; } =
         ImmutableSortedDictionary<string, Visit>.Empty;
 
-    /// <summary>What is finished of steps that are done in parts and not yet done; null: there are none.</summary>
+    /// <summary>The finished parts of steps that are not done yet; null: there are none.</summary>
     public ImmutableSortedDictionary<string, PartsDone>? Parts { get; init; }
 
-    /// <summary>Steps that were secret for a time and are so no more; null: none.</summary>
+    /// <summary>Steps that were secret for a time and are no longer secret; null: none.</summary>
     public ImmutableSortedSet<string>? Disclosed { get; init; }
 
-    /// <summary>Who may know the case now, or later; null: nobody has drawn a circle around it.</summary>
+    /// <summary>The people who may know the case now or later; null: the case has no circle.</summary>
     public ImmutableSortedDictionary<int, Knower>? Circle { get; init; }
 
-    /// <summary>It is need-to-know, and no personnel case.</summary>
+    /// <summary>Whether the case is need-to-know and is not a personnel case.</summary>
     internal bool IsReview => Class.IsNeedToKnow() && Circle?.Values.Any(row => row.As == Knower.Keeps) != true;
     public ImmutableSortedDictionary<string, DossierState> Dossier { get; init; } =
         ImmutableSortedDictionary<string, DossierState>.Empty;
 
-    /// <summary>The day that stands in a field of this id, of the steps that have one the one done last; null: none has.</summary>
+    /// <summary>Returns the date in the field with this id, from the last completed step that has one; null if no step has one.</summary>
     public DateOnly? LatestDay(string field) =>
         Visits
             .Values.OrderByDescending(visit => visit.At.Milliseconds)
@@ -100,28 +100,28 @@ public sealed record CaseState
     public ImmutableSortedSet<string> RulesUsed { get; init; } = [];
     public Suspension? Suspension { get; init; }
 
-    /// <summary>The times in which the case rested as drawn (a deferral, a criminal procedure); null: there were none.</summary>
+    /// <summary>The periods in which the drawing suspended the case (a deferral, a criminal procedure); null: there were none.</summary>
     public ImmutableList<Rest>? Rests { get; init; }
 
     /// <summary>The completion that its author may still take back: until somebody else has acted.</summary>
     public LastCompletion? Last { get; init; }
 
-    /// <summary>Versions on which it ran before it was carried over; null: none. What one of them made secret stays so.</summary>
+    /// <summary>The versions on which the case ran before migrations; null: none. What was secret in any of them stays secret.</summary>
     public ImmutableSortedSet<string>? RanOn { get; init; }
 
-    /// <summary>The step of another case that opened this one; null: nobody's.</summary>
+    /// <summary>The step of another case that opened this one; null: this is not a sub-case.</summary>
     public Campaigns.ParentCase? Parent { get; init; }
 
     /// <summary>Cases that get the answer of this one; null: none.</summary>
     public ImmutableSortedSet<CaseId>? Joined { get; init; }
 
-    /// <summary>Of a sitting: the votes of other cases that it takes, in their order.</summary>
+    /// <summary>For a sitting: the votes of other cases that it takes, in order.</summary>
     public ImmutableArray<AgendaItem>? Agenda { get; init; }
 
-    /// <summary>The version from which the case was carried over: until somebody has acted since.</summary>
+    /// <summary>The last migration, with the version that the case came from. It is cleared as soon as somebody acts.</summary>
     public Migration? Migration { get; init; }
 
-    /// <summary>What lists, mails and papers call it, beside its number.</summary>
+    /// <summary>The name that lists, mails and papers show beside the case's number.</summary>
     [JsonIgnore]
     public string Name =>
         Title ?? (Occasion?.Period is { } period ? $"{Subject.Name}, {period.Name.Vi}" : Subject.Name);
@@ -134,7 +134,7 @@ public sealed record CaseState
 
     public bool Waits(int workItem) => WorkItems.ContainsKey(workItem);
 
-    /// <summary>What was written at each step: the last visit, or what is finished of one that is under way.</summary>
+    /// <summary>What was entered at each step: the last visit, or the finished parts of a step in progress.</summary>
     [JsonIgnore]
     public ImmutableSortedDictionary<string, Visit> Written =>
         Parts is null
@@ -145,7 +145,7 @@ public sealed record CaseState
                     .Select(part => KeyValuePair.Create(part.Key, part.Value.SoFar!))
             );
 
-    /// <summary>What was finished of a step that is not done yet, the voided parts too.</summary>
+    /// <summary>Returns the finished parts of a step that is not done yet, including voided parts.</summary>
     internal ImmutableArray<FinishedPart> PartsOf(string step) => Parts?.GetValueOrDefault(step)?.Finished ?? [];
 
     internal CaseState With(string step, PartsDone? done) =>
@@ -166,18 +166,18 @@ public enum CaseStatus
     Withdrawn,
 }
 
-/// <summary>Whom or what the case is about. <c>Person</c> stays the person's when he becomes a member.</summary>
+/// <summary>The person or organisation that the case is about. <c>Person</c> does not change when the person becomes a member.</summary>
 public sealed record Subject(string Kind, PersonId? Person, OrganisationId? Organisation, string Name)
 {
     public const string Applicant = "applicant",
         Member = "member",
         OrganisationKind = "organisation";
 
-    /// <summary>Dates and states of the register that decided: what conditions read as subject.*.</summary>
+    /// <summary>The dates and states from the register that conditions read as subject.*.</summary>
     public SubjectFacts Facts { get; init; } = new();
 }
 
-/// <summary>The subject's row of the register, as of the last time the case looked.</summary>
+/// <summary>The subject's row of the register, as the case last read it.</summary>
 public sealed record SubjectFacts
 {
     public string? State { get; init; }
@@ -218,7 +218,7 @@ public sealed record SubjectFacts
 /// <summary>A place in the flowchart where the case is. <c>Scope</c> 0 is the case itself.</summary>
 /// <param name="From">The human step it last left.</param>
 /// <param name="Via">The node whose line brought it here.</param>
-/// <param name="Host">The work item whose passed deadline started this side token; null on the main roads.</param>
+/// <param name="Host">The work item whose missed deadline started this side token; null on the main paths.</param>
 public sealed record Token(int Id, string Node, int Scope, string? From, string? Via = null, int? Host = null)
 {
     /// <summary>Why the token is parked for an administrator; null when it runs.</summary>
@@ -240,11 +240,11 @@ public sealed record WorkItem
     public required ImmutableArray<Assignee> Assignees { get; init; }
     public PersonId? ClaimedBy { get; init; }
 
-    /// <summary>Who lent it out, when it was delegated; it goes back to him.</summary>
+    /// <summary>The person who delegated the item, if it is delegated. It goes back to that person.</summary>
     public PersonId? DelegatedBy { get; init; }
     public required Instant OpenedAt { get; init; }
 
-    /// <summary>The day the step opened, as the case's own time has it.</summary>
+    /// <summary>The day on which the step opened, in the case's own time.</summary>
     public required DateOnly OpenedOn { get; init; }
     public int? Deadline { get; init; }
 
@@ -254,16 +254,16 @@ public sealed record WorkItem
     /// <summary>What was given at the opening, for the first form.</summary>
     public JsonElement? Prefill { get; init; }
 
-    /// <summary>Given when the step came back: who sent it back, to what step, why.</summary>
+    /// <summary>Set when the case was returned to this step: from which step, by whom and why.</summary>
     public Returned? Returned { get; init; }
 
     /// <summary>What the first person entered (a vote's counts), waiting for the second.</summary>
     public PendingSheet? Pending { get; init; }
 
-    /// <summary>Where it stands on a shared sheet; null: it has a page of its own.</summary>
+    /// <summary>Its row on a shared sheet; null: it has a page of its own.</summary>
     public SheetRow? Together { get; init; }
 
-    /// <summary>Of a restricted vote: its place at a sitting.</summary>
+    /// <summary>For a restricted vote: its place at a sitting.</summary>
     public SittingLink? Sitting { get; init; }
 
     /// <summary>The day to which a sitting has put the vote off.</summary>
@@ -294,10 +294,10 @@ public sealed record PendingSheet(
     ImmutableArray<Assignee> First
 )
 {
-    /// <summary>The outcome that he chose; null: the step finds it.</summary>
+    /// <summary>The outcome that the first person chose; null: the step computes it.</summary>
     public string? Outcome { get; init; }
 
-    /// <summary>The sitting at which the vote was taken; null: it was taken alone.</summary>
+    /// <summary>The sitting at which the vote was taken; null: it was not taken at a sitting.</summary>
     public SittingLink? Sitting { get; init; }
 }
 
@@ -322,13 +322,13 @@ public sealed record Visit(int Count, string Outcome, DateOnly EventDate, Instan
     public ImmutableSortedDictionary<string, int> Outcomes { get; init; } =
         ImmutableSortedDictionary<string, int>.Empty;
 
-    /// <summary>What a vote found, for the page and the history.</summary>
+    /// <summary>The result of a vote, for the page and the history.</summary>
     public VoteRecord? Vote { get; init; }
 
-    /// <summary>What any other kind found: see the Paths of the step.</summary>
+    /// <summary>The result data of any other kind of step. See the Paths of the step.</summary>
     public JsonElement? Record { get; init; }
 
-    /// <summary>What the step found, by the paths of its kind.</summary>
+    /// <summary>The step's result data, by the paths of its kind.</summary>
     [JsonIgnore]
     public JsonElement? Found =>
         Record
@@ -346,7 +346,7 @@ public sealed record Visit(int Count, string Outcome, DateOnly EventDate, Instan
                 : null
         );
 
-    /// <summary>What was typed at a path, or else what the step found there.</summary>
+    /// <summary>Returns what was typed at a path, or else the step's result data at that path.</summary>
     internal Value ValueAt(string path, Node? step)
     {
         if (Value.At(Data, path) is { IsEmpty: false } typed)
@@ -357,27 +357,27 @@ public sealed record Visit(int Count, string Outcome, DateOnly EventDate, Instan
         return human.Paths.FirstOrDefault(known => known.Path == path)?.Read(stored) ?? stored;
     }
 
-    /// <summary>The same in words, with its arithmetic.</summary>
+    /// <summary>The result in words, with its arithmetic.</summary>
     public Text? Words { get; init; }
     public Seat? Seat { get; init; }
 
-    /// <summary>The sitting at which the vote was taken; null: it was taken alone.</summary>
+    /// <summary>The sitting at which the vote was taken; null: it was not taken at a sitting.</summary>
     public SittingLink? Sitting { get; init; }
 
     /// <summary>The body that acted; null: a person did.</summary>
     [JsonIgnore]
     public Seat? Body => Vote?.Seat ?? Seat;
 
-    /// <summary>The organisation whose post did it; null: the case's own.</summary>
+    /// <summary>The organisation of the post through which the step was done; null: the case's own.</summary>
     public OrganisationId? Handler { get; init; }
 
-    /// <summary>Number of the entry that completed it: which of two values was given last.</summary>
+    /// <summary>The number of the entry that completed it. It shows which of two values was given last.</summary>
     public int Number { get; init; }
 
     /// <summary>The day it was opened.</summary>
     public DateOnly? OpenedOn { get; init; }
 
-    /// <summary>What it stood on has lapsed: a later round replaces it.</summary>
+    /// <summary>Whether the papers that it relied on have lapsed. A later round replaces it.</summary>
     public bool Lapsed { get; init; }
 }
 
@@ -452,7 +452,7 @@ public sealed record Deadline
     public required string Of { get; init; }
     public bool IsSpan { get; init; }
 
-    /// <summary>A wait's day: reaching it completes the step; it is never late.</summary>
+    /// <summary>Whether this is the day of a wait. Reaching it completes the step, and it is never late.</summary>
     public bool IsWait { get; init; }
     public int? WorkItem { get; init; }
     public int? Token { get; init; }
@@ -473,21 +473,22 @@ public sealed record Deadline
     /// <summary>Working days added by extensions.</summary>
     public int ExtendedBy { get; init; }
 
-    /// <summary>Set while it rests: working days that were left; below nothing when it was late.</summary>
+    /// <summary>Set while the deadline is paused: the working days that were left, negative if it was late.</summary>
     public int? RestingWith { get; init; }
 
-    /// <summary>Working days of rests that are over; they do not count.</summary>
+    /// <summary>The working days of past pauses. They do not count towards the deadline.</summary>
     public int RestedFor { get; init; }
 
-    /// <summary>Rests only until the token is back from a supplement.</summary>
+    /// <summary>Whether it is paused only until the token returns from a supplement.</summary>
     public bool AwaitsSupplement { get; init; }
 
     /// <summary>Rungs already sent, by their place in the ladder: a reminder is sent once.</summary>
     public ImmutableSortedSet<int> Sent { get; init; } = [];
 
     /// <summary>
-    /// Set when this is no deadline but a mail to come on the day of <see cref="Due"/>: "id:row" of a drawn reminder about a row without an answer,
-    /// <see cref="Review"/> of a suspended case, or <see cref="ByItself"/> when the work is then done as it stands. Pages leave these out.
+    /// Set when this is not a deadline but a timer for the day <see cref="Due"/>. The value is "id:row" for a drawn
+    /// reminder about an unanswered row, <see cref="Review"/> for a suspended case, or <see cref="ByItself"/> if the
+    /// work is then completed automatically as it is. Pages do not show these.
     /// </summary>
     public string? Reminder { get; init; }
     public const string Review = "review",
@@ -499,33 +500,35 @@ public sealed record Deadline
     /// <summary>The last day of a sanction of the person concerned.</summary>
     public const string Lapse = "lapse";
 
-    /// <summary>Its day comes while the case is suspended too.</summary>
+    /// <summary>Whether this timer also fires while the case is suspended.</summary>
     [JsonIgnore]
     public bool ComesInRest => Reminder is Review or Closing or Lapse;
 
-    /// <summary>The overdue road was opened, or lateness recorded.</summary>
+    /// <summary>Whether the overdue path was started, or lateness was recorded.</summary>
     public bool Passed { get; init; }
 
-    /// <summary>When the engine wants to look at it next; null while it rests or nothing is left to do.</summary>
+    /// <summary>When the engine must check it next; null while it is paused or nothing is left to do.</summary>
     public Instant? Next { get; init; }
     public required Text Explanation { get; init; }
 }
 
 public sealed record Suspension(Instant At, DateOnly On, string Reason, PersonId By)
 {
-    /// <summary>The day on which its handlers look at it again.</summary>
+    /// <summary>The day on which the handlers review the suspended case.</summary>
     public DateOnly? Until { get; init; }
 
-    /// <summary>An outcome or event of the drawing laid it to rest, not somebody by hand.</summary>
+    /// <summary>Whether an outcome or event of the drawing suspended the case, rather than a person by hand.</summary>
     public bool Drawn { get; init; }
 
-    /// <summary>The time that it has rested by a day: at most to the day until which it was to rest. Null: nobody counts it.</summary>
+    /// <summary>
+    /// Returns the period of suspension up to a day, but not beyond its planned end. Null for a manual suspension, which is not counted.
+    /// </summary>
     internal Rest? EndingOn(DateOnly day) =>
         !Drawn ? null : new(On, (Until < day ? Until.Value : day) is var last && last > On ? last : On);
 }
 
-/// <summary>A time in which a case rested.</summary>
-/// <param name="To">the day from which it goes on</param>
+/// <summary>A period in which a case was suspended.</summary>
+/// <param name="To">the day from which the case continues</param>
 public sealed record Rest(DateOnly From, DateOnly To)
 {
     [JsonIgnore]
@@ -534,7 +537,7 @@ public sealed record Rest(DateOnly From, DateOnly To)
     public bool Covers(DateOnly day) => From <= day && day < To;
 }
 
-/// <summary>The carrying over that can still be undone: entry <c>Entry</c> did it.</summary>
+/// <summary>The migration that can still be undone. <c>Entry</c> is the entry that made it.</summary>
 /// <param name="From">the version before</param>
 public sealed record Migration(int Entry, string From);
 

@@ -9,7 +9,7 @@ namespace Procedures.Running;
 /// <summary>What terms and conditions see of a case: see the paths in docs/reference/format/terms-and-conditions.md.</summary>
 /// <param name="step">The step (or interrupt) being completed, and what is given in it.</param>
 /// <param name="outcome">The outcome being chosen.</param>
-/// <param name="member">somebody of the register who is looked at: <c>subject.*</c> and <c>records.*</c> are his</param>
+/// <param name="member">if set, <c>subject.*</c> and <c>records.*</c> refer to this person of the register</param>
 internal sealed class CaseValues(
     Run run,
     string? step,
@@ -60,7 +60,7 @@ internal sealed class CaseValues(
 
     public Value Rule(string id) => Of(run.Rule(id, on));
 
-    /// <summary>What a rule value is inside a term.</summary>
+    /// <summary>Converts a rule value to the value that terms use.</summary>
     internal static Value Of(Rules.RuleValue rule) =>
         rule.Content switch
         {
@@ -150,7 +150,7 @@ internal sealed class CaseValues(
             "document" => Paper(rest),
             "case" => Case(rest),
             "period" => Period(rest),
-            // in a row that names an organisation, that one
+            // inside a row that names an organisation, the path refers to that organisation
             "organisation" => run.RegisterValues.OfOrganisation(
                 rest,
                 on,
@@ -170,7 +170,7 @@ internal sealed class CaseValues(
         };
     }
 
-    /// <summary>What the case that opened this one has given it to read.</summary>
+    /// <summary>Returns a value that the parent case gave to this one.</summary>
     private Value Given(string path) => Campaigns.GivenValues.At(State.Parent?.Given, path) ?? Value.Empty;
 
     private Value Step(string id, string rest)
@@ -194,7 +194,7 @@ internal sealed class CaseValues(
         };
     }
 
-    /// <summary>What stands in the form being completed, or was typed in an earlier part of its step.</summary>
+    /// <summary>Returns a value from the form being completed, or else from an earlier part of its step.</summary>
     private Value Filled(JsonElement form, string path) =>
         Value.At(form, path) is { IsEmpty: false } value
         || step is null
@@ -211,7 +211,7 @@ internal sealed class CaseValues(
             .FirstOrDefault()
         ?? Value.Empty;
 
-    /// <summary>The entry in which a step's value was given; what is being given now is later than all.</summary>
+    /// <summary>Returns the number of the entry that gave a step's value. A value that is being given now counts as the latest.</summary>
     private int GivenAt(string path)
     {
         var head = path.Split('.')[0];
@@ -282,7 +282,7 @@ internal sealed class CaseValues(
         var person = inRow is { } id ? new PersonId(id) : member?.Id ?? State.Subject.Person;
         if (person is null || run.Facts.Member(person.Value, run.Today) is not { } record)
             return Value.Empty;
-        // otherwise an officer could type any number, and read of a member whom he may not look up
+        // otherwise an officer could type any id and read about a member whom the officer may not look up
         var committee = run.Routing.PlaceOf(Places.Grassroots) ?? State.Organisation;
         if (person != State.Subject.Person && !IsWithin(record.Cell.Value, committee.Value))
             return Value.Empty;
@@ -298,12 +298,12 @@ internal sealed class CaseValues(
 
     private Value From(string id)
     {
-        // the next committee above whoever had the case before: none at the province
+        // the next committee above the previous handler; the province has none
         if (id == Places.Above)
             return State.Visits.GetValueOrDefault(step is null ? "" : ComingFrom(step) ?? "") is { } before
                 ? Organisation(run.Routing.AboveOf(before.Handler ?? State.Organisation))
                 : Value.Empty;
-        // A word that is no step is a field of the step from which the token came into this one.
+        // A name that is not a step id means a field of the step from which the token came.
         if (!run.Definition.Nodes.ContainsKey(id))
             return step is not null && ComingFrom(step) is { } asker ? Step(asker, id) : Value.Empty;
         return Value.Of(ComingFrom(id));
@@ -391,7 +391,7 @@ internal sealed class CaseValues(
                 _ => Value.Empty,
             };
 
-    /// <summary>Of the campaign to which the case belongs: its name, and by when a milestone has to be reached.</summary>
+    /// <summary>Returns the name of the case's campaign, or the due day of one of its milestones.</summary>
     private Value Campaign(string name) =>
         State.Parent is not { } parent ? Value.Empty
         : name == "name" ? Value.Of(parent.Name)
@@ -406,7 +406,7 @@ internal sealed class CaseValues(
             )
         : Value.Empty;
 
-    /// <summary>Behind a place: its name, for sentences.</summary>
+    /// <summary>The suffix after a place that gives the place's name, for use in sentences.</summary>
     internal const string NameOfPlace = ".name";
 
     private Value NameAt(string place) =>

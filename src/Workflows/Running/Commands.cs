@@ -26,8 +26,8 @@ public abstract record Command
     public required Actor By { get; init; }
 
     /// <summary>
-    /// Whether all that it names by an id of the case is there, as somebody sees the case. Who names what he may not know of is answered as if it were not there;
-    /// a new command says here what it names.
+    /// Whether everything that the command names by id exists in the case as the actor sees it. If the actor may not
+    /// know of something, the answer is the same as if it did not exist. Every new command must check its ids here.
     /// </summary>
     public abstract bool FitsIn(CaseState seen);
 }
@@ -49,10 +49,10 @@ public abstract record WorkItemCommand(int WorkItem) : Command
 /// <summary>Opens a case. <c>Id</c> and <c>Person</c> of an applicant come from the host.</summary>
 public sealed record OpenCase(CaseId Id, OrganisationId Organisation, Subject Subject, JsonElement Data) : CaseCommand
 {
-    /// <summary>Id of the period of which it is to be; null: the running one.</summary>
+    /// <summary>The id of the period to which the case will belong; null: the current period.</summary>
     public string? Period { get; init; }
 
-    /// <summary>What the morning's job has found due.</summary>
+    /// <summary>The occasion that the morning job found to be due.</summary>
     public Occasion? Occasion { get; init; }
 
     /// <summary>The step of another case that opens it.</summary>
@@ -62,7 +62,7 @@ public sealed record OpenCase(CaseId Id, OrganisationId Organisation, Subject Su
     public bool IsPreview { get; init; }
 }
 
-/// <param name="Version">The work item's version that the person saw; null skips the check (robots of ours never do).</param>
+/// <param name="Version">The work item's version that the person saw; null skips the check (our own automated clients never do).</param>
 /// <param name="Outcome">Null for a vote: it is computed. "confirm" or "dispute" on the second person's item.</param>
 public sealed record CompleteWorkItem(
     int WorkItem,
@@ -98,15 +98,18 @@ public sealed record Delegate(int WorkItem, PersonId To, string Reason) : WorkIt
 
 public sealed record Reassign(int WorkItem, PersonId To, string Reason) : WorkItemCommand(WorkItem)
 {
-    /// <summary>The actor leads the holders and the receiver. A leader may hand over ordinary work only, and not to himself.</summary>
+    /// <summary>
+    /// Whether the actor is a leader of both the holders and the receiver. Leaders may hand over only ordinary work,
+    /// and not to themselves.
+    /// </summary>
     public bool AsLeader { get; init; }
 }
 
-/// <summary>A part of the step that was finished does not count any more, nor does what followed it: it is due again, with what stood in it.</summary>
+/// <summary>Voids a finished part of the step and all parts after it. The part is due again, prefilled with what was entered.</summary>
 /// <param name="Entry">the entry that finished it</param>
 public sealed record VoidPart(int WorkItem, int Entry, string Reason) : WorkItemCommand(WorkItem);
 
-/// <summary>Undoes one's own last completion while nobody has acted since. Whoever completed it knows of it.</summary>
+/// <summary>Undoes the actor's own last completion, if nobody has acted since. The person who completed the item already knows of it.</summary>
 public sealed record TakeBack(int WorkItem) : CaseCommand;
 
 public sealed record TickDossier(string Code, DossierTick Tick) : Command
@@ -114,7 +117,9 @@ public sealed record TickDossier(string Code, DossierTick Tick) : Command
     public override bool FitsIn(CaseState seen) => seen.Dossier.ContainsKey(Code);
 }
 
-/// <summary>Several lines of the dossier at once: one entry. Errors are addressed "dossier.{code}"; while one line is wrong none is ticked.</summary>
+/// <summary>
+/// Ticks several lines of the dossier in one entry. Errors have the path "dossier.{code}". If one line is wrong, none is ticked.
+/// </summary>
 public sealed record TickPapers(ImmutableSortedDictionary<string, DossierTick> Lines) : Command
 {
     public override bool FitsIn(CaseState seen) => Lines.Keys.All(seen.Dossier.ContainsKey);
@@ -122,7 +127,7 @@ public sealed record TickPapers(ImmutableSortedDictionary<string, DossierTick> L
 
 public sealed record AddComment(string Text) : CaseCommand;
 
-/// <summary>Who heads the body that handles a need-to-know case, or may take it over, asks to be let into its circle.</summary>
+/// <summary>Asks to join the circle of a need-to-know case. The actor heads the body that handles the case or may take it over.</summary>
 public sealed record AskToKnow(string? Reason) : CaseCommand;
 
 /// <summary>One of the definition's interrupts: withdraw, move or a named event.</summary>
@@ -150,7 +155,10 @@ public sealed record ExtendDeadline(int Deadline, int WorkingDays, string Reason
     public override bool FitsIn(CaseState seen) => seen.Deadlines.ContainsKey(Deadline);
 }
 
-/// <summary>An administrator gets a parked token going: retry, skip (with an outcome; without one the straight way) or move to a step.</summary>
+/// <summary>
+/// An administrator restarts a parked token: by retrying, by skipping the step (with an outcome, or else along the
+/// normal path), or by moving it to a step.
+/// </summary>
 public sealed record Repair(int Token, RepairAct Act, string? To, string Reason) : Command
 {
     public override bool FitsIn(CaseState seen) => seen.Tokens.ContainsKey(Token);
@@ -163,9 +171,9 @@ public enum RepairAct
     Move,
 }
 
-/// <summary>An administrator carries the case over to another version of its procedure.</summary>
-/// <param name="From">the version on which the case runs: it knows how the steps that vanished were called and how secret they were</param>
-/// <param name="Version">the version to which it comes</param>
+/// <summary>An administrator migrates the case to another version of its procedure.</summary>
+/// <param name="From">the version on which the case runs; it gives the names and the confidentiality of the removed steps</param>
+/// <param name="Version">the target version</param>
 /// <param name="Mapping">steps of the old version that the new one no longer has, each with the step that takes its place</param>
 public sealed record MigrateCase(
     Definition From,
@@ -174,10 +182,12 @@ public sealed record MigrateCase(
     string Reason
 ) : CaseCommand;
 
-/// <summary>Takes the case back to the version from which it was carried over, while nobody has acted in it.</summary>
+/// <summary>Takes the case back to the version from which it was migrated, if nobody has acted in it since.</summary>
 public sealed record UndoMigration(string Reason) : CaseCommand;
 
-/// <summary>The clock came to the deadline's next instant. May come late or twice: the state decides what there is to do.</summary>
+/// <summary>
+/// The clock has reached the deadline's next instant. The command may arrive late or twice, so the state decides what happens.
+/// </summary>
 public sealed record TimePassed(int Deadline) : Command
 {
     public override bool FitsIn(CaseState seen) => seen.Deadlines.ContainsKey(Deadline);
@@ -186,16 +196,16 @@ public sealed record TimePassed(int Deadline) : Command
 /// <summary>The calendar was changed: every open deadline is counted again.</summary>
 public sealed record RecountDeadlines(string Reason) : CaseCommand;
 
-/// <summary>The store has counted the cases that a step opened: it ends when that is enough, or its last day has come.</summary>
+/// <summary>Brings the store's counts of a step's sub-cases. The step ends if enough are done or its last day has come.</summary>
 public sealed record EndCampaign(string Step, Campaigns.CampaignCounts Counts) : CaseCommand;
 
 /// <summary>A milestone of a running campaign gets another day, in all its cases.</summary>
 public sealed record MoveMilestone(string Step, string Milestone, DateOnly To, string Reason) : CaseCommand;
 
-/// <summary>The case's subject is no longer meant by the campaign that opened it.</summary>
+/// <summary>The case's subject has left the scope of the campaign that opened the case.</summary>
 public sealed record LeaveScope(string Reason) : CaseCommand;
 
-/// <summary>The case that has asked here for an answer has gone on without it.</summary>
+/// <summary>The case that asked this one for an answer has moved on.</summary>
 /// <param name="Withdrawn">nobody needs the answer any more</param>
 public sealed record EndAsking(bool Withdrawn) : CaseCommand
 {
@@ -203,18 +213,18 @@ public sealed record EndAsking(bool Withdrawn) : CaseCommand
     public bool Discarded { get; init; }
 }
 
-/// <summary>The campaign that opened the case is called otherwise, or its milestones have other days.</summary>
+/// <summary>The campaign that opened the case has a new name, or its milestones have new due days.</summary>
 public sealed record ChangeCampaign(string Name, ImmutableSortedDictionary<string, JsonElement> Given, string Reason)
     : CaseCommand;
 
-/// <summary>Positions changed: work items find their assignees again.</summary>
+/// <summary>Posts have changed, so the assignees of the work items are found again.</summary>
 public sealed record RerouteWork(string Reason) : CaseCommand
 {
-    /// <summary>Whom the case is about has gone to another cell: the case may have to go there.</summary>
+    /// <summary>The subject has moved to another cell, so the case may have to move there too.</summary>
     public bool Moved { get; init; }
 }
 
-/// <summary>Somebody outside was refused because this case is open about the person.</summary>
+/// <summary>Somebody outside the case was refused an action because this case is open about the person.</summary>
 public sealed record AttemptBarred : CaseCommand
 {
     public const string Name = "attempt-barred";

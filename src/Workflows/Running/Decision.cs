@@ -10,26 +10,32 @@ public abstract record Decision
     public static Decision Refuse(Refusal refusal) => new Refused(refusal);
 }
 
-/// <summary>Accepted; the new state is the old one with the events applied. No events: nothing was to do (a timer that came twice).</summary>
+/// <summary>
+/// The command is accepted. The new state is the old one with the events applied. There are no events if there was
+/// nothing to do, as for a timer that fired twice.
+/// </summary>
 public sealed record Accepted(CaseState State, ImmutableArray<CaseEvent> Events, Answer Answer) : Decision;
 
 public sealed record Refused(Refusal Refusal) : Decision
 {
-    /// <summary>Whom nobody may transfer, appoint or honour now: for those who know why, never for the one who asked.</summary>
+    /// <summary>
+    /// The person who may not be transferred, appointed or honoured now. It is for those who know the reason, and is
+    /// never shown to the actor.
+    /// </summary>
     public PersonId? Barred { get; init; }
 }
 
 /// <summary>Facts the host loads in the same transaction before it asks again.</summary>
 public sealed record Needs(ImmutableArray<FactKey> Keys) : Decision;
 
-/// <summary>What is told to the person who acted.</summary>
+/// <summary>The answer that the actor gets.</summary>
 /// <param name="Outcome">The outcome taken; null when a second person has to confirm, <see cref="Rerouted"/> when another body is competent.</param>
 /// <param name="ConfirmWorkItem">The second person's work item.</param>
 public sealed record Answer(string? Outcome, Text? Explanation, int? ConfirmWorkItem = null)
 {
     public const string Rerouted = "rerouted";
 
-    /// <summary>Of a vote that a sitting has called: what the minutes say of it.</summary>
+    /// <summary>For a vote that a sitting has called: its result for the minutes.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
     public ItemResult? AtSitting { get; init; }
 }
@@ -76,7 +82,7 @@ public sealed record Refusal(string Code, Text Sentence, ImmutableSortedDictiona
         "You are the person concerned in this case and cannot handle it."
     );
 
-    /// <summary>Said alike of a number that nobody has given and of a case that somebody may not know.</summary>
+    /// <summary>The same refusal is given for a case that does not exist and for a case that the actor may not know of.</summary>
     public static readonly Refusal NoSuchCase = new(
         "not-found",
         "Không tìm thấy hồ sơ.",
@@ -88,7 +94,10 @@ public sealed record Refusal(string Code, Text Sentence, ImmutableSortedDictiona
         "There is no such outcome at this step. Choose one from the list."
     );
 
-    /// <summary>Something about the person or the organisation is open of which the reader may not know: no other word of it stands beside this sentence.</summary>
+    /// <summary>
+    /// Used when something that the reader may not know of is open about the person or organisation. Nothing else about
+    /// it may be shown with this sentence.
+    /// </summary>
     public static readonly Refusal SpeakFirst = new(
         "speak-first",
         "Cần trao đổi với đảng ủy cơ sở trước khi tiếp tục.",
@@ -116,7 +125,7 @@ public sealed record Refusal(string Code, Text Sentence, ImmutableSortedDictiona
         );
     }
 
-    /// <summary>He gets no work in a case in which he is involved.</summary>
+    /// <summary>A person gets no work in a case in which that person is involved.</summary>
     public static Refusal Involved(string name) =>
         new(
             "involved",

@@ -10,8 +10,8 @@ namespace Procedures.Running;
 public static class Engine
 {
     /// <summary>
-    /// <paramref name="case"/> is null for <see cref="OpenCase"/> alone. An expected "no" is a <see cref="Refused"/>; a definition that leads nowhere, or a
-    /// rule without a value on the way, parks the token and is no exception.
+    /// Decides one command. <paramref name="case"/> is null only for <see cref="OpenCase"/>. An expected "no" is a <see cref="Refused"/>.
+    /// If the definition leads nowhere, or a rule on the way has no value, the token is parked and nothing is thrown.
     /// </summary>
     public static Decision Decide(CaseState? @case, Definition definition, Facts facts, Command command, Instant now)
     {
@@ -24,7 +24,7 @@ public static class Engine
             }
             catch (EndlessValue fault) when (command is TimePassed passed)
             {
-                // Nobody reads a refusal that the clock gets, and the deadline would come again and again.
+                // Nobody reads a refusal that the clock gets, and the timer would fire again and again.
                 return NewRun().Timers.GiveUp(passed, fault);
             }
         }
@@ -53,12 +53,12 @@ public static class Engine
             // A timer may fire late, twice, or after the step was settled by hand. The state decides; nobody cancels timers.
             TimePassed passed => run.Timers.PassTime(passed),
             AddComment comment => run.Assignment.Comment(comment),
-            // what outlives the case (the time to complain) follows the calendar too
+            // a span that outlives the case (the time to complain) is recounted too
             RecountDeadlines recount => run.Deadlines.Recount(recount),
             AttemptBarred => run.Bars.HearOfAttempt(),
             FollowLife => run.SubjectChanges.FollowLife(),
             JoinSubject join => run.SubjectChanges.JoinSubject(join),
-            // Whatever his post or rights: nobody handles his own case, but for the steps that are drawn for him too.
+            // Whatever their post or rights, people never handle their own case, except at steps that are drawn for the subject.
             _ when command.By.Person is { } person
                     && person == @case.Subject.Person
                     && !run.Rights.IsOwnStep(command) => Decision.Refuse(Refusal.PersonConcerned),
@@ -68,7 +68,7 @@ public static class Engine
             CorrectStep correct => run.Corrections.Correct(correct),
             AnswerCorrection answer => run.Corrections.AnswerCorrection(answer),
             CorrectPaper correct => run.Corrections.CorrectPaper(correct),
-            // what is signed last is scanned when the case has ended
+            // the last papers are signed and scanned after the case has ended
             AddScans scans => run.Scans.Add(scans),
             TakeOffScan scan => run.Scans.TakeOff(scan),
             _ when @case is { IsClosed: true, Parent.AnswersClosed: { } on } => Decision.Refuse(
@@ -114,7 +114,7 @@ public static class Engine
         };
 }
 
-/// <summary>Leaves a decision with an expected "no"; the engine answers it as <see cref="Refused"/>. Never seen outside.</summary>
+/// <summary>Aborts a decision with an expected "no". The engine returns it as <see cref="Refused"/>, so callers never see it.</summary>
 internal sealed class RefusedException(Refusal refusal) : Exception(refusal.Code)
 {
     public Refusal Refusal => refusal;

@@ -4,12 +4,15 @@ namespace Procedures.Running;
 
 public static class EventKinds
 {
-    /// <summary>Those of one kind. Every step asks this of a dozen kinds, of most of which it has none: that costs nothing here, and a microsecond each with <c>OfType</c>.</summary>
+    /// <summary>
+    /// Returns the events of one kind. Every step calls it for a dozen kinds, most of which are absent. That costs
+    /// nothing here, but a microsecond each with <c>OfType</c>.
+    /// </summary>
     public static ImmutableArray<T> Only<T>(this ImmutableArray<CaseEvent> events)
         where T : CaseEvent
     {
         ImmutableArray<T>.Builder? found = null;
-        // no kind of event has kinds of its own
+        // no event type has subtypes, so comparing the exact type is enough
         var kind = typeof(T);
         foreach (var @event in events)
             if (@event.GetType() == kind)

@@ -17,13 +17,13 @@ public abstract record FactKey
 /// <summary>A person's row of the register on a day: <see cref="MemberRecord"/>, or nothing.</summary>
 public sealed record MemberFact(PersonId Person, DateOnly On) : FactKey;
 
-/// <summary>The cell that counted a member before the one in which the register has him on a day: an <see cref="OrganisationId"/>, or null.</summary>
+/// <summary>The member's cell before the one that the register shows on a day: an <see cref="OrganisationId"/>, or null.</summary>
 public sealed record FormerCellFact(PersonId Person, DateOnly On) : FactKey;
 
-/// <summary>The members of a cell on a day, those here for a time too: array of <see cref="RollMember"/>.</summary>
+/// <summary>The members of a cell on a day, including temporary members: array of <see cref="RollMember"/>.</summary>
 public sealed record RollFact(OrganisationId Cell, DateOnly On) : FactKey;
 
-/// <summary>The records of the members of a cell on a day, those here for a time left out: array of <see cref="MemberRecord"/>.</summary>
+/// <summary>The records of the members of a cell on a day, without temporary members: array of <see cref="MemberRecord"/>.</summary>
 public sealed record CellFact(OrganisationId Cell, DateOnly On) : FactKey;
 
 /// <summary>Whether the person can sign in himself.</summary>
@@ -39,22 +39,25 @@ public sealed record PaperBookFact(OrganisationId Issuer, string Series, DateOnl
 /// <summary>Whether a number is already used in a book: a <see cref="NumberStanding"/>.</summary>
 public sealed record PaperNumberFact(PaperBook Book, string Number) : FactKey;
 
-/// <summary>Whether a number stands for this paper, of this day: then another case that is on its list has issued it.</summary>
+/// <summary>Whether a number belongs to this paper of this day. If so, another case on the paper's list has issued it.</summary>
 public sealed record SamePaperFact(PaperBook Book, string Number, string Code, DateOnly On) : FactKey;
 
 /// <summary>The number after the last one of a book: an integer.</summary>
 public sealed record NextPaperNumberFact(PaperBook Book) : FactKey;
 
-/// <summary>When a book was closed, a day; null: papers of its time may still be written into it.</summary>
+/// <summary>The day on which a book was closed; null: papers of its period may still be entered in it.</summary>
 public sealed record PaperBookClosedFact(PaperBook Book) : FactKey;
 
 /// <summary>A file that was uploaded and can be linked.</summary>
 public sealed record FileFact(string File) : FactKey;
 
-/// <summary>What somebody has filled in of a work item and saved unfinished: the newest draft as JSON element, or null.</summary>
+/// <summary>The newest saved draft of a work item, as a JSON element, or null.</summary>
 public sealed record DraftFact(int WorkItem) : FactKey;
 
-/// <summary>The last vote that the same body held on the same day in a case of which the one who asks may know: a <see cref="SharedMeeting"/>, or null. Meetings decide several cases.</summary>
+/// <summary>
+/// The last vote that the same body held on the same day, in a case that the actor may know of: a
+/// <see cref="SharedMeeting"/>, or null. One meeting decides several cases.
+/// </summary>
 public sealed record SharedMeetingFact(OrganisationId Organisation, string Body, DateOnly On) : FactKey;
 
 /// <summary>What the sheet of a vote says of its meeting.</summary>
@@ -63,7 +66,7 @@ public sealed record SharedMeetingFact(OrganisationId Organisation, string Body,
 public sealed record SharedMeeting(string CaseNumber, System.Text.Json.JsonElement Sheet);
 
 /// <summary>The subject's cases of a procedure before one, the latest first: array of <see cref="EarlierCase"/>, two dozen at most.</summary>
-/// <param name="UnitPath">of an organisation: its way from the province</param>
+/// <param name="UnitPath">for an organisation: its path from the province</param>
 /// <param name="Period">only those of periods before this one</param>
 public sealed record EarlierCasesFact(
     string Procedure,
@@ -75,52 +78,64 @@ public sealed record EarlierCasesFact(
 
 public sealed record EarlierCase(CaseId Id, string? Period, string? Outcome);
 
-/// <summary>Another case as it stands: a <see cref="CaseState"/>.</summary>
+/// <summary>The current state of another case: a <see cref="CaseState"/>.</summary>
 public sealed record OtherCaseFact(CaseId Case) : FactKey;
 
-/// <summary>Other cases of a procedure that wait at a step with somebody: array of <see cref="WaitingCase"/>, the oldest first. Need-to-know work is not among it.</summary>
+/// <summary>
+/// Other cases of a procedure that wait for a person at a step: array of <see cref="WaitingCase"/>, the oldest first.
+/// Need-to-know work is left out.
+/// </summary>
 public sealed record WaitingFact(string Procedure, string Step, PersonId With, CaseId Except) : FactKey;
 
 public sealed record WaitingCase(CaseId Id, string Number, string Name, OrganisationId Organisation);
 
-/// <summary>What the register notes of somebody or of an organisation beside his own row: array of <see cref="RegisterRecord"/>, the latest last. What was replaced or counts no more is left out.</summary>
+/// <summary>
+/// The register's records of one kind about a person or organisation: array of <see cref="RegisterRecord"/>, the latest
+/// last. Records that were replaced or no longer count are left out.
+/// </summary>
 public sealed record RecordsFact(string Kind, PersonId? Person, OrganisationId? Organisation) : FactKey;
 
 /// <summary>The records of an office's kind that an organisation keeps: array of <see cref="KeptRecord"/>.</summary>
 /// <param name="EndedBy">the kind whose records end these</param>
 public sealed record KeptRecordsFact(string Kind, OrganisationId Keeper, string? EndedBy) : FactKey;
 
-/// <summary>Whether a case of which only its circle knows is open about somebody: a bool. What is asked with it is answered by a sentence that tells nothing.</summary>
+/// <summary>
+/// Whether a case that only its circle knows is open about a person: a bool. A refusal that is based on it reveals
+/// nothing about that case.
+/// </summary>
 /// <param name="Except">the case that asks</param>
 public sealed record UnderReviewFact(PersonId Person, CaseId Except) : FactKey;
 
 /// <summary>Whether a number of a kind of record (a card, a badge) belongs to somebody else already.</summary>
 public sealed record RecordNumberFact(string Kind, string Value, string Number, PersonId? Except) : FactKey;
 
-/// <summary>How somebody stands in the scope of a campaign: a <see cref="ScopeStanding"/>, or null for who is not in it.</summary>
+/// <summary>A subject's status in the scope of a campaign: a <see cref="ScopeStanding"/>, or null if the subject is not in the scope.</summary>
 public sealed record ScopeFact(CaseId Campaign, string Step, long Row) : FactKey;
 
-/// <summary>What a campaign of the case goes on with: a <see cref="CampaignLaunched"/>; null before its launch.</summary>
+/// <summary>The current launch data of a campaign of the case: a <see cref="CampaignLaunched"/>; null before its launch.</summary>
 public sealed record LaunchedFact(CaseId Campaign, string Step) : FactKey;
 
 /// <param name="State">planned, open, done, ended, excluded or removed</param>
-/// <param name="Number">of his case</param>
+/// <param name="Number">the number of the subject's case</param>
 public sealed record ScopeStanding(string State, DateOnly? DoneOn, string? Number)
 {
     public bool IsMeant => State is not ("excluded" or "removed");
 }
 
-/// <summary>What the cases of a procedure have come to in a part of the tree: a <see cref="CaseTally"/>. Need-to-know cases, and those of who was not concerned after all, are not among them.</summary>
-/// <param name="Within">the way to the place: "/1/12/"</param>
-/// <param name="Since">opened since that day; a case of a period: of that month or a later one</param>
+/// <summary>
+/// Totals of a procedure's cases in a part of the tree: a <see cref="CaseTally"/>. Need-to-know cases and cases that
+/// ended as out of scope are left out.
+/// </summary>
+/// <param name="Within">the path of the place in the tree: "/1/12/"</param>
+/// <param name="Since">cases opened since that day count; for cases of a period, those of that month or later</param>
 public sealed record CaseTallyFact(string Procedure, string Within, DateOnly Since) : FactKey;
 
 /// <summary>How much open work of a part of the tree was due before a day: a number. Need-to-know work is not in it.</summary>
 public sealed record OverdueFact(string Within, DateOnly On) : FactKey;
 
 /// <summary>Other cases, of the same campaign below a place or about the same subject: an array of <see cref="Campaigns.RelatedCase"/>. Need-to-know cases are not among them.</summary>
-/// <param name="Within">the way to the place: "/1/12/"</param>
-/// <param name="WithStates">a condition looks into them</param>
+/// <param name="Within">the path of the place in the tree: "/1/12/"</param>
+/// <param name="WithStates">whether to load their states too, because a condition reads them</param>
 public sealed record RelatedFact(
     CaseId Case,
     CaseId? Campaign,
@@ -137,12 +152,15 @@ public sealed record HistoryFact : FactKey;
 /// <summary>The case as it was before an event: the host folds the events up to it. A <see cref="CaseState"/>.</summary>
 public sealed record StateBeforeFact(int Event) : FactKey;
 
-/// <summary>Who has read a notice that the case has called for since an entry: an <see cref="ImmutableHashSet{PersonId}"/>. What waits for the morning nobody has read.</summary>
+/// <summary>
+/// The people who have read a notice that the case sent since an entry: an <see cref="ImmutableHashSet{PersonId}"/>. A
+/// notice that still waits for the morning mail is unread.
+/// </summary>
 public sealed record NoticeReadersFact(int Since) : FactKey;
 
 /// <summary>
-/// What the engine may look at. The tree, posts, calendars and rules are in memory and as-of capable; everything else is loaded on demand
-/// (<see cref="Needs"/>) by the host within the step's transaction.
+/// The data that the engine may read. The tree, posts, calendars and rules are in memory and can be read as of any day.
+/// The host loads everything else on demand (<see cref="Needs"/>) within the step's transaction.
 /// </summary>
 public sealed class Facts(
     OrganisationDirectory organisations,
@@ -165,10 +183,10 @@ public sealed class Facts(
             before.AreInvented
         );
 
-    /// <summary>The people of a simulation have no secrets: whoever tries a drawing reads every reason.</summary>
+    /// <summary>Whether the people are invented for a simulation. They have no secrets, so whoever tests a drawing sees every reason.</summary>
     internal bool AreInvented { get; init; }
 
-    /// <summary>The same with the tree as a step leaves it.</summary>
+    /// <summary>Returns the same facts with the tree as a step has changed it.</summary>
     internal Facts With(OrganisationDirectory organisations) => new(this, organisations);
 
     public OrganisationDirectory Organisations => organisations;
@@ -176,16 +194,19 @@ public sealed class Facts(
     public RuleBook Rules => rules;
     public Calendars Calendars => calendars;
 
-    /// <summary>Whose rule values beat the country's.</summary>
+    /// <summary>The province whose rule values override the national ones.</summary>
     public string? Province => province;
 
-    /// <summary>Any version of any procedure, by its id: what a campaign counts of its sub-cases is drawn in the case that launched it. Null: nobody asks.</summary>
+    /// <summary>
+    /// Finds any version of any procedure by its id. A sub-case needs it, because what a campaign counts is drawn in
+    /// the launching case. Null if it is not needed.
+    /// </summary>
     public Func<string, Definitions.Definition?>? Drawings { get; init; }
 
     /// <summary>The version with which new cases of a procedure begin.</summary>
     public Func<string, Definitions.Definition?>? LatestDrawing { get; init; }
 
-    /// <summary>Offers come without examples. Only a demo shows them, and they cost a third of an offer.</summary>
+    /// <summary>Whether offers are built without examples. Only a demo shows examples, and they are a third of an offer's cost.</summary>
     public bool SkipsExamples { get; set; }
 
     public void Add(FactKey key, object? value)
@@ -200,15 +221,17 @@ public sealed class Facts(
     internal OrganisationId? FormerCell(PersonId person, DateOnly on) =>
         (OrganisationId?)Get(new FormerCellFact(person, on));
 
-    /// <summary>Whom the cell counts. Somebody who is here for a time only is counted, and votes, where he belongs.</summary>
+    /// <summary>
+    /// Returns the members that the cell counts. Temporary members are left out: they are counted, and vote, in their own cell.
+    /// </summary>
     internal ImmutableArray<RollMember> Roll(OrganisationId cell, DateOnly on) =>
         [.. WhoMeets(cell, on).Where(member => !member.TemporaryHere)];
 
-    /// <summary>Whoever belongs to the cell's meetings.</summary>
+    /// <summary>Returns everybody who belongs to the cell's meetings, including temporary members.</summary>
     internal ImmutableArray<RollMember> WhoMeets(OrganisationId cell, DateOnly on) =>
         (ImmutableArray<RollMember>)Get(new RollFact(cell, on))!;
 
-    /// <summary>Everybody whom these cells count, with all that the register says of him.</summary>
+    /// <summary>Returns the full records of all members that these cells count.</summary>
     internal ImmutableArray<MemberRecord> In(ImmutableArray<OrganisationId> cells, DateOnly on)
     {
         ImmutableArray<FactKey> missing =
@@ -220,7 +243,7 @@ public sealed class Facts(
             : throw new FactMissing(missing);
     }
 
-    /// <summary>Whether one of the rolls that were asked for has him: then nobody need look him up.</summary>
+    /// <summary>Whether the person is on one of the loaded rolls. If so, no lookup is needed.</summary>
     internal bool IsOnRoll(PersonId person) => onRolls.Contains(person);
 
     internal bool HasAccount(PersonId person) => (bool)Get(new AccountFact(person))!;
@@ -292,7 +315,7 @@ public sealed class Facts(
     private object? Get(FactKey key) => loaded.TryGetValue(key, out var value) ? value : throw new FactMissing(key);
 }
 
-/// <summary>Leaves the decision when a fact is not there yet; the engine turns it into <see cref="Needs"/>. Never seen outside.</summary>
+/// <summary>Aborts the decision when a fact is not loaded yet. The engine returns it as <see cref="Needs"/>, so callers never see it.</summary>
 internal sealed class FactMissing(params ImmutableArray<FactKey> keys) : Exception("a fact is not loaded yet")
 {
     public ImmutableArray<FactKey> Keys => keys;

@@ -5,12 +5,12 @@ using Procedures.Definitions;
 
 namespace Procedures.Running;
 
-/// <summary>For what a case was opened, once: its period, and the values that its opening names.</summary>
+/// <summary>The occasion for which a case is opened only once: its period, and the values that its opening names.</summary>
 public sealed record Occasion(Period? Period)
 {
     public DateOnly? Planned { get; init; }
 
-    /// <summary>The last day on which it may be entered.</summary>
+    /// <summary>The last day on which the case may be entered.</summary>
     public DateOnly? Closes { get; init; }
     public ImmutableArray<string> Once { get; init; }
 
@@ -18,8 +18,8 @@ public sealed record Occasion(Period? Period)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public JsonElement? Record { get; init; }
 
-    /// <summary>What is planned for a day of the period happens in the period.</summary>
-    /// <param name="name">what is done on the day: "Ngày họp"</param>
+    /// <summary>Returns an error if the occasion has a planned day and the given day is outside its period.</summary>
+    /// <param name="name">the label of the date: "Ngày họp"</param>
     internal Text? Refuses(Text name, DateOnly on) =>
         Planned is null || Period is not { } period || period.Contains(on)
             ? null
@@ -28,21 +28,21 @@ public sealed record Occasion(Period? Period)
                 $"{name.En} {on:dd/MM/yyyy} is not in {period.Name.En}."
             );
 
-    /// <summary>Tells this occasion from all others of the same subject.</summary>
+    /// <summary>The key that distinguishes this occasion from all others of the same subject.</summary>
     [JsonIgnore]
     public string Key => string.Join('|', Once.IsDefault ? [Period?.Id ?? ""] : Once.Insert(0, Period?.Id ?? ""));
 }
 
-/// <summary>How a case of a period may end by itself; a drawing may word them otherwise.</summary>
+/// <summary>The outcomes with which a case of a period may end by itself. A drawing may give them other labels.</summary>
 public static class PeriodEnds
 {
     /// <summary>Nothing was entered in time. Whoever enters it later opens the case again.</summary>
     public const string NoEntry = "no-entry";
 
-    /// <summary>Who it was opened for is not concerned after all; it is counted nowhere.</summary>
+    /// <summary>The subject turned out not to be concerned. The case is counted nowhere.</summary>
     public const string OutOfScope = "out-of-scope";
 
-    /// <summary>Said by a person, with a reason.</summary>
+    /// <summary>A person has stated, with a reason, that it was not held.</summary>
     public const string NotHeld = "not-held";
 
     public static Text? NameOf(string? outcome) =>
@@ -56,13 +56,13 @@ public static class PeriodEnds
         };
 }
 
-/// <summary>What a notice about periods is of, in the place of a step. Names on disk never change.</summary>
+/// <summary>The kinds of notice about periods, used in place of a step id. The stored names never change.</summary>
 public static class PeriodNews
 {
-    /// <summary>Several in a row have no entry.</summary>
+    /// <summary>Several periods in a row have no entry.</summary>
     public const string Missed = Deadline.Closing;
 
-    /// <summary>One of those has it now.</summary>
+    /// <summary>One of those periods was entered later.</summary>
     public const string Entered = "entered-later";
 
     public static Text? NameOf(string of) =>

@@ -1,6 +1,6 @@
 namespace Procedures.Running;
 
-/// <summary>Lets a computation see that it has been reached from inside itself. A drawing's terms can lead back to it.</summary>
+/// <summary>Detects that a computation was called from inside itself. A drawing's terms can cause that.</summary>
 internal sealed class RecursionGuard
 {
     public bool IsEntered { get; private set; }

@@ -19,7 +19,7 @@ public static class Remarks
     public static Refusal? TooLong(string? text, string field = "reason") =>
         text?.Length > Longest ? Refusal.At(field, "too-long", Shorten) : null;
 
-    /// <summary>The texts of a command besides a required reason, whose length is checked where it is required.</summary>
+    /// <summary>Checks the length of a command's texts. A required reason is checked elsewhere, where it is required.</summary>
     internal static Refusal? TooLongIn(Command command) =>
         command switch
         {

@@ -53,10 +53,10 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
         lastId = Math.Max(lastId, State.LastId);
     }
 
-    /// <summary>An effect of this decision has changed the tree, or was taken back.</summary>
+    /// <summary>Replaces the facts after an effect of this decision has changed the tree or was rolled back.</summary>
     internal void ReplaceFacts(Facts changed) => facts = changed;
 
-    /// <summary>Ends the decision, and hands over what happened.</summary>
+    /// <summary>Ends the decision and returns its events and the new state.</summary>
     internal Accepted Accept(Answer answer)
     {
         if (events.Count == 0)
@@ -72,7 +72,7 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
         return new Accepted(CaseEntry.Close(State, number, by.Person, all), all, answer);
     }
 
-    /// <summary>A rule value of that day; remembered as used by the case.</summary>
+    /// <summary>Returns a rule value as of a day, and records that the case used it.</summary>
     internal RuleValue Rule(string id, DateOnly on)
     {
         var value = facts.Rules.At(id, DayOf(id) ?? on, facts.Province);
@@ -88,7 +88,7 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
         return bound is null || dayOfRule.IsEntered ? null : dayOfRule.Enter(() => bound.On.Of(Values()).Day);
     }
 
-    /// <summary>The working days of the case's organisation, where it hangs today.</summary>
+    /// <summary>The working calendar of the case's organisation, by its place in the tree today.</summary>
     internal WorkingCalendar Calendar => facts.Calendars.Of(State.Organisation, facts.Organisations, Today);
 
     internal PersonId? Concerned => State.Subject.Person;

@@ -48,7 +48,7 @@ internal abstract class RunPart(Run run)
             throw new RefusedException(tooLong);
     }
 
-    /// <summary>A date that somebody typed beside a command: not in the future.</summary>
+    /// <summary>Refuses a date that was typed with a command if it is in the future.</summary>
     protected void RequirePast(DateOnly on) =>
         RefuseUnless(
             on <= Today,

@@ -5,12 +5,12 @@ using Procedures.Definitions;
 
 namespace Procedures.Running;
 
-/// <summary>A step has begun to open cases for others. From now on its scope is laid down and they are opened, block by block.</summary>
+/// <summary>A step has launched a campaign. After this, the scope is fixed and the sub-cases are opened in blocks.</summary>
 /// <param name="Name">what the campaign is called</param>
-/// <param name="On">the day on which the register is asked who is in the scope</param>
-/// <param name="Given">what conditions and milestones read of this case, by path</param>
-/// <param name="Data">by procedure: what its first form starts with</param>
-/// <param name="Rows">where the scope is a list of this case</param>
+/// <param name="On">the day as of which the register is read to find the scope</param>
+/// <param name="Given">the values of this case that conditions and milestones read, by path</param>
+/// <param name="Data">for each procedure, the initial values of its first form</param>
+/// <param name="Rows">the rows, if the scope is a list in this case</param>
 public sealed record CampaignLaunched(
     string Step,
     string Name,
@@ -20,16 +20,19 @@ public sealed record CampaignLaunched(
     ImmutableArray<LaunchedRow> Rows
 ) : CaseEvent
 {
-    /// <summary>Of which period the launching case is, and with it all that it opens.</summary>
+    /// <summary>The period of the launching case. All its sub-cases belong to it too.</summary>
     public Period? Period { get; init; }
 
-    /// <summary>What the register notes of who gets no case.</summary>
+    /// <summary>What the register records about subjects that get no case.</summary>
     public ExclusionNote? Noted { get; init; }
 
-    // cases that others have begun to work in are not taken back
+    // a launch cannot be taken back, because others begin to work in the sub-cases
     public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };
 
-    /// <summary>The path of the day by which a milestone is due in the plan: the day itself, or the latest that a case may have. Null: the plan says none.</summary>
+    /// <summary>
+    /// Returns the path of a milestone's due day in the plan: either the day itself, or the latest day that a sub-case
+    /// may have. Null if the plan has no such day.
+    /// </summary>
     public string? PathOf(Term? due)
     {
         ImmutableArray<Term> terms = due switch
@@ -45,7 +48,7 @@ public sealed record CampaignLaunched(
 }
 
 /// <param name="Record">the kind of record</param>
-/// <param name="Values">an object, to which <paramref name="Reason"/> is added with the id of each one's reason</param>
+/// <param name="Values">an object; for each subject, the id of its reason is added under the name in <paramref name="Reason"/></param>
 public sealed record ExclusionNote(string Record, JsonElement Values, string Reason);
 
 /// <summary>A row of the launching case for which a case is opened.</summary>
@@ -58,7 +61,7 @@ public sealed record ScopeAdjusted(string Step, ImmutableArray<ScopeChange> Chan
 }
 
 /// <param name="Row">a <see cref="ScopeKey"/></param>
-/// <param name="Name">as it was called on that day</param>
+/// <param name="Name">the subject's name on that day</param>
 /// <param name="Ground">id of one of <see cref="ScopeGrounds.All"/></param>
 public sealed record ScopeChange(
     long Row,
@@ -71,21 +74,21 @@ public sealed record ScopeChange(
     string? DocumentNo
 )
 {
-    /// <summary>How the case ends of whoever left the scope.</summary>
+    /// <summary>The outcome of a sub-case whose subject left the scope.</summary>
     public const string OutOfScope = PeriodEnds.OutOfScope;
 }
 
-/// <summary>What was asked for at a step is no longer waited for; its cases end, whoever has work in them.</summary>
-/// <param name="Answered">the answers have been worked on; else the case that asked has ended without them</param>
+/// <summary>The case no longer waits for the answers requested at a step. The sub-cases end, even if they have open work.</summary>
+/// <param name="Answered">true: the answers were processed; false: the case that asked ended without them</param>
 public sealed record AskingEnded(string Step, bool Answered) : CaseEvent
 {
-    /// <summary>The case that opened them is discarded. Those that are still open are discarded with it.</summary>
+    /// <summary>The case that opened the sub-cases is discarded. Those that are still open are discarded with it.</summary>
     public bool Discarded { get; init; }
 
     public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };
 }
 
-/// <summary>No answer is taken here any more.</summary>
+/// <summary>This case accepts no more answers.</summary>
 public sealed record AnswersClosed(DateOnly On) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
@@ -95,7 +98,7 @@ public sealed record AnswersClosed(DateOnly On) : CaseEvent
         };
 }
 
-/// <summary>The campaign to which the case belongs counts it differently from now on.</summary>
+/// <summary>The progress that the campaign counts for this case has changed.</summary>
 public sealed record ProgressChanged(SubCaseProgress Progress) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
@@ -105,7 +108,7 @@ public sealed record ProgressChanged(SubCaseProgress Progress) : CaseEvent
         };
 }
 
-/// <summary>A milestone of the campaign has another day, or the campaign another name.</summary>
+/// <summary>A milestone's due day or the campaign's name has changed.</summary>
 public sealed record CampaignChanged(string Name, ImmutableSortedDictionary<string, JsonElement> Given, string Reason)
     : CaseEvent
 {

@@ -6,7 +6,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Cases that belong to a step of another case: what they say of themselves, and how that step ends.</summary>
+/// <summary>Handles campaigns: how sub-cases report their progress, and how the step that opened them ends.</summary>
 internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
 {
     private static readonly Refusal RunsByItself = new(
@@ -15,7 +15,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         "This step runs by itself and only waits for other cases, so nobody can be given it."
     );
 
-    /// <summary>After every step a sub-case says how far it is.</summary>
+    /// <summary>Records the progress of a sub-case after every step.</summary>
     internal void NoteProgress()
     {
         if (State?.Parent is not { } parent || CampaignOf(parent) is not { } campaign)
@@ -38,14 +38,17 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     internal Campaign? CampaignOf(ParentCase parent) =>
         Facts.Drawings?.Invoke(parent.Version)?.Nodes.GetValueOrDefault(parent.Step)?.Campaign;
 
-    /// <summary>A step that nobody handles launches as soon as a token comes.</summary>
+    /// <summary>Launches the campaign of a step without handlers as soon as a token arrives.</summary>
     internal void LaunchAtOnce(Token token, SubCases step)
     {
         Run.WorkItems.Open(token, step, null);
         Emit(step.Launched(State, Facts, Values(), Today));
     }
 
-    /// <summary>The store has counted: the step ends when enough is done or its last day has come. Told late or twice, the state decides.</summary>
+    /// <summary>
+    /// Ends the step if the store's counts show that enough is done, or if its last day has come. The command may
+    /// arrive late or twice, so the state decides what happens.
+    /// </summary>
     internal Decision EndCampaign(EndCampaign counted)
     {
         if (
@@ -83,8 +86,8 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         return Accept(new Answer(settled.Outcome, settled.Words));
     }
 
-    /// <summary>The answers have been worked on: whoever has not given one is not asked any more.</summary>
-    /// <param name="token">of the step that is done now</param>
+    /// <summary>Ends the consultation after its answers were processed. Whoever has not answered is no longer asked.</summary>
+    /// <param name="token">the token of the step that has just been completed</param>
     internal void StopAsking(Token token)
     {
         if (
@@ -94,7 +97,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
             Emit(new AskingEnded(before, Answered: true));
     }
 
-    /// <summary>The case that has asked has gone on: what was answered stands, who has not answered is silent.</summary>
+    /// <summary>Ends a sub-case because the case that asked has moved on. A given answer stays valid, and no answer counts as silent.</summary>
     internal Decision EndAsking(EndAsking end)
     {
         if (end.Discarded)
@@ -114,7 +117,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         return Accept(Nothing);
     }
 
-    /// <summary>The subject is no longer meant by the campaign: its case ends, whoever had work in it.</summary>
+    /// <summary>Ends the case because its subject has left the campaign's scope, even if it has open work.</summary>
     internal Decision LeaveScope(LeaveScope leave)
     {
         RequireReason(leave.Reason);
@@ -128,7 +131,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         Run.Finish(ScopeChange.OutOfScope, withdrawn: true);
     }
 
-    /// <summary>The campaign has another name, or its milestones other days.</summary>
+    /// <summary>Applies a new name of the campaign, or new due days of its milestones.</summary>
     internal Decision ChangeCampaign(ChangeCampaign change)
     {
         if (
@@ -142,7 +145,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         return Accept(Nothing);
     }
 
-    /// <summary>Only days that stand in the campaign's plan can be moved: those of a sub-case are its own.</summary>
+    /// <summary>Moves a milestone. Only days in the campaign's plan can be moved, not days that a sub-case sets itself.</summary>
     internal Decision MoveMilestone(MoveMilestone move)
     {
         RefuseUnless(

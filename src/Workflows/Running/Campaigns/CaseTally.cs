@@ -5,9 +5,9 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>What the cases of a procedure have come to in a part of the tree.</summary>
+/// <summary>Totals of a procedure's cases in a part of the tree.</summary>
 /// <param name="Ended">how many ended with which result</param>
-/// <param name="Attended">who came to their meetings, of those who were expected: <paramref name="Expected"/></param>
+/// <param name="Attended">how many people attended their meetings, out of <paramref name="Expected"/></param>
 /// <param name="Score">the mean of their meetings' points, cut off after one decimal; null: none was scored</param>
 public sealed record CaseTally(
     int Count,

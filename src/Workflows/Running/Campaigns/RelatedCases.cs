@@ -7,7 +7,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>What is asked about other cases: <c>related.&lt;id&gt;.count</c> and its like.</summary>
+/// <summary>Resolves paths about other cases, such as <c>related.&lt;id&gt;.count</c>.</summary>
 internal sealed class RelatedCases(Run run) : RunPart(run)
 {
     internal Value ValueAt(string path)
@@ -60,7 +60,7 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
 
     internal bool IsMeant(Related related, RelatedCase otherRelated)
     {
-        // who has no case yet is meant by the campaign alone
+        // if the case is not available, only the campaign says which procedure it belongs to
         if (
             otherRelated.Case is null
             && CampaignOf(otherRelated) is { } campaign
@@ -74,12 +74,12 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
                 && when.Holds(new Run(other, drawing, Facts, By, Now).Values());
     }
 
-    /// <summary>What only the circle of the other case may know decides nothing here.</summary>
+    /// <summary>Checks that the condition reads no secret step. What only the other case's circle may know must decide nothing here.</summary>
     private static bool ReadsNoSecret(Definition drawing, Condition when) =>
         drawing.SecretSteps() is var secret
         && !when.References.Any(reference => secret.Contains(reference.Name.Split('.')[0]));
 
-    /// <summary>What another case has behind it; null: it has not, or only a circle may know.</summary>
+    /// <summary>Returns the other case's completed visit of a step; null if the step is not done or is secret.</summary>
     private Visit? Behind(RelatedCase related, string step) =>
         related.Case is { } other
         && other.Visits.GetValueOrDefault(step) is { Lapsed: false } visit
@@ -91,7 +91,10 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
     private DateOnly? DoneOn(RelatedCase related, string step) =>
         EnteredOn(related, step) ?? Behind(related, step)?.EventDate;
 
-    /// <summary>The day of a meeting whose counts only wait for their second person: what follows on the same sheet does not wait with them.</summary>
+    /// <summary>
+    /// Returns the day of a meeting whose counts are entered and only wait for the second person. Later work on the
+    /// same sheet does not wait for that confirmation.
+    /// </summary>
     private DateOnly? EnteredOn(RelatedCase related, string step) =>
         related.Case is { } other
         && other.WorkItems.Values.FirstOrDefault(item => item.Step == step && item.Pending is not null)
@@ -102,7 +105,10 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
             ? Value.At(JsonElement.Parse(entered.Data), day).Day
             : null;
 
-    /// <summary>How many have not come to a milestone. In a cell, which rates everybody at one table, whose counts are entered has.</summary>
+    /// <summary>
+    /// Counts the cases that have not reached a milestone. A cell rates everybody in one table, so there a case has
+    /// reached it as soon as its counts are entered.
+    /// </summary>
     private int Without(Related related, RelatedCase[] cases, string milestone)
     {
         HashSet<long> left =

@@ -9,8 +9,8 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>
-/// Finds what a correction changes. The step reads the corrected form as on the day it was sent. Then everything
-/// that the case has looked at since is asked again, with the old form and with the new one.
+/// Finds what a correction changes. The step reads the corrected form as of the day on which it was sent. Then
+/// everything that the case has evaluated since is evaluated again, with the old form and with the new one.
 /// </summary>
 internal sealed class CorrectionCheck(Run run) : RunPart(run)
 {
@@ -75,7 +75,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         );
     }
 
-    /// <summary>A run of its own, which only answers questions.</summary>
+    /// <summary>Creates a separate run, at the time and with the actor of the entry. It is used only to evaluate.</summary>
     private Run AsWhenSent(CaseState state, CaseEntry entry) =>
         new(
             state,
@@ -117,7 +117,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         return (data, settled, errors);
     }
 
-    /// <summary>Every question of the drawing that the case has answered with this form, or after it.</summary>
+    /// <summary>Returns every term and condition of the drawing that the case evaluated with this form or after it.</summary>
     private IEnumerable<Mention> LookedAtSince(SentForm sent)
     {
         var step = sent.Done.Step;
@@ -152,7 +152,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             };
     }
 
-    /// <summary>A finished step has copied these rows, so a correction would not reach what follows from them.</summary>
+    /// <summary>Whether a finished step has copied these rows. Then a correction would not reach what follows from them.</summary>
     private bool HasCarriedRows(Mention mention) =>
         mention.Node is { } node
         && State.Visits.ContainsKey(node)
@@ -161,7 +161,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             CarriedRows.KeyOf(field) is not null && mention.Path == $"fields[{field.Id}].prefill"
         );
 
-    /// <summary>What a question comes to, as a text that can be compared.</summary>
+    /// <summary>Evaluates a term or condition to a text that can be compared.</summary>
     private string AnswerTo(Mention mention)
     {
         var values =
@@ -172,7 +172,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
                 : Values();
         try
         {
-            // a branch asks about all rows at once, and only its answer counts
+            // a branch's condition covers all rows at once, and only its result counts
             var isOfBranch = mention.Node is { } asker && Definition.Nodes[asker] is FlowDecision or FlowSwitch;
             if (
                 mention.Asks is { } condition
@@ -190,7 +190,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>What a finished step asks of the register, each effect by its JSON.</summary>
+    /// <summary>Returns the effects of a finished step on the register, keyed by their JSON.</summary>
     private Dictionary<string, RegisterEffect> EffectsOf(string id)
     {
         var (step, visit) = (Definition.Step(id), State.Visits[id]);
@@ -206,7 +206,10 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             .ToDictionary();
     }
 
-    /// <summary>Annuls the records that the wrong form has caused, and adds those of the right one. Any other change decides something.</summary>
+    /// <summary>
+    /// Annuls the records that the wrong form caused and adds those of the right one. Any other change is refused,
+    /// because it would decide something.
+    /// </summary>
     private ImmutableArray<RegisterEffect> RecordsFollowing(
         Dictionary<string, RegisterEffect> wrong,
         Dictionary<string, RegisterEffect> right
@@ -235,7 +238,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         return effects.ToImmutable();
     }
 
-    /// <summary>Null: the record counts no more anyway.</summary>
+    /// <summary>Returns the effect that annuls a record; null if the record no longer counts anyway.</summary>
     private RecordChanged? AnnulmentOf(RecordEffect drawn)
     {
         var effect = Run.Effects.Resolved(drawn);

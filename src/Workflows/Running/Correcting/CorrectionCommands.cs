@@ -3,8 +3,8 @@ using System.Text.Json;
 namespace Procedures.Running;
 
 /// <summary>
-/// Puts right what was sent at a finished step, in a closed case too. What would change an outcome is refused. The
-/// correction holds at once, or waits for the officer above.
+/// Corrects what was sent at a finished step, even in a closed case. A correction that would change an outcome is
+/// refused. The correction takes effect at once, or waits for the officer above.
 /// </summary>
 /// <param name="Data">the fields that were wrong, with their right values; null empties a field</param>
 public sealed record CorrectStep(string Step, JsonElement Data, string? Reason) : Command
@@ -19,7 +19,7 @@ public sealed record AnswerCorrection(string Step, bool Agrees, string? Reason) 
 }
 
 /// <summary>Issues a paper that corrects the wording of an issued one. Both stay readable.</summary>
-/// <param name="Wrong">the words as they stand on the paper</param>
+/// <param name="Wrong">the words as they are printed on the paper</param>
 public sealed record CorrectPaper(string Code, string Number, string? Wrong, string? Right, string? Reason) : Command
 {
     public override bool FitsIn(CaseState seen) =>

@@ -4,14 +4,14 @@ using Procedures.Organisations;
 
 namespace Procedures.Running;
 
-/// <summary>What was sent at a step is put right. The entry that finished the step stays as it is.</summary>
+/// <summary>What was sent at a step is corrected. The entry that finished the step stays as it is.</summary>
 /// <param name="Entry">the entry that finished the step</param>
-/// <param name="Before">the whole form as it stood</param>
-/// <param name="Data">the whole form as it stands now</param>
+/// <param name="Before">the whole form before the correction</param>
+/// <param name="Data">the whole form after the correction</param>
 public sealed record StepCorrected(string Step, int Entry, JsonElement Before, JsonElement Data, string Reason)
     : CaseEvent
 {
-    /// <summary>What the step finds in the corrected form, as in <see cref="WorkItemCompleted"/>.</summary>
+    /// <summary>The step's result data for the corrected form, as in <see cref="WorkItemCompleted"/>.</summary>
     public JsonElement? Record { get; init; }
     public Text? Words { get; init; }
     public VoteRecord? Vote { get; init; }
@@ -36,7 +36,7 @@ public sealed record StepCorrected(string Step, int Entry, JsonElement Before, J
 }
 
 /// <summary>A correction waits for an officer above. It replaces an earlier proposal for the same step.</summary>
-/// <param name="Effects">what the register would note</param>
+/// <param name="Effects">what the register would record</param>
 /// <param name="To">the officers who are asked</param>
 public sealed record CorrectionProposed(
     StepCorrected Correction,

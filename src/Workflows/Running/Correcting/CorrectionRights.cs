@@ -20,10 +20,10 @@ public sealed class CorrectionRights(
     DateOnly today
 )
 {
-    /// <summary>For how long the author corrects by himself: a rule value.</summary>
+    /// <summary>The id of the rule value that says for how long the author may correct without approval.</summary>
     public const string AuthorRule = "correction.by-author";
 
-    /// <summary>The steps that he may correct, or propose to correct, in the order in which they were done.</summary>
+    /// <summary>The steps that the person may correct or propose to correct, in the order in which they were done.</summary>
     public IEnumerable<string> Correctable =>
         @case
             .Visits.OrderBy(visit => visit.Value.Number)
@@ -55,7 +55,7 @@ public sealed class CorrectionRights(
             _ => null,
         };
 
-    /// <summary>Null: the step has no form that counts.</summary>
+    /// <summary>Returns the form that was sent at a step, with its corrections; null if the step has no valid form.</summary>
     public SentForm? SentAt(string step)
     {
         if (@case.Visits.GetValueOrDefault(step) is not { Lapsed: false } visit)
@@ -112,7 +112,9 @@ public sealed class CorrectionRights(
             && (step.OnlyWith(field) ?? sent.Done.Outcome) == sent.Done.Outcome
         );
 
-    /// <summary>Files stay as they were sent, and so do rows that the system has filled in. A carried list has columns that people type.</summary>
+    /// <summary>
+    /// Whether people type the field. Files and rows that the system filled in cannot be corrected, but a carried list has typed columns.
+    /// </summary>
     private static bool IsTyped(Field field)
     {
         var columns = CarriedRows.KeyOf(field) is null
@@ -123,11 +125,11 @@ public sealed class CorrectionRights(
 
     public bool IsAuthor(SentForm sent) => sent.Done.By == person;
 
-    /// <summary>Whether he corrects the step without asking anybody, and answers proposals.</summary>
+    /// <summary>Whether the person may correct the step without approval and answer proposals.</summary>
     public bool IsOfficerAbove(string step) => IsOfficerAbove(step, person);
 
     /// <summary>The nearest officers who may agree to a correction of the step.</summary>
-    /// <param name="concerned">nobody agrees to a change of his own records</param>
+    /// <param name="concerned">the people whose records would change; they may not agree to the correction</param>
     public ImmutableArray<Recipient> OfficersAbove(string step, IReadOnlySet<PersonId> concerned)
     {
         foreach (var organisation in directory.AncestorsAt(@case.Organisation, today))
@@ -145,7 +147,9 @@ public sealed class CorrectionRights(
         return [];
     }
 
-    /// <summary>Whether he may issue a paper that corrects this one: he has issued it, or keeps its issuer's books.</summary>
+    /// <summary>
+    /// Whether the person may issue a paper that corrects this one. The person must have issued it, or keep its issuer's books.
+    /// </summary>
     public bool MayCorrect(IssuedPaper paper)
     {
         var hasIssuedIt = @case.Visits.GetValueOrDefault(paper.Step)?.By == person;
@@ -171,7 +175,9 @@ public sealed class CorrectionRights(
             .PostsOf(person, today)
             .Any(post => post.Role == sent.Entry.Role && post.Organisation == sent.Entry.Organisation);
 
-    /// <summary>A step that issues a paper is put right by a correcting paper, and a launch by its scope.</summary>
+    /// <summary>
+    /// Whether the step's form can be corrected. A paper is corrected by another paper instead, and a launch by adjusting its scope.
+    /// </summary>
     private bool IsCorrectable(HumanStep step, SentForm sent)
     {
         var hasForm =

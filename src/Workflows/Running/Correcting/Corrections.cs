@@ -7,7 +7,7 @@ using Procedures.Papers;
 
 namespace Procedures.Running;
 
-/// <summary>Corrections of what was sent: who asks, who agrees, and what is written.</summary>
+/// <summary>Handles corrections of what was sent: proposals, approvals and the resulting events.</summary>
 internal sealed class Corrections(Run run) : RunPart(run)
 {
     private static readonly Answer Corrected = new("corrected", null),
@@ -133,7 +133,9 @@ internal sealed class Corrections(Run run) : RunPart(run)
         return Accept(Corrected);
     }
 
-    /// <summary>Nobody outside the circle of a need-to-know step is asked: he would learn of it.</summary>
+    /// <summary>
+    /// Proposes the correction to the officers above. Refuses for a need-to-know case or step, because they would learn of it.
+    /// </summary>
     private Accepted Propose(
         StepCorrected correction,
         ImmutableArray<RegisterEffect> effects,

@@ -5,7 +5,9 @@ namespace Procedures.Running;
 /// <summary>Deadlines that run across several steps.</summary>
 internal sealed class CaseSpans(Run run) : RunPart(run)
 {
-    /// <summary>A span that nothing ends but its own day goes on after the case is closed (the time to complain).</summary>
+    /// <summary>
+    /// Whether the deadline is a span that no step ends. Such a span continues after the case is closed (the time to complain).
+    /// </summary>
     internal bool OutlivesCase(Deadline deadline) =>
         deadline.IsSpan && Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of) is { Until.IsEmpty: true };
 
@@ -43,7 +45,7 @@ internal sealed class CaseSpans(Run run) : RunPart(run)
                 }
             );
         deadline = deadline with { OriginalDue = deadline.Due };
-        // a span that is only watched names a day of the person's life, such as the end of probation
+        // a span that is only watched marks a date in the person's life, such as the end of probation, so it is not moved
         if (!span.ComesByItself)
             deadline = Run.Counting.CaughtUp(deadline);
         Emit(new DeadlineChanged(Run.Counting.Afresh(deadline), running is null ? "started" : "restarted", null));

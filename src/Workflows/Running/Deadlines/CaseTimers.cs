@@ -48,7 +48,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         var deadline = State.Deadlines[passed.Deadline];
         var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
         var own = deadline.Token ?? item?.Token;
-        // a span belongs to the whole case: any token shows its trouble
+        // a span belongs to the whole case, so any token can be parked for it
         var token = State.Tokens.Values.FirstOrDefault(token => own is null || token.Id == own);
         Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
         if (token is not null && !State.IsClosed)
@@ -67,7 +67,9 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         Run.Leave(token, WaitStep.Due, token.From);
     }
 
-    /// <summary>Sends the latest rung whose moment has come; older ones count as sent: nobody gets two mails about one deadline at once.</summary>
+    /// <summary>
+    /// Sends the latest rung that is due. Earlier rungs count as sent, so that nobody gets two mails about one deadline at once.
+    /// </summary>
     private void Remind(Deadline deadline)
     {
         var due = Run
@@ -94,7 +96,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         );
     }
 
-    /// <summary>The day after the due day: lateness is noted and the side road opens, once.</summary>
+    /// <summary>On the day after the due day, records the lateness and starts the overdue path. This happens once.</summary>
     private void Pass(Deadline deadline)
     {
         if (deadline.Passed || Now < Instant.StartOf(deadline.Due.AddDays(1)))
@@ -144,7 +146,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
                         .DistinctBy(assignee => assignee.Person),
                 ]
             : [];
-        // where the rules cannot name somebody, the others are reminded all the same
+        // if the rules cannot name one recipient, the others are still reminded
         var found = rung.To.SelectMany(to =>
             StepContext.Try(() => RecipientsNamed(to, handlers).ToArray(), out _) ?? []
         );
@@ -218,7 +220,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         );
     }
 
-    // Internal and statutory deadlines rest alike. A wait for a day and a reminder run on.
+    // Internal and statutory deadlines are both paused. Waits for a day and reminders keep running.
     void IWaiting.OnSuspension(string reason)
     {
         var running = State.Deadlines.Values.Where(timer =>
@@ -237,7 +239,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         );
         foreach (var deadline in resting)
             Emit(new DeadlineChanged(Run.Counting.AfterRest(deadline, suspendedOn), "resumed", reason));
-        // a wait whose day came meanwhile goes on at once
+        // a wait whose day came during the suspension ends at once
         foreach (var wait in State.Deadlines.Values.Where(timer => timer.IsWait))
             PassWait(wait);
     }

@@ -2,12 +2,15 @@ using Procedures.Definitions;
 
 namespace Procedures.Running;
 
-/// <summary>Which cases the register itself calls for: the daily job asks for every member, opens what is due and remembers the key.</summary>
+/// <summary>
+/// Finds the cases that are due because of the register. The daily job checks every member, opens what is due and remembers the key.
+/// </summary>
 public static class DailyOpening
 {
     /// <summary>
-    /// The day from which the procedure is opened for the member; null when it is not opened by a job, or not for him. Asks the rules and calendar in
-    /// <paramref name="facts"/> only. The host opens the case on the first run on or after that day, once per <see cref="Key"/>.
+    /// Returns the day from which the procedure is opened for the member; null if the job does not open it, or not for
+    /// this member. Uses only the rules and calendar in <paramref name="facts"/>. The host opens the case on the first
+    /// run on or after that day, once per <see cref="Key"/>.
     /// </summary>
     public static DateOnly? DayFor(Definition definition, Facts facts, Organisations.MemberRecord member, Instant now)
     {
@@ -17,7 +20,9 @@ public static class DailyOpening
         return daily.Members.Holds(values) ? daily.On.Of(values).Day : null;
     }
 
-    /// <summary>What a case is opened for once: procedure, person and the values that the definition names.</summary>
+    /// <summary>
+    /// Returns the key for which a case is opened only once: the procedure, the person and the values that the definition names.
+    /// </summary>
     public static string Key(Definition definition, Facts facts, Organisations.MemberRecord member, Instant now)
     {
         var values = ValuesOf(definition, facts, member, now);

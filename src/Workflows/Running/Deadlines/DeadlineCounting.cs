@@ -59,7 +59,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         };
     }
 
-    /// <summary>Reminders leave in the morning of their day.</summary>
+    /// <summary>The time of day at which reminders are sent.</summary>
     internal static readonly TimeSpan Morning = TimeSpan.FromHours(7.5);
 
     internal Duration? LengthOf(StepDeadline drawn, DateOnly start, IValues values) =>
@@ -74,7 +74,10 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             Explanation = new($"Hạn cố định {due:dd/MM/yyyy}", $"Fixed day {due:dd/MM/yyyy}"),
         };
 
-    /// <summary>The rule value in force on the day that chooses it: the rule may name a date of the case (the signing), else the start.</summary>
+    /// <summary>
+    /// Returns the rule value in force on the relevant day: the date of the case that the rule names (such as the
+    /// signing), or else the start.
+    /// </summary>
     internal RuleValue RuleOn(string id, DateOnly start)
     {
         var rule = Facts.Rules.At(id, start, Facts.Province);
@@ -83,7 +86,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         return Rule(id, State.LatestDay(field) ?? start);
     }
 
-    /// <summary>The due day from start, length, extensions and rests, with its explanation.</summary>
+    /// <summary>Computes the due day and its explanation from the start, length, extensions and pauses.</summary>
     internal Deadline Count(Deadline deadline)
     {
         if (deadline.Length is not { } length)
@@ -109,7 +112,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         );
     }
 
-    /// <summary>Rungs before the day the deadline became known are not sent after the fact.</summary>
+    /// <summary>Marks the rungs that are already in the past as sent, so that they are not sent late.</summary>
     private Deadline Skip(Deadline deadline) =>
         deadline with
         {
@@ -133,7 +136,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         : deadline.Ladder is { } ladder ? Facts.Rules.At(ladder, deadline.Start, Facts.Province).Ladder
         : null;
 
-    /// <summary>When there is something to do next: a reminder, the day after the due day; nothing while it rests.</summary>
+    /// <summary>Sets the next timer: the next reminder, or the day after the due day. A paused deadline has no timer.</summary>
     internal Deadline Schedule(Deadline deadline)
     {
         if (deadline.RestingWith is not null)
@@ -155,14 +158,14 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             Next = null,
         };
 
-    /// <summary>Goes on with as many working days as were left, or as late as it was. A fixed day stays where it is.</summary>
-    /// <param name="since">when its rest began; null: only what was left is known</param>
+    /// <summary>Resumes a deadline with the working days that were left, or as late as it was. A fixed day does not move.</summary>
+    /// <param name="since">the day on which the pause began; null: only the days left are known</param>
     internal Deadline AfterRest(Deadline deadline, DateOnly? since)
     {
         var awake = deadline with { RestingWith = null, AwaitsSupplement = false };
         if (deadline.Length is null)
             return Schedule(awake);
-        // what begins only after the rest has lost nothing by it
+        // days of the pause before the deadline's start are not added
         var from =
             since > deadline.Start ? since
             : since is null ? null

@@ -28,7 +28,10 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
             Run.Deadlines.StartFor(item.Id, step);
     }
 
-    /// <summary>A deadline that is drawn as it was stays, with all its rests and extensions; another one is counted from the same start.</summary>
+    /// <summary>
+    /// Migrates a step's deadline. If it is drawn as before, it stays with its pauses and extensions. Otherwise it is
+    /// recounted from the same start.
+    /// </summary>
     internal void CarryDeadlineOver(Deadline own, HumanStep step, string reason)
     {
         if (step.Deadline is not { } drawn)
@@ -82,7 +85,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
             else
                 Run.Deadlines.End(running, null, null);
         }
-        // a span that is new in this version runs when it would have begun by now
+        // a span that is new in this version starts if it would have begun by now
         foreach (
             var span in Definition.Spans.Where(span =>
                 State.Deadlines.Values.All(deadline => !deadline.IsSpan || deadline.Of != span.Id)
@@ -100,7 +103,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                 Run.Spans.Start(span, Values());
     }
 
-    /// <param name="drawnLength">what the drawing itself says in place of a rule</param>
+    /// <param name="drawnLength">the length that the drawing gives in place of a rule</param>
     private void Change(
         Deadline next,
         Deadline was,
@@ -113,7 +116,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
     {
         if (fixedDay is { } day)
         {
-            // drawn as before: a day that somebody has allowed since stays
+            // if the drawn day is unchanged, any extension that was granted since is kept
             if (was.Length is not null || was.OriginalDue != day)
                 next = next with
                 {
@@ -134,7 +137,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
             next = next with { Rule = rule };
             if (was.Length == usual)
                 next = Run.Counting.Count(next with { Start = start, Length = length });
-            // Rests used to shorten the length itself: only what the rule gives more or less is added.
+            // A stored length may already be shortened by pauses, so only the difference between the old and new rule is added.
             else if (
                 was.Length is { } own
                 && usual is { Unit: DeadlineUnit.WorkingDays }
@@ -178,8 +181,8 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
     internal static bool IsRunning(Deadline deadline) =>
         deadline is { Reminder: null, IsWait: false, RestingWith: null };
 
-    /// <summary>One mail to those who handle it: the day changed without anybody having done anything in the case.</summary>
-    /// <param name="readers">the new version was taken back: only these have read of its day</param>
+    /// <summary>Sends one mail to the handlers when the due day changed although nobody acted in the case.</summary>
+    /// <param name="readers">set if the new version was undone; only these people have read about its due day</param>
     internal void NotifyHandlers(Deadline deadline, DateOnly was, ImmutableHashSet<PersonId>? readers = null)
     {
         var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;

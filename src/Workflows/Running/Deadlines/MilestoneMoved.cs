@@ -1,7 +1,7 @@
 namespace Procedures.Running;
 
 /// <summary>A milestone of a running campaign has another day.</summary>
-/// <param name="Launch">what the campaign goes on with from now on</param>
+/// <param name="Launch">the launch data that the campaign uses from now on</param>
 public sealed record MilestoneMoved(
     string Step,
     string Milestone,

@@ -6,15 +6,17 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Cases of a period: opened once, ended by themselves when nothing was entered, opened again by whoever enters it later.</summary>
+/// <summary>
+/// Handles the cases of a period. Each is opened once, ends automatically if nothing was entered, and is reopened for a late entry.
+/// </summary>
 internal sealed class PeriodCases(Run run) : RunPart(run)
 {
-    /// <summary>The host looks at the case again after the last day on which it may be entered.</summary>
+    /// <summary>Sets a timer for the day after the last day on which the case may be entered.</summary>
     internal void AwaitClosing()
     {
         if (State.IsClosed || State.Occasion is not { Closes: { } closes } occasion)
             return;
-        // whoever opens it late has as many days as everybody had after the period
+        // a case that is opened late gets as many days as the others had after the period
         var last =
             closes >= Today
                 ? closes
@@ -59,7 +61,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
     private bool IsStillConcerned() =>
         new OpeningCheck(Definition, Facts, State.Subject, State.Organisation, Now).IsInScope(State.Occasion?.Period);
 
-    /// <summary>Something happened and was entered: a step with a day of its own is done, and the case has gone on from it.</summary>
+    /// <summary>Whether something was entered: a step with its own event date is done, and the case has moved on from it.</summary>
     private bool HasEntry()
     {
         var steps = Definition.Nodes.Values.OfType<HumanStep>().ToArray();
@@ -68,13 +70,15 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
             .Any(step => Run.IsDone(step.Id) && State.WorkItems.Values.All(item => item.Step != step.Id));
     }
 
-    /// <summary>The organisation ended before the period did: nobody will enter anything for it.</summary>
+    /// <summary>
+    /// Whether the organisation was dissolved before the end of the period and nothing was entered. Then nobody will enter anything.
+    /// </summary>
     internal bool EndedWithItsOrganisation() =>
         State is { Occasion.Period: { } period, Subject.Organisation: { } organisation }
         && Facts.Organisations.Find(organisation)?.Dissolved < period.End
         && !HasEntry();
 
-    /// <summary>The day of the first step that has one lies in the period.</summary>
+    /// <summary>Returns an error if the case's first step with an event date is dated outside the period.</summary>
     internal Text? WrongPeriod(HumanStep step, JsonElement data)
     {
         if (step.EventDate is not { } field || Value.At(data, field).Day is not { } on)
@@ -88,7 +92,10 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
         return State.Occasion?.Refuses(step.Field(field)?.Label ?? new("Ngày", "The day"), on);
     }
 
-    /// <summary>After so many periods without an entry, one mail; the next one tells nobody again. What is entered later takes it back.</summary>
+    /// <summary>
+    /// Sends one alert after the set number of periods without an entry. Further missed periods send none. A late entry
+    /// withdraws the alert.
+    /// </summary>
     internal void AlertIfMissed(string outcome)
     {
         if (
@@ -121,7 +128,9 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
             );
     }
 
-    /// <summary>Whoever was told of these periods hears that they are settled, unless as many others are still without an entry.</summary>
+    /// <summary>
+    /// Notifies the alert's recipients that it no longer applies, unless enough other periods in a row are still without an entry.
+    /// </summary>
     /// <param name="before">periods in a row without an entry before this one</param>
     private void WithdrawAlert(Opening opening, Period period, int before, int after)
     {
@@ -151,7 +160,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
         var holders = opening
             .AlertTo.SelectMany(who => Run.Routing.Assignees(who, null))
             .ToLookup(assignee => assignee.How == Holder.OnBehalf);
-        // who would act for a post that nobody holds is told only when nobody else is
+        // people who act on behalf of a vacant post are notified only if there is no other recipient
         ImmutableArray<Recipient> to =
         [
             .. (holders.Contains(false) ? holders[false] : holders[true])

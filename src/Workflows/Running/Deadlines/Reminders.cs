@@ -6,10 +6,12 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Mails that come on a day without being about a deadline: a letter nobody has answered, a suspended case to look at again.</summary>
+/// <summary>Timed mails that are not about a deadline, such as for an unanswered letter or for the review of a suspended case.</summary>
 internal sealed class Reminders(Run run) : RunPart(run)
 {
-    /// <summary>One mail to come for each drawn row, the rule's time after the row's date; not for what is past already.</summary>
+    /// <summary>
+    /// Schedules one mail for each row of a drawn reminder, at the rule's time after the row's date. Days in the past are skipped.
+    /// </summary>
     internal void RememberRows(int item, HumanStep step)
     {
         foreach (var reminder in step.Reminders)

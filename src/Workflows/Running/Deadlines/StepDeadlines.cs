@@ -98,7 +98,10 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         Attach(item, deadline.Id);
     }
 
-    /// <summary>The fixed day of a step that went back to itself, where what was entered has moved it. Null: it stays, with what was extended.</summary>
+    /// <summary>
+    /// Returns the new fixed day of a step that loops back to itself, if the entered data moved it. Null: the day
+    /// stays, with its extensions.
+    /// </summary>
     private DateOnly? MovedDay(Deadline own, HumanStep step) =>
         step.Deadline?.Due is { } fixedDay
         && State.Parts?.ContainsKey(step.Id) != true
@@ -130,7 +133,9 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             )
         );
 
-    /// <summary>The step goes back to itself: its deadline, with what was sent and extended, goes on for the next work item.</summary>
+    /// <summary>
+    /// Keeps the deadline of a step that loops back to itself for the next work item, with its sent reminders and extensions.
+    /// </summary>
     internal void KeepFor(WorkItem item)
     {
         if (item.Deadline is { } id && State.Deadlines.TryGetValue(id, out var deadline))
@@ -139,7 +144,10 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
 
     internal static bool IsLate(Deadline deadline, DateOnly on) => on > deadline.Due;
 
-    /// <summary>What the law gives begins anew when the papers are complete, unless it had run out before anything was asked for.</summary>
+    /// <summary>
+    /// Pauses a deadline for a supplement. A statutory deadline instead starts again when the papers are complete,
+    /// unless it was already late at the request.
+    /// </summary>
     internal void RestForSupplement(WorkItem item, DateOnly on)
     {
         if (item.Deadline is not { } id || !State.Deadlines.TryGetValue(id, out var deadline))
@@ -226,7 +234,9 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    /// <summary>The calendar or a rule changed: every running deadline is counted again; those that move leave a line in the case.</summary>
+    /// <summary>
+    /// Recounts every running deadline after a change of the calendar or a rule. Each deadline that moves is recorded in the case.
+    /// </summary>
     internal Decision Recount(RecountDeadlines recount)
     {
         Run.Disturbances.FollowCalendar(recount.Reason);
@@ -248,7 +258,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
                 deadline.Rule is { } rule && Facts.Rules.TryAt(rule, deadline.Start, out _, Facts.Province)
                     ? Run.Counting.RuleOn(rule, deadline.Start).Duration.Duration
                     : deadline.Length!;
-            // no calendar moves months and years
+            // only limits in working days depend on the calendar
             if (length == deadline.Length && length.Unit != DeadlineUnit.WorkingDays)
                 continue;
             var counted = Run.Counting.Count(deadline with { Length = length });
@@ -266,7 +276,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         }
     }
 
-    /// <param name="head">with what the paths begin that have changed: an event's id, or "campaign"</param>
+    /// <param name="head">the first segment of the paths that have changed: an event's id, or "campaign"</param>
     internal void FollowDays(string head, string reason)
     {
         foreach (
@@ -305,7 +315,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
                 var node => node?.WaitsUntil,
             };
 
-    /// <summary>Whether the term, or a term that it stands on, reads a path with this head.</summary>
+    /// <summary>Whether the term, or a term that it depends on, reads a path with this first segment.</summary>
     private bool LooksAt(Term term, string head)
     {
         var seen = new HashSet<string>();
@@ -324,7 +334,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         return false;
     }
 
-    /// <summary>Work that somebody else has reopened arrives anew.</summary>
+    /// <summary>Treats work that somebody else has reopened as newly arrived, so that a passed internal deadline gets a new day.</summary>
     internal void GiveReopenedWorkTime(string reason)
     {
         foreach (
@@ -338,7 +348,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>What fell due while the case was closed is not reminded of now.</summary>
+    /// <summary>Skips the reminders that fell due while the case was closed.</summary>
     internal void SkipMissedReminders()
     {
         // a restored deadline keeps the later timer of its sent reminders, so its day may have gone by without a timer

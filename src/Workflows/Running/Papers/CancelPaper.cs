@@ -1,8 +1,8 @@
 namespace Procedures.Running;
 
-/// <summary>Gives up a paper before it goes out.</summary>
-/// <param name="Code">of the paper, as it is drawn</param>
-/// <param name="Number">as the case has it</param>
+/// <summary>Cancels a paper before it is sent out.</summary>
+/// <param name="Code">the paper's code in the drawing</param>
+/// <param name="Number">the paper's number, as stored in the case</param>
 public sealed record CancelPaper(string Code, string Number, string Reason) : Command
 {
     public override bool FitsIn(CaseState seen) =>

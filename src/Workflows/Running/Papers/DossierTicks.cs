@@ -3,10 +3,10 @@ using Procedures.Definitions;
 
 namespace Procedures.Running;
 
-/// <summary>Notes which papers of the dossier have come and are checked.</summary>
+/// <summary>Records which papers of the dossier were received and checked.</summary>
 internal sealed class DossierTicks(Run run) : RunPart(run)
 {
-    /// <summary>What is wrong with the lines themselves, whatever the step asks for.</summary>
+    /// <summary>Checks the lines themselves, regardless of what the step requires.</summary>
     internal void CheckLines(ImmutableSortedDictionary<string, DossierTick> lines, Errors errors)
     {
         foreach (var (code, tick) in lines)

@@ -54,7 +54,9 @@ internal sealed class PaperCancellation(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    /// <summary>Whether what happened in an entry can be seen in the case alone: no register, no other case and nobody outside has heard of it.</summary>
+    /// <summary>
+    /// Whether an entry affected only its own case: it changed neither the register nor another case, and notified nobody outside.
+    /// </summary>
     internal static bool StaysInside(CaseEntry entry) =>
         !entry.Events.Any(@event =>
             @event

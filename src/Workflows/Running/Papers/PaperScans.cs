@@ -3,9 +3,9 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Running;
 
-/// <summary>The line on which photos and scans of a paper lie: one of the dossier, or a paper that the case has made itself.</summary>
-/// <param name="Code">the paper's</param>
-/// <param name="Paper">of one that the case has made: the step and which of its papers it is, "cell-vote-1"; null: a line of the dossier</param>
+/// <summary>The line to which photos and scans of a paper are attached: a line of the dossier, or a paper that the case produced.</summary>
+/// <param name="Code">the paper's code</param>
+/// <param name="Paper">for a paper that the case produced: the step and the paper's index, "cell-vote-1"; null: a line of the dossier</param>
 public readonly record struct PaperLine(string Code, string? Paper = null)
 {
     /// <summary>The step that made the paper.</summary>
@@ -16,13 +16,13 @@ public readonly record struct PaperLine(string Code, string? Paper = null)
         Step is { } step ? seen.Written.ContainsKey(step) : seen.Dossier.ContainsKey(Code);
 }
 
-/// <summary>Photos or scans of a paper as it lies before somebody, signed and stamped, are put on its line. A case that is closed takes them too.</summary>
+/// <summary>Attaches photos or scans of a signed and stamped paper to its line. A closed case accepts them too.</summary>
 public sealed record AddScans(PaperLine Line, ImmutableArray<string> Files) : Command
 {
     public override bool FitsIn(CaseState seen) => Line.IsIn(seen);
 }
 
-/// <summary>A photo of something else is taken off the line. The history keeps that it was there.</summary>
+/// <summary>Removes a wrong photo from the line. The history still shows that it was there.</summary>
 public sealed record TakeOffScan(PaperLine Line, string File, string Reason) : Command
 {
     public override bool FitsIn(CaseState seen) => Line.IsIn(seen);

@@ -3,7 +3,7 @@ namespace Procedures.Running;
 /// <summary>Adds scans to a line of the dossier, and takes them off.</summary>
 internal sealed class ScanFiles(Run run) : RunPart(run)
 {
-    /// <summary>More pages than that are one file of a scanner.</summary>
+    /// <summary>The maximum number of files at a time. A longer paper should be scanned into one file.</summary>
     private const int MostScans = 30;
 
     internal Decision Add(AddScans scans)

@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Who is competent: what the table says on a day, and what the ballots so far have come to.</summary>
+/// <summary>Finds the competent bodies from the competence table on a day and from the ballots so far.</summary>
 internal sealed class CaseCompetence(Run run) : RunPart(run)
 {
     private readonly RecursionGuard termOfTable = new();
@@ -12,7 +12,7 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
     /// <summary>What the competence table says on that day for the case, after the ballots so far.</summary>
     internal Competence On(DateOnly day)
     {
-        // a case that has followed a merger is older than its organisation, and so are its dates
+        // a case that moved with a merger is older than its new organisation, and so are its dates
         var founded = Facts.Organisations.Get(State.Organisation).Founded;
         var on = day < founded && State.OpenedAt.Day < founded ? founded : day;
         var table = Facts.Competence.For(
@@ -26,7 +26,10 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
         return table.IsByGrade ? table.After(LastVoted) : table;
     }
 
-    /// <summary>The row on which a paper of that day stands. Its subject is what he was the day before: the paper itself may end his post.</summary>
+    /// <summary>
+    /// Returns the competence row for a paper of that day. The subject's category is that of the day before, because
+    /// the paper itself may end the subject's post.
+    /// </summary>
     internal Competence? OfPaper(DateOnly on) =>
         Facts.Competence.Find(
             Definition.Matter,
@@ -37,13 +40,13 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
             TermOf
         );
 
-    /// <summary>What the subject is by the register on a day: one of <see cref="CompetenceTargets"/>.</summary>
+    /// <summary>Returns the subject's category in the register on a day: one of <see cref="CompetenceTargets"/>.</summary>
     internal string? TargetOn(DateOnly on) =>
         Concerned is { } person
             ? CompetenceTargets.Of(person, Facts.Member(person, on)?.State, IsManagedAbove(on), on, Facts.Organisations)
             : null;
 
-    // the post of somebody who sits on the provincial committee may be managed above all the same
+    // a member of the provincial committee may also hold a post that the level above manages
     internal bool IsTarget(string target, DateOnly on) =>
         target == CompetenceTargets.ManagedAbove ? IsManagedAbove(on) : target == TargetOn(on);
 
@@ -52,7 +55,10 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
         && Run.PendingRegister.Records(RecordKinds.PostManagement, person, null)
             .Any(row => row.From <= on && (row.To is not { } last || on <= last));
 
-    /// <summary>A member's case lies at his cell, but it may be the matter of another committee.</summary>
+    /// <summary>
+    /// Returns the organisation for which competence is looked up. A member's case belongs to the cell, but may be
+    /// another committee's matter.
+    /// </summary>
     private OrganisationId PlaceOfMatter()
     {
         if (Definition.MatterAt is not { } path || termOfTable.IsEntered)
@@ -63,13 +69,13 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
             : State.Organisation;
     }
 
-    /// <summary>A term that a row asks for. One that asks the table itself is empty there.</summary>
+    /// <summary>Evaluates a term that a row of the table needs. A term that reads the table itself is empty here.</summary>
     private Value TermOf(string name) =>
         !termOfTable.IsEntered && Definition.Terms.TryGetValue(name, out var term) ? OutsideTable(term) : Value.Empty;
 
     private Value OutsideTable(Term term) => termOfTable.Enter(() => term.Of(Values()));
 
-    /// <summary>The last ballot that still counts, or the organisation that has taken the case itself since; null: nobody has voted.</summary>
+    /// <summary>The last ballot that still counts, or the organisation that has taken over the case since; null: nobody has voted.</summary>
     internal LastBallot? LastVoted =>
         State
             .Visits.Where(pair => !pair.Value.Lapsed || MeetsAgain(pair.Key, pair.Value))
@@ -82,7 +88,7 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
             )
             .FirstOrDefault(ballot => ballot is not null);
 
-    /// <summary>A meeting did not come about and the step waits for the next one.</summary>
+    /// <summary>Whether a meeting did not take place and the step waits for the next one.</summary>
     private bool MeetsAgain(string step, Visit visit) =>
         visit.Outcome == Outcome.NoMeeting && State.Tokens.Values.Any(token => token.Node == step);
 }

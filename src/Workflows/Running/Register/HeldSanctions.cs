@@ -4,15 +4,15 @@ using Procedures.Organisations;
 namespace Procedures.Running;
 
 /// <summary>
-/// A sanction lapses by itself, but not while a case that only its circle knows is open about the person: on its last day it is held, and who handles the case is asked. Nobody else
-/// sees a difference.
+/// A sanction lapses automatically, except while a case that only its circle knows is open about the person. Then the sanction is kept in
+/// force on its last day, and the case's handlers are asked about it. Nobody else sees a difference.
 /// </summary>
 internal sealed class HeldSanctions(Run run) : RunPart(run)
 {
     private IEnumerable<RegisterRecord> SanctionsOfSubject =>
         Concerned is { } person ? Run.PendingRegister.Records(RecordKinds.Sanction, person, null) : [];
 
-    /// <summary>When the case is opened: it will be looked at on the last day of each.</summary>
+    /// <summary>When the case is opened, sets a timer for the last day of each sanction in force.</summary>
     internal void WatchSanctions()
     {
         if (!Run.Circle.IsReview)
@@ -65,7 +65,7 @@ internal sealed class HeldSanctions(Run run) : RunPart(run)
         );
     }
 
-    /// <summary>What was held only for this case ends with it.</summary>
+    /// <summary>Ends the sanctions that were kept in force only because of this case.</summary>
     internal void ReleaseSanctions()
     {
         if (!Run.Circle.IsReview || Concerned is not { } person)

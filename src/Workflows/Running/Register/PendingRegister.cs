@@ -20,7 +20,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
     private ImmutableDictionary<PersonId, MemberRecord> changed = ImmutableDictionary<PersonId, MemberRecord>.Empty;
     private ImmutableList<NotedRecord> noted = [];
 
-    /// <param name="Replaced">the id of the record whose place it takes</param>
+    /// <param name="Replaced">the id of the record that it replaces</param>
     internal sealed record NotedRecord(
         PersonId? Person,
         OrganisationId? Organisation,
@@ -35,7 +35,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         OrganisationId? Founded
     );
 
-    /// <summary>Null: this decision has not changed the member.</summary>
+    /// <summary>Returns the member as this decision has changed the record; null if it is unchanged.</summary>
     internal MemberRecord? Changed(PersonId person) => changed.GetValueOrDefault(person);
 
     internal MemberRecord? Member(PersonId person) => Changed(person) ?? Facts.Member(person, Today);
@@ -53,7 +53,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
     /// <summary>Adds a record that needs no check.</summary>
     internal void Add(NotedRecord record) => noted = noted.Add(record);
 
-    /// <summary>The sentence of a refusal; null when the change is made.</summary>
+    /// <summary>Applies an effect. Returns the sentence of a refusal, or null if the change was made.</summary>
     internal Text? Apply(RegisterEffect effect, CheckedOn day) =>
         effect switch
         {
@@ -82,7 +82,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         }
         if (effect.MayApply(record) is { } reason)
             return new(reason);
-        // typed later, it has to have been possible on its own day too
+        // a change that is entered later must also have been possible on its own day
         if (
             effect is MovedToCell or MovedOut or MovedIn or MembershipRestored
             && effect.From < Today
@@ -92,7 +92,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         )
             return new(early);
         var after = effect.Apply(record);
-        // everybody is counted by exactly one cell on each day of his membership
+        // on each day of membership, a member must be counted by exactly one cell
         if (MemberActs.Homeless(effect, record, after, Facts.Organisations, foreseen ?? Today) is { } homeless)
             return homeless;
         changed = changed.SetItem(person, after);
@@ -124,7 +124,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         return null;
     }
 
-    /// <summary>What an earlier effect of this very step has founded: members and successors may be sent there.</summary>
+    /// <summary>The organisation that an earlier effect of this step has founded. Members and successors may be assigned to it.</summary>
     internal OrganisationId? Founded { get; private set; }
 
     internal Text? Note(RecordEffect effect)
@@ -162,7 +162,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         return null;
     }
 
-    /// <summary>As this very step leaves them.</summary>
+    /// <summary>Returns the records of a kind, including the changes of this step.</summary>
     internal ImmutableArray<RegisterRecord> Records(string kind, PersonId? person, OrganisationId? organisation) =>
         [
             .. Facts.Records(kind, person, organisation).Where(row => noted.All(noted => noted.Replaced != row.Id)),

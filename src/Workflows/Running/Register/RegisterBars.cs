@@ -3,11 +3,12 @@ using Procedures.Organisations;
 namespace Procedures.Running;
 
 /// <summary>
-/// What keeps somebody from a transfer, a post or an honour: a case that only its circle knows, or a sanction. Whoever asks is told with whom to speak and nothing more; the case hears of it.
+/// Checks what bars a person from a transfer, a post or an honour: a case that only its circle knows, or a sanction.
+/// The actor learns only with whom to speak. The barring case is notified of the attempt.
 /// </summary>
 internal sealed class RegisterBars(Run run) : RunPart(run)
 {
-    /// <summary>Whom a change may not touch now; null: nothing is in its way. A case of the circle's own kind knows what it does.</summary>
+    /// <summary>Returns the person who is barred from this change; null if nobody is. The effects of a review case are never barred.</summary>
     internal PersonId? BarredBy(RegisterEffect effect)
     {
         if (Run.Circle.IsReview)
@@ -15,7 +16,7 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
         var person = effect.Of ?? (effect is TreeEffect or RecordEffect { Organisation: not null } ? null : Concerned);
         return effect switch
         {
-            // nobody gets the letter with which he could leave
+            // this also withholds the letter with which the member could leave
             MovedToCell
             or MovedOut
             or Marked { Mark: "transfer-pending" or "temporary-elsewhere" }
@@ -39,7 +40,7 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
 
     private bool IsUnderReview(PersonId person) => Facts.IsUnderReview(new(person, State.Id));
 
-    /// <summary>After a removal from a post nobody gets another one, or a seat, for a time.</summary>
+    /// <summary>Whether the person may not get a post or a seat yet, after being removed from a post.</summary>
     internal bool MayHoldNoPost(PersonId person, DateOnly on) =>
         on <= Sanctions.NoPostUntil(Run.PendingRegister.Records(RecordKinds.Sanction, person, null), Months);
 
@@ -60,7 +61,7 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
         seats.Organisation is { } place
         && Facts.Organisations.Body(place, seats.Body, seats.From.AddDays(-1)).Any(seat => seat.Person == person);
 
-    /// <summary>Somebody outside wanted to do what the case bars: who handles it is told, once a day however often it is tried.</summary>
+    /// <summary>Notifies the handlers that somebody outside tried to do what this case bars. They get at most one notice a day.</summary>
     internal Decision HearOfAttempt()
     {
         if (State.IsClosed || State.Deadlines.Values.Any(deadline => deadline.Reminder == AttemptBarred.Name))

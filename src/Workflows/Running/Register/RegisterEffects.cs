@@ -7,10 +7,13 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Nobody holds a post or a seat after he has left.</summary>
+/// <summary>Applies the effects of a step to the register.</summary>
 internal sealed class RegisterEffects(Run run) : RunPart(run)
 {
-    /// <summary>False when the register refuses: the token is parked with the sentence. What somebody has just typed is refused while he can still correct it.</summary>
+    /// <summary>
+    /// Applies the effects. If the register refuses, parks the token with the reason and returns false. Input that was
+    /// just typed is refused instead, so that the person can still correct it.
+    /// </summary>
     internal bool ChangeRegister(Token token, string step, IEnumerable<Effect> drawn, IValues values)
     {
         var (effects, hindrance) = ApplyAll(step, drawn, values, CheckedOn.Today);
@@ -40,7 +43,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         return true;
     }
 
-    /// <summary>Does one after the other, all or none.</summary>
+    /// <summary>Applies the effects in order, either all or none.</summary>
     private (ImmutableArray<RegisterEffect> Done, Hindrance? Hindrance) ApplyAll(
         string step,
         IEnumerable<Effect> drawn,
@@ -63,7 +66,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             }
             if (Resolved(read) is not { } found)
                 continue;
-            // the register may have been told of the death before the case
+            // the death may have been recorded in the register before it was entered in the case
             if (
                 found is MembershipEnded { State: MemberStates.Deceased } death
                 && Run.PendingRegister.Member(death.Of ?? Concerned!.Value)?.State == death.State
@@ -93,7 +96,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         return (effects.ToImmutable(), null);
     }
 
-    /// <summary>One decision that sends somebody to two cells on the same day.</summary>
+    /// <summary>Returns an error if one decision sends a member to two cells on the same day.</summary>
     private Text? SentTwice(RegisterEffect effect, IEnumerable<RegisterEffect> before) =>
         effect is MovedToCell { Of: { } person } move
         && before
@@ -140,7 +143,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         );
     }
 
-    /// <summary>What a later step will do to the register as things stand today, or why it could not be done. Nothing is changed.</summary>
+    /// <summary>Previews what a later step would do to the register as of today, or why it would fail. Nothing is changed.</summary>
     internal (ImmutableArray<RegisterEffect> Effects, Text? Trouble) Foresee(string step, IValues values)
     {
         if (Definition.Nodes.GetValueOrDefault(step) is not HumanStep later)
@@ -154,7 +157,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 values,
                 CheckedOn.ItsFirstDay
             );
-            // until the step is due, a form may still say where, or from when
+            // until the step is due, a form may still supply the missing place or date
             var isEarly = hindrance is { Effect: null } && State.WorkItems.Values.All(item => item.Step != step);
             return (effects, isEarly ? null : hindrance?.Sentence);
         }
@@ -164,18 +167,21 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>Said to a committee that rearranges its cells.</summary>
+    /// <summary>The refusal for a committee that rearranges its cells.</summary>
     private static readonly Text SpeakWithInspection = new(
         "Cần trao đổi với Ủy ban Kiểm tra trước khi tiếp tục.",
         "Speak with the inspection commission before you go on."
     );
 
     /// <param name="Effect">null: a value that it needs is missing</param>
-    /// <param name="At">where whom it is about was typed in this very form</param>
-    /// <param name="Barred">about whom something else is under way</param>
+    /// <param name="At">the path of the field in the current form that names the effect's subject</param>
+    /// <param name="Barred">the person who is barred from the change</param>
     private sealed record Hindrance(RegisterEffect? Effect, Text Sentence, string? At, PersonId? Barred);
 
-    /// <summary>Once, or for each row; At is where the row's member or organisation was typed, when that was in this very form.</summary>
+    /// <summary>
+    /// Expands an effect: once, or once for each row. At is the field that names the row's member or organisation, if
+    /// it is in the current form.
+    /// </summary>
     internal static IEnumerable<(Effect Effect, IValues Values, string? At)> Rows(
         Effect effect,
         IValues values,
@@ -210,7 +216,10 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             );
     }
 
-    /// <summary>The effect with all that decides written into it: whom, where, the roster, the row that is replaced. Null: it is about nobody.</summary>
+    /// <summary>
+    /// Fills in everything that the effect depends on: the person, the organisation, the roster and the replaced row.
+    /// Null: it is about nobody.
+    /// </summary>
     private RegisterEffect? Resolved(RegisterEffect effect) =>
         effect switch
         {
@@ -290,14 +299,14 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         };
     }
 
-    /// <summary>Whether a row says something of the same year and object, or whatever else tells rows of the kind apart.</summary>
+    /// <summary>Whether two records have the same key values, such as the year and the object.</summary>
     private bool IsAbout(RegisterRecord said, RegisterRecord row) =>
         Run.RegisterValues.KindOfRecord(row.Kind) is not { } kind
         || kind.Keys.All(key =>
             Value.At(said.Data, key) is var asked && (asked.IsEmpty || asked.IsSameAs(Value.At(row.Data, key)))
         );
 
-    /// <summary>Null when a value that it needs is missing.</summary>
+    /// <summary>Builds a register effect from the drawn one; null if a value that it needs is missing.</summary>
     internal RegisterEffect? Read(Effect effect, IValues values)
     {
         // The discriminator has to come first.
@@ -310,7 +319,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 ((JsonObject)(json["values"] ??= new JsonObject()))[noted] = value.ToJson();
             else if (name == "rows")
                 json[name] = Roster(effect, value, values);
-            // one word for people and organisations: what the path holds says which
+            // "of" names either a person or an organisation; the type of the path decides
             else
                 json[name == "of" && IsOrganisation(term, effect.Each) ? "organisation" : name] = value.ToJson();
         }
@@ -324,7 +333,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>Who is on a roster: the members named in rows, or those who were there before the last election.</summary>
+    /// <summary>Builds a roster: the members named in rows, or those who were on it before the last election.</summary>
     private JsonArray Roster(Effect effect, Value rows, IValues values)
     {
         if (rows.Print() != SeatsSet.Former)
@@ -340,7 +349,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         var organisation = effect.Values.GetValueOrDefault("organisation")?.Of(values).Number is { } at
             ? new OrganisationId((int)at)
             : State.Organisation;
-        // as it was noted before this very step annuls it
+        // reads the congress as it was recorded before this step annuls it
         var electedOn = Facts.Records(RecordKinds.Congress, null, organisation) is [.., var congress]
             ? Value.At(congress.Data, "heldOn").Day
             : null;
@@ -375,7 +384,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         return found?.Type == FieldType.Organisation;
     }
 
-    /// <summary>Whoever leaves the Party or the province leaves his posts and seats, also where the drawing forgets to say so.</summary>
+    /// <summary>Ends the posts and seats of a member who leaves the Party or the province, even if the drawing does not say so.</summary>
     private IEnumerable<RegisterEffect> EndsOfPosts(IReadOnlyCollection<RegisterEffect> effects) =>
         from leaving in effects.OfType<MemberEffect>()
         where leaving is MembershipEnded or StruckOffProbationary or MovedOut
@@ -407,7 +416,10 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
 
     private static bool HasLeft(MemberRecord? member) => member is not null && MemberStates.HasLeft(member.State);
 
-    /// <summary>The first day from <paramref name="since"/> on which he had left. The register answers for one day at a time, so this halves the range.</summary>
+    /// <summary>
+    /// Returns the first day from <paramref name="since"/> on which the person had left. The register answers for one
+    /// day at a time, so this is a binary search.
+    /// </summary>
     private DateOnly DayOfLeaving(PersonId person, DateOnly since)
     {
         var (earliest, latest) = (Math.Min(since.DayNumber, Today.DayNumber), Today.DayNumber);

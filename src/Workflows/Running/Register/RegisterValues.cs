@@ -14,8 +14,8 @@ namespace Procedures.Running;
 /// <summary>Reads and writes the kinds of records that an office defines.</summary>
 internal sealed class RegisterValues(Run run) : RunPart(run)
 {
-    /// <summary><c>records.kind</c>: the rows; <c>records.kind.value</c>: of the latest.</summary>
-    /// <param name="member">of whom, when not of the subject</param>
+    /// <summary>Resolves <c>records.kind</c> to the rows, and <c>records.kind.value</c> to that value of the latest row.</summary>
+    /// <param name="member">whose records to read; null: the subject's</param>
     internal Value Noted(string rest, PersonId? member = null)
     {
         var (kind, value) = rest.Split('.', 2) is [var head, var tail] ? (head, tail) : (rest, null);
@@ -27,7 +27,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
             : Value.At(Row(rows[^1]).Json, value);
     }
 
-    /// <summary>What is noted of whom, or what, the case is about.</summary>
+    /// <summary>Returns the register's records of a kind about the case's subject.</summary>
     internal ImmutableArray<RegisterRecord> OfSubject(string kind) =>
         Run.PendingRegister.Records(
             kind,
@@ -35,7 +35,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
             State.Subject.Person is null ? State.Subject.Organisation ?? State.Organisation : null
         );
 
-    /// <summary>On whose committees somebody sits, from below: rows organisation.</summary>
+    /// <summary>Returns the organisations on whose committees a person sits, lowest first, as rows with the field "organisation".</summary>
     internal Value CommitteesOf(PersonId person, DateOnly on) =>
         Value.Of([
             .. Facts
@@ -70,13 +70,13 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         return new ObjectValue(JsonSerializer.SerializeToElement(row));
     }
 
-    /// <summary>What the cases of a procedure have come to in the case's organisation and below it.</summary>
+    /// <summary>Returns the totals of a procedure's cases in the case's organisation and below it.</summary>
     internal CaseTally? Tally(string procedure, DateOnly since) =>
         Facts.Organisations.Find(State.Organisation) is null
             ? null
             : Facts.Tally(new(procedure, Facts.Organisations.PathAt(State.Organisation, Today), since));
 
-    /// <param name="other">another one than the case's</param>
+    /// <param name="other">the organisation to read; null: the case's own</param>
     internal Value OfOrganisation(string name, DateOnly on, OrganisationId? other = null)
     {
         var (directory, id) = (Facts.Organisations, other ?? State.Organisation);
@@ -103,7 +103,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
             "meetingDay" => Latest(id, RecordKinds.Profile, name) is { IsEmpty: false } own
                 ? own
                 : Value.Of(Rule("meeting.day", on).Count),
-            // rows with who heads each, or names alone
+            // villages are stored either as rows with a name and a head, or as plain names
             "villages" => Latest(id, RecordKinds.Profile, "villages.name") is { IsEmpty: false } names
                 ? names
                 : Latest(id, RecordKinds.Profile, name),
@@ -127,14 +127,17 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
             ? Value.At(latest.Data, value)
             : Value.Empty;
 
-    /// <summary>How many seats its congress has decided; null when nobody has said it.</summary>
+    /// <summary>Returns the number of seats that the organisation's congress decided; null if none is recorded.</summary>
     internal int? SeatsOf(OrganisationId organisation) =>
         Latest(organisation, RecordKinds.Congress, "seats").Number is { } seats ? (int)seats : null;
 
     private ImmutableArray<BodyMember> Committee(OrganisationId organisation, DateOnly on) =>
         Facts.Organisations.Committee(organisation, on);
 
-    /// <summary>The cell that counted the subject before the one he is in on the day; of a case of a period, where he was when it began. Null for who has been there all the time.</summary>
+    /// <summary>
+    /// Returns the subject's cell before the one on the day. For a case of a period, it is the cell at the period's
+    /// start. Null if the subject has not moved.
+    /// </summary>
     internal OrganisationId? FormerCell(DateOnly on) =>
         State.Subject.Person is not { } person ? null
         : State.Occasion?.Period is not { } period ? Facts.FormerCell(person, on)
@@ -145,7 +148,10 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
     internal bool IsInCommittee(PersonId person, DateOnly on) =>
         Committee(State.Organisation, on).Any(seat => seat.Person == person);
 
-    /// <summary>Whether one of its leaders, or an organisation below it, was disciplined in the case's period; without one, in the year of the day.</summary>
+    /// <summary>
+    /// Whether one of the organisation's leaders, or an organisation below it, was disciplined in the case's period.
+    /// Without a period, the year of the day is used.
+    /// </summary>
     private bool IsDisciplined(OrganisationId organisation, DateOnly on)
     {
         var (first, last) = State.Occasion?.Period is { } period
@@ -172,7 +178,9 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
                 .Any(row => first <= row.From && row.From <= last);
     }
 
-    /// <summary>Whom the cells of these organisations and below count, as this very step leaves them; cell by cell, by name.</summary>
+    /// <summary>
+    /// Returns the members of the cells in and below these organisations, including the changes of this step, ordered by cell and name.
+    /// </summary>
     internal IEnumerable<MemberRecord> MembersIn(ImmutableArray<OrganisationId> organisations, DateOnly on)
     {
         var directory = Facts.Organisations;
@@ -192,7 +200,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
             .ThenBy(record => NameOrder.Of(record.Name), StringComparer.Ordinal);
     }
 
-    /// <summary>The members of a cell; of a committee those of all cells below.</summary>
+    /// <summary>Returns the members of a cell, or for a committee the members of all cells below it.</summary>
     internal ImmutableArray<Votes.RollMember> MembersOf(OrganisationId organisation, DateOnly on) =>
         [
             .. Facts
@@ -201,7 +209,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
                 .SelectMany(cell => Facts.Roll(cell, on)),
         ];
 
-    /// <summary>The rows of an earlier case for which cases were opened that are not done.</summary>
+    /// <summary>Returns the rows of an earlier case whose sub-cases are not done.</summary>
     private Value Left(CaseState before, Node step, string? column)
     {
         var (left, missing) = (ImmutableArray.CreateBuilder<Value>(), new List<FactKey>());
@@ -220,7 +228,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
                         )
                             left.Add(column is null ? row : Value.At(row.Json, column));
                     }
-                    // all of them are asked about at once
+                    // collects the missing facts, so that they are loaded together
                     catch (FactMissing otherMissing)
                     {
                         missing.AddRange(otherMissing.Keys);
@@ -228,7 +236,9 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         return missing.Count == 0 ? Value.Of(left.ToImmutable()) : throw new FactMissing([.. missing]);
     }
 
-    /// <summary>What was entered in the subject's last case of this procedure. What a step of a circle said stays with its case.</summary>
+    /// <summary>
+    /// Returns what was entered in the subject's last case of this procedure. Values of a need-to-know step are never returned.
+    /// </summary>
     internal Value Previous(string rest)
     {
         if (
@@ -252,7 +262,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
             _ => visit.ValueAt(field, Definition.Nodes.GetValueOrDefault(step)),
         };
 
-        // one that has not come to the step yet says nothing of it
+        // an open case that has not reached the step yet is skipped
         bool HasReachedStep(CaseState @case) =>
             @case.IsClosed
             || @case.Visits.ContainsKey(step)
@@ -272,7 +282,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         return KeptAbout(kind, member, null).Where(kept => keeper is null || kept.KeptBy == keeper);
     }
 
-    /// <summary>An occasion for each record of the subject that no other follows. The one that ends first is first.</summary>
+    /// <summary>Returns an occasion for each record of the subject that has no successor, ordered by last day.</summary>
     internal IEnumerable<Occasion> OccasionsOfRecords(string kind)
     {
         if (Facts.Rules.OfficeKind(kind, Today) is not { } rule)

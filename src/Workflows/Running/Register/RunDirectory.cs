@@ -7,13 +7,13 @@ using Procedures.Votes;
 namespace Procedures.Running;
 
 /// <summary>What the forms of a case may name: members, organisations and files of the register.</summary>
-/// <param name="on">the day of the event: people are offered as they stood then, and not on the day of typing</param>
+/// <param name="on">the day of the event; the people offered are those of that day, not of the day of typing</param>
 internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
 {
     // several fields of a form choose among the same people
     private readonly Dictionary<string, ImmutableArray<FieldOption>> listed = [];
 
-    /// <summary>Nobody knows who will be there on a day to come.</summary>
+    /// <summary>The day for which people are listed. It is never in the future, because nobody knows who will be there.</summary>
     private DateOnly Day => on < run.Today ? on : run.Today;
 
     public bool IsMember(PersonId id) => run.Facts.IsOnRoll(id) || run.Facts.Member(id, run.Today) is not null;
@@ -75,7 +75,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
             _ => RuleChoices.RuleOf(optionsFrom) is { } rule ? RuleChoices.Of(run.Rule(rule, run.Today)) : [],
         };
 
-    /// <summary>What the register notes of whom the case is about, each by the number of its row: a sanction to appeal against.</summary>
+    /// <summary>Lists the subject's records of a kind as options, by record id. An example is the sanction to appeal against.</summary>
     private ImmutableArray<FieldOption> Noted(string kind) =>
         run.RegisterValues.KindOfRecord(kind) is not { } known
             ? []
@@ -95,7 +95,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
         );
     }
 
-    // While a move is looked at, the cell is the one it goes to: it appoints the new helper.
+    // While a move is being checked, the target cell's roll is used, because that cell appoints the new helper.
     private ImmutableArray<RollMember> Roll() => RollOf(run.Moves.MovesTo ?? run.State.Organisation);
 
     private ImmutableArray<RollMember> RollOf(OrganisationId cell) => OnTheDay(day => run.Facts.Roll(cell, day));
@@ -117,7 +117,10 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                 .Select(member => new FieldOption(member.Person.ToString(), new Text(member.Name))),
         ];
 
-    /// <summary>Whoever belongs to the bodies that act now, the person concerned too: of a list he stands on he sees to the other rows.</summary>
+    /// <summary>
+    /// Lists the members of the bodies that act now. The person concerned is included, and handles the other rows of a
+    /// list that includes that person.
+    /// </summary>
     private ImmutableArray<FieldOption> WhoMeets(Func<RollMember, bool> may) =>
         [
             .. run
@@ -133,7 +136,9 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                 .Select(entry => new FieldOption(entry.Person.ToString(), new Text(entry.Name))),
         ];
 
-    /// <summary>Who is assigned to follow the cell on the day. A member of the cell is no guest there.</summary>
+    /// <summary>
+    /// Lists the people assigned to follow the cell on the day. Members of the cell are left out, because they are not guests.
+    /// </summary>
     private ImmutableArray<FieldOption> AssignedMembers() =>
         [
             .. run
@@ -152,7 +157,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                 id != run.State.Organisation && OrganisationTypes.IsCell(run.Facts.Organisations.TypeAt(id, Day))
             );
 
-    /// <summary>The case's own cell, and what stands around it.</summary>
+    /// <summary>The case's own organisation and those above it.</summary>
     private IEnumerable<OrganisationId> Near() =>
         [run.State.Organisation, .. run.Facts.Organisations.AncestorsAt(run.State.Organisation, Day)];
 

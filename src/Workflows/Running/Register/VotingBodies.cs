@@ -7,13 +7,13 @@ using Procedures.Votes;
 
 namespace Procedures.Running;
 
-/// <summary>Bodies on a day: where they sit, who counts in them, what their votes must reach.</summary>
+/// <summary>Finds a voting body on a day: its organisation, the members who count, and the threshold that its votes must reach.</summary>
 internal sealed class VotingBodies(Run run) : RunPart(run)
 {
-    /// <summary>The base of the cell's votes on a day; nobody who is concerned counts.</summary>
+    /// <summary>The base of the cell's votes on a day, without the person concerned.</summary>
     internal VoteBase CellBase(DateOnly on) => CellBase(on, Concerned);
 
-    /// <param name="except">Who is concerned, if anybody is.</param>
+    /// <param name="except">The person concerned, if there is one.</param>
     internal VoteBase CellBase(DateOnly on, PersonId? except)
     {
         return VoteBase.OfCell(
@@ -29,7 +29,7 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
         body.IsCell ? CellBase(on) : VoteBase.OfCommittee(WhoCounts.Everybody, MembersOf(body, on), Concerned);
 
     /// <param name="by">base of a threshold: a rule, or all members of the body</param>
-    /// <param name="everybody">who is concerned counts too</param>
+    /// <param name="everybody">whether the person concerned counts too</param>
     internal VoteBase BaseOf(VotingBody body, DateOnly on, string by, bool everybody)
     {
         var (organisation, kind) = Seat(body, on);
@@ -38,7 +38,7 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
         if (kind == VotingBody.CellMeeting)
             return VoteBase.OfCell(who, Facts.Roll(organisation, on), on, Attendance.Unknown, concerned);
         var members = MembersOf(body, on);
-        // a seat rests while its holder is suspended, from the Party's activity or from the committee's alone
+        // a seat does not count while its holder is suspended, either from Party activity or only from the committee
         return VoteBase.OfCommittee(
             who,
             who.WithoutSuspended
@@ -54,7 +54,7 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
         );
     }
 
-    /// <summary>Whoever belongs to the body's meetings: of a cell those without a vote too.</summary>
+    /// <summary>Returns everybody who belongs to the body's meetings. For a cell, this includes members without a vote.</summary>
     internal ImmutableArray<RollMember> MembersOf(VotingBody body, DateOnly on)
     {
         var (organisation, kind) = Seat(body, on);

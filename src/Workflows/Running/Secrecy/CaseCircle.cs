@@ -7,10 +7,12 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>The circle of a need-to-know case follows its work: every entry says who is in and who is out from then on.</summary>
+/// <summary>
+/// Keeps the circle of a need-to-know case in step with its work. Every entry records who joins the circle and who leaves it.
+/// </summary>
 internal sealed class CaseCircle(Run run) : RunPart(run)
 {
-    /// <summary>Who has just sent something may still look at it, and take it back.</summary>
+    /// <summary>For this long, a person who has just sent something may still see it and take it back.</summary>
     private static readonly TimeSpan HandedOn = TimeSpan.FromHours(1);
 
     internal void Update()
@@ -33,12 +35,14 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
             Emit(new CircleChanged(changed, gone));
     }
 
-    /// <summary>Who has to do with the open work, who was let in for a time, and who has just acted. New rows have no id yet.</summary>
+    /// <summary>
+    /// Returns the circle of an open case: the people with open work, those admitted for a time, and the actor. New rows have no id yet.
+    /// </summary>
     private ImmutableArray<Knower> WhileOpen(ImmutableArray<Knower> then)
     {
         var never = Run.Involvement.Excluded;
         var rows = ImmutableArray.CreateBuilder<Knower>();
-        // a case that waits for a day, or for who gets it going again, stays with those who had it last
+        // a case that waits for a day or for a repair stays with the people who had it last
         var needed = State.WorkItems.IsEmpty ? then.Where(row => row is { Until: null, Person: not null }) : Needed();
         foreach (var row in needed.Where(row => !never.Contains(row.Person!.Value)).Concat(never.Select(KeptOut)))
             if (!rows.Any(row.IsSameAs))
@@ -71,7 +75,10 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
         return [.. rows, .. Keepers()];
     }
 
-    /// <summary>Those who knew it at the end read it for a while; then the inspection commission of the body that decided does.</summary>
+    /// <summary>
+    /// Returns the circle of a closed case. Its last members may read it for a while. After that, the inspection
+    /// commission of the deciding body may.
+    /// </summary>
     private ImmutableArray<Knower> OnceClosed(ImmutableArray<Knower> then)
     {
         if (then.Any(row => row.As == Knower.Inspects))
@@ -125,7 +132,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
         string? step
     ) => new(0, person, name, role, organisation, @as, step, Now);
 
-    /// <summary>Who is involved stands among them by name: a post that he may hold one day opens nothing to him.</summary>
+    /// <summary>Creates the row that excludes an involved person by name, so that no future post gives that person access.</summary>
     private Knower KeptOut(PersonId person) =>
         KnowerOf(
             person,
@@ -138,7 +145,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
 
     private IEnumerable<Knower> Needed()
     {
-        // whom the case names works for the inspection commission that named him
+        // a person whom the case names works for the inspection commission that named that person
         var commission = IsPersonnel ? Boards().First() : CommissionOf(State.Organisation);
         foreach (var item in State.WorkItems.Values)
         {
@@ -151,7 +158,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
                     Knower.Handles,
                     item.Step
                 );
-            // lent work comes back, and a count that is disputed goes back
+            // delegated work and a disputed count both go back, so the people who had them stay in the circle
             if (item.DelegatedBy is { } lender && item.Assignees is [.., var borrower])
                 yield return KnowerOf(
                     lender,
@@ -198,7 +205,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
 
     internal static readonly string[] OfMeeting = [VoteSheetFields.Chair, VoteSheetFields.MinutesTaker];
 
-    /// <summary>Who is named at a path: a person, or everybody in the rows of a repeat.</summary>
+    /// <summary>Returns the people named at a path: one person, or everybody in the rows of a repeat.</summary>
     internal IEnumerable<PersonId> PeopleAt(string path)
     {
         var columns =
@@ -216,7 +223,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
             .Select(id => new PersonId(id));
     }
 
-    /// <summary>Whether somebody may know of the case at all; anybody of a case that has no circle.</summary>
+    /// <summary>Whether a person may know of the case at all. Always true for a case without a circle.</summary>
     internal bool Knows(PersonId? person) =>
         State.Circle is not { } circle
         || person is not { } otherPerson
@@ -237,7 +244,9 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
                 row.As == Knower.Keeps ? Roles.IsOfBoard(post.Role) : Facts.Organisations.Roles.IsInspection(post.Role)
             );
 
-    /// <summary>Where the inspection commission sits that sees to an organisation: a cell has none of its own.</summary>
+    /// <summary>
+    /// Returns the organisation whose inspection commission is responsible for this one. A cell has no commission of its own.
+    /// </summary>
     private OrganisationId CommissionOf(OrganisationId organisation) =>
         Facts
             .Organisations.AncestorsAt(organisation, Today)
@@ -250,7 +259,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
                 Facts.Organisations.Root
             );
 
-    /// <summary>No mail leaves the circle: what others would hear of a deadline hears who handles the step.</summary>
+    /// <summary>Removes recipients outside the circle from a mail. A reminder that has no recipient left goes to the step's handlers.</summary>
     internal CaseEvent WithinCircle(CaseEvent @event) =>
         @event switch
         {
@@ -288,7 +297,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
             ? new[] { table.Proposer ?? table.Decider, table.Decider }.Distinct()
             : [Run.Routing.PlaceOf(Places.Grassroots)!.Value];
 
-    /// <summary>Opens what was drawn as secret until this step was done, or done with this outcome.</summary>
+    /// <summary>Discloses the steps that were drawn as secret until this step is done, or done with this outcome.</summary>
     internal void Disclose(string step, string outcome)
     {
         ImmutableArray<string> open =

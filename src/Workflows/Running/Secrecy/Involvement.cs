@@ -7,10 +7,13 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Who is involved in a need-to-know case gets no work in it; who heads the body that handles it, or may take it over, is let in when he says why.</summary>
+/// <summary>
+/// Keeps involved people from getting work in a need-to-know case. The head of a body that handles the case, or may
+/// take it over, is admitted after giving a reason.
+/// </summary>
 internal sealed class Involvement(Run run) : RunPart(run)
 {
-    /// <summary>The rule that says for how long he is.</summary>
+    /// <summary>The id of the rule that says for how long such a head is admitted.</summary>
     internal const string ForHead = "circle.head";
 
     internal Decision Ask(AskToKnow ask)
@@ -78,14 +81,17 @@ internal sealed class Involvement(Run run) : RunPart(run)
             .SelectMany(who => Run.Routing.Assignees(who, null))
             .FirstOrDefault(assignee => assignee.Person == person);
 
-    /// <summary>Whether who gives a command may know of the case at all. What comes in between may come from outside, by a post that the drawing names.</summary>
+    /// <summary>
+    /// Whether the actor may know of the case at all. An interrupt may also come from outside the circle, from a post
+    /// that the drawing names.
+    /// </summary>
     internal bool Admits(Command command) =>
         Run.Circle.Knows(command.By.Person)
         || command is InterruptCommand { By.Person: { } person }
             && !Excluded.Contains(person)
             && NamedBy(Definition.Interrupts, person) is not null;
 
-    /// <summary>Who turns out to be involved loses his open work at once: it goes to others.</summary>
+    /// <summary>Reassigns the open work of anybody who turns out to be involved.</summary>
     internal void TakeFromInvolved()
     {
         var never = Excluded;
@@ -124,7 +130,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>A form gives nobody work, or a look at the case, who is involved in it.</summary>
+    /// <summary>Checks that a form gives no involved person work in the case or access to it.</summary>
     internal void CheckInvolved(HumanStep step, JsonElement data, Errors errors)
     {
         if (State.Circle is null)
@@ -161,7 +167,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>Who handles nothing here: the person concerned, and who is involved beside him.</summary>
+    /// <summary>The people who may handle nothing in this case: the person concerned and the others who are involved.</summary>
     internal ImmutableHashSet<PersonId> Excluded
     {
         get

@@ -4,12 +4,15 @@ using Procedures.Organisations;
 
 namespace Procedures.Running;
 
-/// <summary>Somebody who may know a need-to-know case, or never may: a dated row of its circle.</summary>
+/// <summary>A dated row of a circle: somebody who may know a need-to-know case, or who never may.</summary>
 /// <param name="Person">null: whoever holds an inspection post of the organisation, or with <see cref="Keeps"/> a post of its organisation board</param>
-/// <param name="Role">the post through which he came in; with it he is out</param>
-/// <param name="Organisation">where he does what he has to do with it</param>
-/// <param name="As">what that is: <see cref="Handles"/>, <see cref="Named"/>, <see cref="Asked"/>, <see cref="Inspects"/>; or <see cref="Involved"/>, and he learns nothing</param>
-/// <param name="Step">for which he knows it; null: for the whole of the case</param>
+/// <param name="Role">the post through which the person joined the circle; losing it ends the access</param>
+/// <param name="Organisation">the organisation for which the person acts in the case</param>
+/// <param name="As">
+/// the person's part: <see cref="Handles"/>, <see cref="Named"/>, <see cref="Asked"/> or <see cref="Inspects"/>; with
+/// <see cref="Involved"/> the person learns nothing
+/// </param>
+/// <param name="Step">the step for which the person knows the case; null: the whole case</param>
 public sealed record Knower(
     int Id,
     PersonId? Person,
@@ -28,28 +31,28 @@ public sealed record Knower(
         Keeps = "keeps",
         Involved = "involved";
 
-    /// <summary>From then on he knows it no more; null: as long as the work is his.</summary>
+    /// <summary>When the access ends; null: it lasts as long as the person has the work.</summary>
     public Instant? Until { get; init; }
 
-    /// <summary>The reason he gave; null: the work is reason enough.</summary>
+    /// <summary>The reason that the person gave; null: the work is reason enough.</summary>
     public string? Why { get; init; }
 
-    /// <summary>Whose act brought him in.</summary>
+    /// <summary>The name of the actor whose act added this row.</summary>
     public string By { get; init; } = "";
 
     public bool KnowsAt(Instant at) => As != Involved && Since <= at && (Until is not { } end || end > at);
 
-    /// <summary>Whether a post heads the body for which he knows it.</summary>
+    /// <summary>Whether a post heads the body for which this person knows the case.</summary>
     public bool IsHeadedBy(string role, OrganisationId at, Roles roles) =>
         As is not (Asked or Involved) && at == Organisation && roles.Heads(role, Role);
 
-    /// <summary>The same person with the same work.</summary>
+    /// <summary>Whether the other row is the same person with the same work.</summary>
     internal bool IsSameAs(Knower other) =>
         (Person, Role, Organisation, As, Step) == (other.Person, other.Role, other.Organisation, other.As, other.Step);
 }
 
-/// <summary>Others may know the case now.</summary>
-/// <param name="In">rows that are new, or that end at another time than was said</param>
+/// <summary>The circle of the case has changed.</summary>
+/// <param name="In">rows that are new, or whose end has changed</param>
 /// <param name="Out">rows that have ended</param>
 public sealed record CircleChanged(ImmutableArray<Knower> In, ImmutableArray<int> Out) : CaseEvent
 {
@@ -68,7 +71,7 @@ public sealed record CircleChanged(ImmutableArray<Knower> In, ImmutableArray<int
     >.Empty;
 }
 
-/// <summary>The case is less secret from now on: whoever sees its organisation's cases sees it, with all that was typed.</summary>
+/// <summary>The case becomes less secret. Whoever sees its organisation's cases sees it too, with everything that was typed.</summary>
 public sealed record ClassEased(Confidentiality Class) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => @case with { Class = Class, Circle = null };

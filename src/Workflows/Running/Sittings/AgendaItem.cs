@@ -3,13 +3,13 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>A vote of another case on the agenda of a sitting. A restricted vote is never one: its own case notes its place.</summary>
+/// <summary>A vote of another case on the agenda of a sitting. A restricted vote is never an item: its own case records its place.</summary>
 /// <param name="Number">the number of its case</param>
 /// <param name="Matter">the name of its procedure</param>
 /// <param name="Name">what its case is called</param>
 public sealed record AgendaItem(CaseId Case, int WorkItem, string Number, Text Matter, string Name)
 {
-    /// <summary>So many items fit on one agenda.</summary>
+    /// <summary>The maximum number of items on one agenda.</summary>
     public const int Most = 300;
 
     /// <summary>Why it was added after the invitation.</summary>

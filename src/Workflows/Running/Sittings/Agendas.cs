@@ -2,7 +2,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>What stands on the agenda of a sitting.</summary>
+/// <summary>Manages the agenda of a sitting.</summary>
 internal sealed class Agendas(Run run) : RunPart(run), IWaiting
 {
     private static readonly Refusal AgendaFull = Refusal.At(
@@ -58,7 +58,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
         return Accept(Nothing);
     }
 
-    /// <summary>Whoever has work in the sitting, or convenes or holds it.</summary>
+    /// <summary>Whether the actor has work in the sitting, or convenes or holds it.</summary>
     private bool KeepsAgendaOf(Sitting sitting) =>
         State.WorkItems.Values.Any(item =>
             item.Assignees.Any(holder => holder.Person == By.Person)
@@ -68,7 +68,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
             .Step.Who.SelectMany(who => Run.Routing.Assignees(who, null))
             .Any(holder => holder.Person == By.Person);
 
-    /// <summary>Null: nobody is invited yet, so no reason is needed.</summary>
+    /// <summary>Requires and returns the reason for adding an item; null if nobody is invited yet, so that no reason is needed.</summary>
     private static string? ReasonToAdd(Sitting sitting, string? reason)
     {
         if (sitting.Holding is null)

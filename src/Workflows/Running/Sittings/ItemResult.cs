@@ -5,8 +5,8 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>What became of an item at a sitting.</summary>
-/// <param name="Words">as the minutes say it</param>
+/// <summary>The result of an item at a sitting.</summary>
+/// <param name="Words">the result as worded in the minutes</param>
 public sealed record ItemResult(string Fate, Text Words)
 {
     public const string Adopted = "adopted",

@@ -15,7 +15,7 @@ public sealed record Sitting(CaseState Case, Meeting Step)
         "The agenda of this sitting takes no items now."
     );
 
-    /// <summary>Null: the procedure has no such meeting.</summary>
+    /// <summary>Returns the case as a sitting; null if its procedure has no such meeting.</summary>
     public static Sitting? Of(CaseState @case, Definition definition) =>
         definition.Nodes.Values.OfType<Meeting>().FirstOrDefault(step => step.IsSitting) is { } meeting
             ? new(@case, meeting)
@@ -23,7 +23,7 @@ public sealed record Sitting(CaseState Case, Meeting Step)
 
     public ImmutableArray<AgendaItem> Items => Case.Agenda ?? [];
 
-    /// <summary>The work in which the result is typed or confirmed; null: it is not due.</summary>
+    /// <summary>The work item in which the result is typed or confirmed; null: it is not due.</summary>
     public WorkItem? Holding =>
         Case.WorkItems.Values.FirstOrDefault(item => item.Step == Step.Id && item.Part == Meeting.Hold);
 
@@ -53,10 +53,10 @@ public sealed record Sitting(CaseState Case, Meeting Step)
 
     internal JsonElement AgendaForm => Case.Visits.GetValueOrDefault(Step.AgendaStep!)?.Data ?? CaseJson.Empty;
 
-    /// <summary>Whether items are chosen or recorded with this work.</summary>
+    /// <summary>Whether the agenda's items are chosen or recorded in this work item.</summary>
     public bool HasItemsAt(WorkItem work) => work.Step == Step.AgendaStep || work == Holding;
 
-    /// <param name="body">null: the one that the agenda names</param>
+    /// <param name="body">null: the body that the agenda names</param>
     public Seat SeatOn(DateOnly day, OrganisationDirectory tree, string? body = null)
     {
         var organisation = tree.Place(Step.Body.Of ?? Places.Cell, Case.Organisation, day) ?? Case.Organisation;

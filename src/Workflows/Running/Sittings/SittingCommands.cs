@@ -21,5 +21,5 @@ public sealed record AskInWriting(int WorkItem, JsonElement Data) : WorkItemComm
 public sealed record AnswerInWriting(int WorkItem, PersonId Member, string Answer, string? Remark)
     : WorkItemCommand(WorkItem);
 
-/// <summary>Ends the asking in writing without a vote.</summary>
+/// <summary>Ends a written round without a vote.</summary>
 public sealed record StopAskingInWriting(int WorkItem, string Reason) : WorkItemCommand(WorkItem);

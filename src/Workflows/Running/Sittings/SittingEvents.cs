@@ -2,14 +2,14 @@ using System.Collections.Immutable;
 
 namespace Procedures.Running;
 
-/// <summary>A sitting has another agenda, or results for its items.</summary>
+/// <summary>The agenda of a sitting has changed, or its items have got results.</summary>
 /// <param name="Added">how many items are new</param>
 public sealed record AgendaChanged(ImmutableArray<AgendaItem> Items, int Added, string? Reason) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => @case with { Agenda = Items };
 }
 
-/// <summary>Other cases have gone on with the results, so nobody takes the sitting back.</summary>
+/// <summary>Other cases have continued with the results, so the sitting cannot be taken back.</summary>
 public sealed record SittingRecorded : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };
@@ -34,8 +34,8 @@ public sealed record VotePutOff(int WorkItem, string Step, SittingLink Sitting, 
         };
 }
 
-/// <summary>Members were asked in writing, one has answered, or the asking has ended.</summary>
-/// <param name="Item">the vote as it stands now</param>
+/// <summary>A written round has started, received an answer or ended.</summary>
+/// <param name="Item">the vote's work item after the change</param>
 /// <param name="Words">what happened, for the history. It never says how a member voted</param>
 public sealed record WrittenRoundChanged(WorkItem Item, Text Words, string? Reason = null) : CaseEvent
 {

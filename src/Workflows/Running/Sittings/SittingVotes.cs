@@ -5,10 +5,12 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>A vote at a sitting. The sitting only fills in the vote's own form, so the case records what it would record alone.</summary>
+/// <summary>
+/// Enters votes at a sitting. The sitting only fills in the vote's own form, so the case records the same as without a sitting.
+/// </summary>
 internal sealed class SittingVotes(Run run) : RunPart(run)
 {
-    /// <summary>The right by which the holder of a sitting enters a vote that is not his own work.</summary>
+    /// <summary>The right by which the holder of a sitting enters a vote that is assigned to somebody else.</summary>
     private const string AsSitting = "sitting";
 
     internal static readonly Refusal OtherBody = new(
@@ -85,7 +87,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         return Accept(Nothing with { AtSitting = new(ItemResult.PutOff, words) });
     }
 
-    /// <summary>A restricted vote is entered on its own page. That page starts with what its sitting has said so far.</summary>
+    /// <summary>Prefills a restricted vote with what its sitting has recorded so far. Such a vote is entered on its own page.</summary>
     internal void TakeOverSitting(JsonObject start, StepContext context)
     {
         if (
@@ -98,11 +100,11 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         if (!sitting.HasResults)
             return;
         new ItemSheet(context with { Typed = sitting.Form }, link.Item, isBefore: true).FillHead(start, new Errors([]));
-        // whoever confirms is let into the circle, so the holder chooses him anew
+        // the second person is admitted to the circle, so the holder must choose that person again
         start.Remove(VoteSheetFields.SecondPerson);
     }
 
-    /// <summary>The sitting at which a vote of that day was taken; null: it was taken alone.</summary>
+    /// <summary>Returns the sitting at which a vote of that day was taken; null if it was not taken at a sitting.</summary>
     internal SittingLink? SittingOfVote(WorkItem item, CompleteWorkItem done, DateOnly on) =>
         done.Sitting?.Link
         ?? item.Pending?.Sitting

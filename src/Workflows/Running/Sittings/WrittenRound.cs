@@ -10,7 +10,7 @@ namespace Procedures.Running;
 /// <summary>The members of a committee are asked for their votes in writing.</summary>
 /// <param name="Until">the last day for an answer</param>
 /// <param name="Form">the vote's form without its day and its counts</param>
-/// <param name="Holders">who has the vote as work</param>
+/// <param name="Holders">the assignees of the vote's work item</param>
 public sealed record WrittenRound(
     Actor AskedBy,
     DateOnly Until,
@@ -39,11 +39,11 @@ public sealed record WrittenRound(
     public bool IsKeptBy(PersonId? person) =>
         person == AskedBy.Person || Holders.Any(holder => holder.Person == person);
 
-    /// <summary>Only the member himself and those who keep the round see his answer.</summary>
+    /// <summary>Hides a member's answer from everybody except that member and the people who manage the round.</summary>
     public AskedMember ShownTo(PersonId viewer, AskedMember member) =>
         IsKeptBy(viewer) || member.Person == viewer ? member : member with { Answer = null, Remark = null };
 
-    /// <summary>The vote's whole form. Whoever is silent was not present.</summary>
+    /// <summary>Builds the vote's complete form. A member who did not answer counts as absent.</summary>
     internal JsonElement SheetOn(DateOnly day)
     {
         var agreeing = Members.Count(member => member.Answer == Agree);
@@ -65,7 +65,7 @@ public sealed record WrittenRound(
     }
 }
 
-/// <param name="Answer">null: he has not answered</param>
+/// <param name="Answer">null: the member has not answered</param>
 public sealed record AskedMember(PersonId Person, string Name, string? Answer = null, string? Remark = null)
 {
     /// <summary>The holder of the vote has entered the answer.</summary>

@@ -145,7 +145,10 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         return Accept(Nothing);
     }
 
-    /// <summary>The round follows the holders of the vote. A member who has lost his seat is asked no more, and his answer does not count.</summary>
+    /// <summary>
+    /// Updates the round's holders and members. A member who has lost the seat is no longer asked, and that member's
+    /// answer does not count.
+    /// </summary>
     private void FollowAskedMembers(WorkItem item)
     {
         var round = item.InWriting!;
@@ -213,7 +216,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             CountAnswers(item, round.Until);
     }
 
-    /// <summary>Nobody is asked while the form would be refused even if all agreed.</summary>
+    /// <summary>Refuses to start a round if the form would be refused even when everybody agrees.</summary>
     private void RequireUsableForm(WorkItem item, WrittenRound round)
     {
         var unanimous = round with
@@ -244,11 +247,11 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         }
         catch (Exception refused) when (refused is RefusedException or Rules.RuleFaultException)
         {
-            // The form lacks something by now, such as a reason for being late. Its holder finds it filled in.
+            // The form now lacks something, such as a reason for being late. The work stays open for its holder, with the form prefilled.
         }
     }
 
-    /// <summary>What happens when the asker enters the answers. It changes nothing in this run.</summary>
+    /// <summary>Enters the answers as the asker in a trial run. It changes nothing in this run.</summary>
     private Accepted EnterAnswers(WorkItem item, WrittenRound round, DateOnly day)
     {
         var done = new CompleteWorkItem(
@@ -271,7 +274,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         );
     }
 
-    /// <summary>The vote stands in the inbox of each member until he has answered.</summary>
+    /// <summary>Stores the changed round. The vote stays in each member's inbox until that member has answered.</summary>
     private void ChangeRound(WorkItem item, WrittenRound round, Text words)
     {
         var committee = Run.SittingVotes.SeatOfVote(item)!.Value.Organisation;

@@ -5,7 +5,7 @@ namespace Procedures.Running;
 /// <summary>Another system fills in the form of the step that asked it. The host has checked who answers.</summary>
 public sealed record AnswerFromSystem(int WorkItem, JsonElement Data) : WorkItemCommand(WorkItem)
 {
-    /// <summary>Stands in <see cref="WorkItemCompleted.How"/>.</summary>
+    /// <summary>The value of <see cref="WorkItemCompleted.How"/> for such an answer.</summary>
     public const string How = "other-system";
 
     public static readonly Refusal NotAwaited = new(

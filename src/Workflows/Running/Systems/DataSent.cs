@@ -5,7 +5,7 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>A step sends these values to another system. The host queues the message in the same transaction.</summary>
-/// <param name="Number">unique in the case; of a message that awaits an answer, the id of its work item</param>
+/// <param name="Number">unique in the case; for a message that awaits an answer, the id of its work item</param>
 /// <param name="Values">an object with a property for each field</param>
 public sealed record DataSent(
     int Number,
@@ -17,7 +17,7 @@ public sealed record DataSent(
 {
     public bool AwaitsAnswer { get; init; }
 
-    /// <summary>The last day for the answer, as it stood then.</summary>
+    /// <summary>The last day for the answer, as it was when the message was sent.</summary>
     public DateOnly? Due { get; init; }
 
     public override CaseState ApplyTo(CaseState @case) =>

@@ -93,13 +93,13 @@ internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
     // The question stays asked. The engine refuses the answer until the case is resumed.
     void IWaiting.OnSuspension(string reason) { }
 
-    // The time for the answer is the deadline of the step, which has rested.
+    // The time for the answer is the deadline of the step, which was paused.
     void IWaiting.OnResumption(DateOnly suspendedOn, string reason) { }
 
     // The other system has the question already.
     void IWaiting.OnMoveToCell(CellMove move) { }
 
-    // The question stays asked. Work that comes from another step begins anew, and so asks (CaseMigration).
+    // The question stays open. Work that is migrated from another step starts again, which sends the question (CaseMigration).
     void IWaiting.OnMoveToVersion(WorkItem item, StepChange change) { }
 
     // The answer finds the work item by its id, whoever has it.

@@ -6,10 +6,10 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Two cases about one subject become one, or about one thing get one answer.</summary>
+/// <summary>Joins cases: two cases about one subject become one, or two cases about the same thing get one answer.</summary>
 internal sealed class CaseJoining(Run run) : RunPart(run)
 {
-    /// <summary>Other open cases of this procedure about the same subject of which whoever asks may know.</summary>
+    /// <summary>Returns the other open cases of this procedure about the same subject that the actor may know of.</summary>
     internal IEnumerable<CaseState> OpenAboutSameSubject() =>
         Run
             .Periods.Others(null)
@@ -17,8 +17,8 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
             .Select(earlier => Facts.OtherCase(earlier.Id))
             .Where(other => !other.IsClosed && new Run(other, Definition, Facts, By, Now).Circle.Knows(By.Person));
 
-    /// <summary>Other cases of this procedure that wait at a step with whoever asks.</summary>
-    /// <param name="step">null: where this one waits</param>
+    /// <summary>Returns the other cases of this procedure that wait for the actor at a step.</summary>
+    /// <param name="step">null: the steps at which this case waits</param>
     internal ImmutableArray<WaitingCase> WaitingAtSameStep(string? step) =>
         By.Person is not { } person
             ? []
@@ -29,7 +29,7 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
                 ),
             ];
 
-    /// <summary>The open case whose number stands in a field; null: whoever asks has no such choice.</summary>
+    /// <summary>Returns the open case whose number is in a field; null if the actor may not choose that case.</summary>
     internal CaseId? JoinedAt(HumanStep step, string field, JsonElement data)
     {
         var number = Value.At(data, field).Print();
@@ -39,7 +39,10 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
         return others.Where(other => other.Number == number).Select(other => (CaseId?)other.Id).FirstOrDefault();
     }
 
-    /// <summary>Cases of others may be chosen there: they hear what this one is about, and from whom, not all that was typed in it.</summary>
+    /// <summary>
+    /// Whether the field offers cases of other subjects. The chosen case gets only this case's name and organisation,
+    /// not everything that was typed.
+    /// </summary>
     private static bool IsAlike(HumanStep step, string field) => step.Field(field)?.OptionsFrom == FormReader.Alike;
 
     internal void HandOver(HumanStep step, string field, JsonElement data)
@@ -56,7 +59,7 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
             );
     }
 
-    /// <summary>What was typed, field by field; rows and files stay where they are.</summary>
+    /// <summary>Returns what was typed as text, field by field. Rows and files are left out.</summary>
     private string EntriesInWords() =>
         string.Join(
             "; ",
@@ -106,7 +109,9 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    /// <summary>Where it no longer waits at that step it was answered by itself meanwhile.</summary>
+    /// <summary>
+    /// Applies the answer of the joined case. If this case no longer waits at that step, it was answered separately and nothing happens.
+    /// </summary>
     internal Decision FollowAnswer(AnswerAlike alike)
     {
         if (
@@ -118,7 +123,7 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
         // a file belongs to its case
         foreach (var file in step.Fields.Where(field => field.Type == FieldType.File))
             data.Remove(file.Id);
-        // it may have come before the other one, and be late by itself
+        // this case may be older than the other one, and so be late when the other is not
         if (
             step.Deadline?.BreachReason is { } late
             && data[late] is null

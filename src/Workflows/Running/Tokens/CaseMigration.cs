@@ -5,8 +5,9 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>
-/// Carries a running case over to another version of its procedure, on purpose and with a reason. The definition of the run is the new one. Work stays with the same
-/// work item where its step is still drawn; where it vanished the mapping names the step that takes its place. Deadlines are counted again where the drawing gives another one.
+/// Migrates a running case to another version of its procedure, deliberately and with a reason. The run's definition is
+/// the new one. A work item continues if its step still exists. Otherwise the mapping names the step that replaces it.
+/// Deadlines that are drawn differently are recounted.
 /// </summary>
 internal sealed class CaseMigration(Run run) : RunPart(run)
 {
@@ -26,7 +27,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
             .Distinct()
             .ToImmutableSortedDictionary(node => node, node => PlaceOf(node, migrate), StringComparer.Ordinal);
         var due = State.Deadlines.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.Due);
-        // what everybody has read is no secret again
+        // a case that has already been opened to everybody does not become secret again
         var isEased = State.Class < migrate.From.Class;
         var redrawn = DrawnNodes.Redrawn(migrate.From, Definition);
         Emit(
@@ -117,7 +118,8 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                 Facts.StateBefore(entry)
             )
         );
-        // what still waits for the morning goes to nobody; who has read of another day is told that the old one holds
+        // notices that still wait for the morning mail are dropped; whoever has read about the new day is notified that
+        // the old one applies
         foreach (
             var back in State.Deadlines.Values.Where(deadline =>
                 DeadlineMigration.IsRunning(deadline)
@@ -130,7 +132,9 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    /// <summary>Where what waits at a node waits in the new drawing: what the mapping says, else the same node when it can hold it.</summary>
+    /// <summary>
+    /// Returns the node of the new drawing at which a token waits: the mapped node, or else the same node if it can hold the token.
+    /// </summary>
     private string PlaceOf(string node, MigrateCase migrate)
     {
         var place = migrate.Mapping.GetValueOrDefault(node, node);
@@ -138,7 +142,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         var holds = Definition.Nodes.GetValueOrDefault(place) switch
         {
             { Holds: true } or FlowJoin or FlowFork => true,
-            // what forked by two lines of a port, or parked where the drawing led nowhere
+            // any other node will do if it forked by two lines of one port, or if the token is parked there
             { } other => State.Scopes.Values.Any(scope => scope.Fork == node)
                 || State.Tokens.Values.Any(token => token.Node == node && token.Fault is not null)
                     && other is not UnknownNode,
@@ -155,7 +159,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                 )
             )
         );
-        // what was shown to a circle alone would lie open
+        // otherwise what only a circle could see would become visible to others
         RefuseUnless(
             (migrate.From.Nodes.GetValueOrDefault(node) as HumanStep)?.Class.IsNeedToKnow() != true
                 || (Definition[place] as HumanStep)?.Class.IsNeedToKnow() == true

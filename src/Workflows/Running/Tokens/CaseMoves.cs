@@ -6,7 +6,9 @@ namespace Procedures.Running;
 /// <summary>Moves a case to another cell: by hand, with its member, or after a merger.</summary>
 internal sealed class CaseMoves(Run run) : RunPart(run)
 {
-    /// <summary>The cell that counts the subject now, when the case lies in the one that counted him before; null: it stays where it is.</summary>
+    /// <summary>
+    /// Returns the subject's new cell, if the case is still in the subject's previous cell; null if the case stays where it is.
+    /// </summary>
     internal OrganisationId? MovedAway() =>
         State.Subject is { Kind: Subject.Member, Person: { } person, Facts.Cell: { } before }
         && before == State.Organisation
@@ -17,8 +19,8 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
             : null;
 
     /// <summary>
-    /// As if somebody had moved the case: by the drawn move, where that asks for nothing, else without it. False: what is drawn of moves is over by now (his cell has voted on him),
-    /// and the case ends where it is.
+    /// Moves the case as a person would. The drawn move is raised if it requires no input; otherwise the case moves without it. Returns
+    /// false if no drawn move applies any more (the cell has already voted on the member). The case then finishes where it is.
     /// </summary>
     internal bool FollowsTo(OrganisationId cell, string reason)
     {
@@ -62,13 +64,13 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
         return interrupt.Fields.All(field => !field.Required && field.RequiredWhen?.Holds(values) != true);
     }
 
-    /// <summary>Where the case is being moved, while a move is looked at.</summary>
+    /// <summary>The target cell, while a move is being checked.</summary>
     internal OrganisationId? MovesTo { get; private set; }
 
-    /// <summary>Lets a form that is only shown read where its move would go.</summary>
+    /// <summary>Sets the target cell for a form that is only displayed.</summary>
     internal void Consider(OrganisationId? cell) => MovesTo = cell;
 
-    /// <summary>Whether the case's organisation and the other stand under the same committee directly under the province today.</summary>
+    /// <summary>Whether the case's organisation and the other one are today below the same committee directly under the province.</summary>
     internal bool SameCommune(OrganisationId other) => DirectCommittee(State.Organisation) == DirectCommittee(other);
 
     private OrganisationId DirectCommittee(OrganisationId organisation) =>
@@ -112,7 +114,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
         Run.Disturbances.MoveToCell(move);
     }
 
-    /// <summary>A case of a merged organisation goes on where the members went, or ends. False: there was no merger.</summary>
+    /// <summary>Moves a case of a merged organisation to the successor, or ends it. Returns false if there was no merger.</summary>
     internal bool FollowMerger(string reason)
     {
         if (Facts.Organisations.SuccessorAt(State.Organisation, Today) is not { } successor)
@@ -126,7 +128,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
         return true;
     }
 
-    /// <summary>A campaign still waits for this organisation. After a merger it waits for the successor's own case alone.</summary>
+    /// <summary>Whether a campaign still waits for this organisation. After a merger it waits only for the successor's own case.</summary>
     private bool IsOwedToCampaign =>
         State is { Subject.Kind: Subject.OrganisationKind, Parent: { Progress.Done: null } or { Progress: null } };
 }

@@ -20,7 +20,7 @@ internal sealed class CaseNames(Run run) : RunPart(run)
             );
     }
 
-    /// <summary>Takes the case's title from what was just typed. What only a circle or its own person may know names nothing.</summary>
+    /// <summary>Takes the case's title from what was just typed. Need-to-know and private values never become the title.</summary>
     internal void NameCase(HumanStep step)
     {
         if (

@@ -51,7 +51,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             }
         );
         Run.WorkItems.StartFirstFormWith(WithOpenersCommittee(open.Data));
-        // a suggestion was made to a post that could start the case that morning, and it stays good for the day
+        // a suggestion was made to a post that could start the case that morning, and it stays valid for the day
         var isSuggested =
             open.Occasion is not null && By.Person is { } opener && !Run.Involvement.Excluded.Contains(opener);
         RefuseUnless(
@@ -91,7 +91,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    /// <summary>Its own number, or that of the case that asks with a serial behind it.</summary>
+    /// <summary>Returns a new case number, or the number of the asking case followed by a serial number.</summary>
     private string NumberOf(OpenCase open) =>
         open.Parent is { Given: { } given } parent && given.TryGetValue(AnswerDrawing.Number, out var asking)
             ? $"{asking.GetString()}-{Campaigns.ScopeKey.Of(parent.Row).Id}"
@@ -107,7 +107,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
     private Occasion? OccasionOf(OpenCase open, Subject subject)
     {
         var check = new OpeningCheck(Definition, Facts, subject, open.Organisation, Now);
-        // what is at most suggested may be opened for anybody
+        // a procedure that has no openings, or only suggested ones, may be opened for anybody
         if (
             Definition.Start.Openings.IsEmpty
             || open.Occasion is null && Definition.Start.Openings.All(opening => opening.Suggest is not null)
@@ -126,7 +126,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             );
             return named;
         }
-        // whoever launches a campaign has said whom it means, and of which year
+        // the campaign's launch has already decided the subjects and the year
         if (open.Parent is not null)
             return open.Occasion;
         var occasion =
@@ -153,7 +153,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         return occasion;
     }
 
-    /// <summary>What a field of the first form starts with, until that form is sent.</summary>
+    /// <summary>Returns the initial value of a field of the first form, until that form is sent.</summary>
     internal Value GivenAtOpening(string path) =>
         path.Split('.') is [var step, var field]
         && Definition.Nodes.ContainsKey(step)
@@ -162,7 +162,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             ? Value.At(form, field)
             : Value.Empty;
 
-    /// <summary>Where a field names the place of the matter and nobody has given it, it is the committee for which the opener works.</summary>
+    /// <summary>If the field that names the place of the matter is empty, fills it with the committee for which the opener works.</summary>
     private JsonElement WithOpenersCommittee(JsonElement given)
     {
         if (
@@ -180,7 +180,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         );
     }
 
-    /// <summary>Whom the case is about, with the name and the dates of the register.</summary>
+    /// <summary>Returns the subject with its name and dates from the register.</summary>
     private Subject SubjectFromRegister(Subject subject, OrganisationId at)
     {
         if (subject is { Kind: Subject.Member, Person: { } person })

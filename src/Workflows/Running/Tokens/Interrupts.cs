@@ -48,7 +48,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         else
             Run.Deadlines.FollowDays(interrupt.Id, raise.Reason);
         Run.Settle();
-        // what has come to its place by now rests there
+        // the tokens have settled, so the case is suspended where they are now
         if (interrupt.SuspendsUntil is { } until && !State.IsClosed)
             Run.Suspensions.Halt(
                 raise.Reason,
@@ -59,7 +59,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    /// <summary>The first drawn interrupt of the command that fits; of events the named one.</summary>
+    /// <summary>Returns the first drawn interrupt that fits the command. For an event, its id must match too.</summary>
     internal Interrupt? Fitting(InterruptCommand command) =>
         Definition.Interrupts.FirstOrDefault(interrupt =>
             command switch
@@ -71,7 +71,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
             } && Fits(interrupt, command)
         );
 
-    // What is filled in belongs to the interrupt once it is raised; whether it fits is a question about the case, the day and where a move goes.
+    // Whether an interrupt fits depends only on the case, the day and the target of a move. Its fields count only once it is raised.
     private bool Fits(Interrupt interrupt, InterruptCommand command) =>
         Fits(interrupt, DataOf(null, command.On, null, (command as MoveCase)?.Organisation), command.On);
 
@@ -84,7 +84,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         && (interrupt.Before is null || !Run.IsDone(interrupt.Before))
         && interrupt.When?.Holds(new CaseValues(Run, interrupt.Id, data, on, [])) != false;
 
-    /// <summary>What was filled in, with the two fields that every interrupt has, and where a move goes.</summary>
+    /// <summary>Returns what was filled in, plus the reason and day that every interrupt has, and the target of a move.</summary>
     internal static JsonElement DataOf(InterruptCommand command) =>
         DataOf(command.Data, command.On, command.Reason, (command as MoveCase)?.Organisation);
 

@@ -4,23 +4,23 @@ using Procedures.Definitions;
 
 namespace Procedures.Running;
 
-/// <summary>What this case has goes to another one, which takes it over in the same commit.</summary>
+/// <summary>This case hands its content over to another case, which takes it over in the same commit.</summary>
 /// <param name="Words">what was typed here so far</param>
 public sealed record PapersHandedOver(CaseId To, string Number, string Words) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };
 }
 
-/// <summary>Another case joins this one, and its papers come here: those that this one has not yet.</summary>
-/// <param name="From">its number</param>
+/// <summary>Another case joins this one. Its papers are copied here, unless this case already has them.</summary>
+/// <param name="From">the number of the other case</param>
 public sealed record TakeOverPapers(string From, string Words, ImmutableSortedDictionary<string, DossierState> Lines)
     : CaseCommand
 {
-    /// <summary>The other case where it goes on, and gets the answer of this one; null: it has ended.</summary>
+    /// <summary>The other case, if it continues and gets the answer of this one; null: it has ended.</summary>
     public CaseId? Joined { get; init; }
 
-    /// <summary>What the other case's event asks of this one.</summary>
-    /// <param name="from">the other case as it stands after it; one that goes on keeps its papers</param>
+    /// <summary>Builds the command that the other case's event causes in this case.</summary>
+    /// <param name="from">the other case after the event; if it continues, it keeps its papers</param>
     public static TakeOverPapers Of(CaseState from, PapersHandedOver handed, Actor by) =>
         new(
             from.Number,
@@ -39,12 +39,12 @@ public sealed record CaseJoined(CaseId Case) : CaseEvent
     public override CaseState ApplyTo(CaseState @case) => @case with { Joined = (@case.Joined ?? []).Add(Case) };
 }
 
-/// <summary>What a case does when the one that it has joined is answered: the same, at the same step, by the same person.</summary>
+/// <summary>Gives a case the answer of the case that it has joined: the same answer, at the same step, by the same person.</summary>
 /// <param name="With">number of the case that was answered</param>
 public sealed record AnswerAlike(string With, string Step, string Outcome, JsonElement Data, string? Comment)
     : CaseCommand
 {
-    /// <summary>What the cases that have joined one do after it has finished a step.</summary>
+    /// <summary>Returns the commands for the cases that have joined a case, after that case has finished a step.</summary>
     public static ImmutableArray<(CaseId Case, AnswerAlike Command)> After(
         Accepted accepted,
         Definition definition,

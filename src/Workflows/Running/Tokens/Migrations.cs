@@ -1,9 +1,9 @@
 namespace Procedures.Running;
 
-/// <summary>What the history of a case says of its moves to other versions.</summary>
+/// <summary>Reads the migrations of a case from its history.</summary>
 internal static class Migrations
 {
-    /// <summary>The moves after an entry, without those that were undone.</summary>
+    /// <summary>Returns the migrations after an entry, without those that were undone.</summary>
     public static IEnumerable<CaseMigrated> After(int entry, IEnumerable<CaseEntry> history)
     {
         var standing = new Stack<CaseMigrated>();

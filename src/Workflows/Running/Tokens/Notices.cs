@@ -8,7 +8,7 @@ namespace Procedures.Running;
 /// <summary>Sends the mail of a notice step.</summary>
 internal sealed class Notices(Run run) : RunPart(run)
 {
-    /// <param name="row">what a mail for one row sees; null: one for all</param>
+    /// <param name="row">the row's values, if there is one mail for each row; null: one mail for all</param>
     private IEnumerable<Recipient> RecipientsOf(Who who, OrganisationId? acting, IValues? row = null)
     {
         if (who is { Every: true, Role: { } role })
@@ -17,7 +17,7 @@ internal sealed class Notices(Run run) : RunPart(run)
                 : OrganisationsOf(who)
                     .SelectMany(place => Run.Routing.Holders(role, place))
                     .Select(assignee => new Recipient(assignee.Person, assignee.Name, assignee.Role));
-        // everybody whom rows of the case name, and not the first of them
+        // notifies everybody whom the rows name, not only the first
         if (
             (who.Person ?? (who.Of is { } where && Places.IsPath(where) ? where : null)) is { } path
             && (row ?? Values()).At(path).Items is var named

@@ -7,23 +7,26 @@ using Procedures.Organisations;
 
 namespace Procedures.Running;
 
-/// <summary>For what cases are due today; or the facts that have to be loaded before that can be said.</summary>
+/// <summary>The occasions for which cases are due today, or the facts that must be loaded first.</summary>
 public sealed record DueOccasions(ImmutableArray<Occasion> Occasions, ImmutableArray<FactKey> Needs);
 
 /// <summary>A case that somebody may open now.</summary>
-/// <param name="Role">of whom it is suggested to, at <paramref name="At"/></param>
+/// <param name="Role">the post to which it is suggested, at <paramref name="At"/></param>
 /// <param name="Data">what its first form starts with</param>
 public sealed record Suggestion(Occasion Occasion, Text Words, string Role, OrganisationId At, JsonElement Data);
 
-/// <summary>What is suggested today; or the facts that have to be loaded before that can be said.</summary>
+/// <summary>Today's suggestions, or the facts that must be loaded first.</summary>
 public sealed record DueSuggestions(ImmutableArray<Suggestion> Suggestions, ImmutableArray<FactKey> Needs);
 
-/// <summary>Which cases the calendar and the register call for: the morning's job asks for every organisation and member, and opens, or suggests, what is due once.</summary>
+/// <summary>
+/// Finds the cases that are due because of the calendar and the register. The morning job checks every organisation and
+/// member, and opens or suggests each due case once.
+/// </summary>
 public static class Openings
 {
-    /// <param name="subject">with the facts of the register of today</param>
-    /// <param name="since">the procedure's first day: periods that ended before are not its</param>
-    /// <param name="had">of which periods the subject has had his case: they are not looked at again</param>
+    /// <param name="subject">the subject, with today's facts from the register</param>
+    /// <param name="since">the procedure's first day; periods that ended before it are skipped</param>
+    /// <param name="had">whether the subject has already had a case for a period; such periods are skipped</param>
     public static DueOccasions Due(
         Definition definition,
         Facts facts,
@@ -44,7 +47,7 @@ public static class Openings
         }
     }
 
-    /// <summary>The same for what is not opened but suggested.</summary>
+    /// <summary>Returns the cases that are due to be suggested rather than opened.</summary>
     public static DueSuggestions Suggested(
         Definition definition,
         Facts facts,
@@ -86,8 +89,11 @@ public static class Openings
         }
     }
 
-    /// <summary>The periods, by their ids, of which a case can be due today or on the days around, and those of them whose day has come, whoever it is about.</summary>
-    /// <returns>Open: null where that depends on whom</returns>
+    /// <summary>
+    /// Returns the ids of the periods around today for which a case can be due (Near), and those of them that are open
+    /// for every subject (Open).
+    /// </summary>
+    /// <returns>Open is null if it depends on the subject</returns>
     public static (ImmutableArray<string> Near, ImmutableArray<string>? Open) Periods(
         Definition definition,
         bool ofOrganisations,
@@ -105,7 +111,10 @@ public static class Openings
         }
     }
 
-    /// <summary>For which periods anything can be suggested today: where there is none nobody has to be looked at. Null where that depends on the subject, or where the day itself is looked at.</summary>
+    /// <summary>
+    /// Returns the periods for which anything can be suggested today. If there is none, no subject needs checking. Null
+    /// if the answer depends on the subject, or if the drawing reads today's date.
+    /// </summary>
     public static string? PeriodsToSuggest(Definition definition, Facts facts, Instant now)
     {
         try
@@ -119,7 +128,7 @@ public static class Openings
     }
 }
 
-/// <summary>Looks at a member or an organisation before there is a case: what the drawn openings say of him, period by period.</summary>
+/// <summary>Evaluates the drawn openings for a member or an organisation, period by period, before there is a case.</summary>
 internal sealed class OpeningCheck(
     Definition definition,
     Facts facts,
@@ -128,7 +137,7 @@ internal sealed class OpeningCheck(
     Instant now
 )
 {
-    /// <summary>For what is the same for everybody.</summary>
+    /// <summary>Creates a check without a real subject, for questions whose answer is the same for everybody.</summary>
     public static OpeningCheck OfNobody(Definition definition, Facts facts, Instant now) =>
         new(
             definition,
@@ -145,7 +154,7 @@ internal sealed class OpeningCheck(
             opening.OfOrganisations == (subject.Kind == Subject.OrganisationKind)
         );
 
-    /// <summary>What is to be opened today: its day has come, and it may still be entered.</summary>
+    /// <summary>Returns the occasions to open today: their day has come, and they may still be entered.</summary>
     public IEnumerable<Occasion> Due(DateOnly since, Func<string, bool> had) =>
         Due(Own.Where(opening => opening.Suggest is null), since, had).Select(due => due.Occasion);
 
@@ -170,7 +179,10 @@ internal sealed class OpeningCheck(
         }
     }
 
-    /// <summary>Only an inspection post may know every sanction, so other posts read no reason that rests on one.</summary>
+    /// <summary>
+    /// Returns the words of a suggestion. Only an inspection post may know every sanction, so other posts get neutral
+    /// words if the reason depends on one.
+    /// </summary>
     private Text WordsFor(string role, Opening opening)
     {
         var mayKnow = facts.AreInvented || facts.Organisations.Roles.IsInspection(role);
@@ -179,7 +191,7 @@ internal sealed class OpeningCheck(
             : SanctionWords.NeutralSuggestion;
     }
 
-    /// <summary>The periods in which a suggestion's day has come and its last day has not passed, whoever it is about.</summary>
+    /// <summary>Returns the periods in which a suggestion's day has come and its last day has not passed, for any subject.</summary>
     public string? OpenPeriods()
     {
         Opening[] suggested = [.. definition.Start.Openings.Where(opening => opening.Suggest is not null)];
@@ -216,7 +228,7 @@ internal sealed class OpeningCheck(
                 Near(opening.Every).OfType<Period>().Select(period => (Opening: opening, Period: period))
             )
             .ToArray();
-        // whoever has working days of his own has days of his own
+        // an organisation with its own working calendar may have different days
         var depends =
             facts.Calendars.Edits.Any(edit => edit.Organisation is not null)
             || openings.Any(opening => opening.Every is null || !opening.Once.IsEmpty || DependsOnWhom(opening));
@@ -257,7 +269,7 @@ internal sealed class OpeningCheck(
         {
             if (period?.End < since || period is not null && opening.Once.IsEmpty && had(period.Id))
                 continue;
-            // a suggestion has its days in common with all others: the register is asked last
+            // a suggestion's days are the same for every subject, so they are checked before the register is read
             if (opening.Suggest is not null && !IsOpen(opening, DaysOf(opening, period)) || !IsInScope(opening, period))
                 continue;
             var occasion = Of(opening, period);
@@ -279,7 +291,10 @@ internal sealed class OpeningCheck(
         && day <= Today
         && Today <= (occasion.Closes ?? occasion.Period?.End ?? Today);
 
-    /// <summary>What somebody opens by hand: the running period, or the one he names; null when it is not for this subject.</summary>
+    /// <summary>
+    /// Returns the occasion of a case that is opened by hand, for the current or the named period; null if no opening
+    /// applies to this subject.
+    /// </summary>
     public Occasion? ByHand(string? period)
     {
         if (Own.SelectMany(OfRecords).FirstOrDefault() is { } ofRecord)
@@ -316,7 +331,7 @@ internal sealed class OpeningCheck(
             return Holds(opening, Today, null);
         if (opening.OfOrganisations && facts.Organisations.Find(Place)?.Dissolved < period.End)
             return false;
-        // what is suggested now is about who is there now
+        // a suggestion is about the subject as of today
         var last = Today < period.End || opening.Suggest is not null ? Today : period.End;
         if (!Holds(opening, last, period))
             return false;
@@ -350,7 +365,7 @@ internal sealed class OpeningCheck(
         var occasion = DaysOf(opening, period);
         if (opening.Once.IsEmpty)
             return occasion;
-        // like the last day itself, these values do not see the last day
+        // like the term for the last day itself, these terms cannot read the last day
         var values = Values(Today, occasion with { Closes = null });
         return occasion with { Once = [.. opening.Once.Select(term => term.Of(values).Print())] };
     }
@@ -363,7 +378,7 @@ internal sealed class OpeningCheck(
         return occasion with { Closes = opening.Closes?.Of(Values(Today, occasion)).Day };
     }
 
-    /// <summary>The periods around today: one may be entered after its end, another opens before it begins.</summary>
+    /// <summary>Returns the periods around today. A case may be entered after its period ends, or open before its period begins.</summary>
     private IEnumerable<Period?> Near(Recurrence? every)
     {
         if (every is null)

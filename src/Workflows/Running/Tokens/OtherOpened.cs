@@ -12,6 +12,6 @@ public sealed record OtherOpened(
     JsonElement Data
 ) : CaseEvent
 {
-    // others have it among their work by now
+    // this cannot be taken back, because others already have work in the new case
     public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };
 }

@@ -2,10 +2,12 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>What holds the branches of a fork together: which join gathers them, and what a return does to them. See docs/developers/decisions/tokens.md.</summary>
+/// <summary>Joins the branches of a fork, and handles returns out of them. See docs/developers/decisions/tokens.md.</summary>
 internal sealed partial class Run
 {
-    /// <summary>Lets one join go on if one can. The tokens it gathers become one; a join that ends the scope leaves it in the scope around.</summary>
+    /// <summary>
+    /// Fires one join, if any is ready. Its tokens merge into one. If the join ends the scope, that token continues in the parent scope.
+    /// </summary>
     private bool Join()
     {
         foreach (
@@ -55,7 +57,9 @@ internal sealed partial class Run
         return false;
     }
 
-    /// <summary>The scope whose tokens the join gathers for this one: the outermost whose branches meet there; none: its own.</summary>
+    /// <summary>
+    /// Returns the scope in which the join gathers this token: the outermost scope whose branches meet there, or else the token's own.
+    /// </summary>
     private int GatheringScope(Token token)
     {
         var gathering = token.Scope;
@@ -85,8 +89,9 @@ internal sealed partial class Run
     }
 
     /// <summary>
-    /// Takes a token back to a step. A target before the fork (or the step itself that forked) closes the sibling branches, which the fork then opens anew; so it closes what still
-    /// runs of a fork that the target leads to and that no join had gathered. What was done from the target on counts as not done.
+    /// Takes a token back to a step. If the target is before the fork, or is the forking step itself, the sibling
+    /// branches are closed, and the fork opens them again later. Branches that no join has gathered are closed too, if
+    /// the target leads to their fork. What was done from the target on counts as not done.
     /// </summary>
     internal void GoBack(Token token, string target, string? from, Returned? returned)
     {

@@ -3,7 +3,7 @@ using Procedures.Rules;
 
 namespace Procedures.Running;
 
-/// <summary>How tokens move. One semantics, written down in docs/developers/decisions/tokens.md.</summary>
+/// <summary>Moves tokens. The rules are described in docs/developers/decisions/tokens.md.</summary>
 internal sealed partial class Run
 {
     /// <summary>More moves than this in one step is a loop without a human step.</summary>
@@ -13,7 +13,7 @@ internal sealed partial class Run
 
     private int moves;
 
-    /// <summary>Runs every token that arrived until all of them wait; then joins; then sees whether the case is over.</summary>
+    /// <summary>Runs all arrived tokens until they wait, then fires the joins, then checks whether the case has ended.</summary>
     internal void Settle()
     {
         do
@@ -92,7 +92,7 @@ internal sealed partial class Run
 
     internal void Park(Token token, string reason) => Emit(new TokenFaulted(token.Id, reason));
 
-    /// <summary>What the rules cannot answer parks the token where it arrived, as if nothing had begun there.</summary>
+    /// <summary>Lets a token arrive at its node. If the rules cannot answer, discards what began there and parks the token.</summary>
     private void ArriveOrPark(Token token, Returned? returned)
     {
         var (then, count, waiting) = (State, events.Count, arrivals.Count);
@@ -114,7 +114,7 @@ internal sealed partial class Run
 
     private void Arrive(Token token, Returned? returned)
     {
-        // A side road that comes back to its host is absorbed: the host was never left.
+        // A side token that returns to its host's step is consumed, because the host never left that step.
         if (token.Host is { } host && State.WorkItems.TryGetValue(host, out var item) && item.Step == token.Node)
         {
             Emit(new TokenConsumed(token.Id));
@@ -123,7 +123,7 @@ internal sealed partial class Run
         definition[token.Node].Arrive(this, token, returned);
     }
 
-    /// <summary>Answers a question of the drawing: by one port, or by several at once.</summary>
+    /// <summary>Records the route that the token takes, and leaves by one port or by several at once.</summary>
     internal void Take(Token token, ImmutableArray<string> ports)
     {
         foreach (var port in ports)
@@ -134,7 +134,9 @@ internal sealed partial class Run
             Branch(token, ports, token.From);
     }
 
-    /// <summary>Takes a token away with all that hangs on it: its work item, its deadlines, the side roads its step opened.</summary>
+    /// <summary>
+    /// Removes a token with everything that belongs to it: its work item, its deadlines and the side paths that its step opened.
+    /// </summary>
     internal void Close(Token token, string reason)
     {
         foreach (var item in State.WorkItems.Values.Where(item => item.Token == token.Id))
@@ -173,7 +175,9 @@ internal sealed partial class Run
             )
             .Select(visit => visit.Key);
 
-    /// <summary>Papers and steps that count no more; who had asked for a supplement in them asks anew, with a new deadline.</summary>
+    /// <summary>
+    /// Marks papers and steps as lapsed. A deadline of those steps that waits for a supplement ends, so the step gets a new one.
+    /// </summary>
     internal void Lapse(ImmutableArray<string> codes, ImmutableArray<string> steps, string reason)
     {
         if (codes.IsEmpty && steps.IsEmpty)

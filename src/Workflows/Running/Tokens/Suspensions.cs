@@ -12,12 +12,14 @@ internal sealed class Suspensions(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    /// <param name="drawn">an outcome or event of the drawing says so; the time then counts in no limitation</param>
+    /// <param name="drawn">
+    /// whether an outcome or event of the drawing suspends the case; the time then counts towards no limitation period
+    /// </param>
     internal void Halt(string reason, DateOnly on, DateOnly? until, bool drawn)
     {
         Run.Disturbances.Suspend(reason);
         Emit(new CaseSuspended(new Suspension(Now, on, reason, By.Person ?? default) { Until = until, Drawn = drawn }));
-        // who has to look at it again is at work
+        // the review reminder goes out on a working day
         if (until is { } day)
             Run.Reminders.Remember(
                 Calendar.FirstWorkingDayOnOrAfter(day),

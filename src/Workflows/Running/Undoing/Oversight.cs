@@ -5,7 +5,9 @@ namespace Procedures.Running;
 /// <summary>Which officers are responsible for what organisations have done in a case.</summary>
 internal sealed class Oversight(CaseState @case, OrganisationDirectory directory, DateOnly today)
 {
-    /// <param name="fromAbove">an officer of one of these organisations will not do; nobody is above the province</param>
+    /// <param name="fromAbove">
+    /// if true, an officer of one of these organisations does not qualify, except at the province, which has nobody above it
+    /// </param>
     public bool Has(PersonId person, IEnumerable<OrganisationId> organisations, bool fromAbove)
     {
         var acted = organisations

@@ -4,7 +4,9 @@ using Procedures.Organisations;
 
 namespace Procedures.Running;
 
-/// <summary>A case follows what the register notes of the person concerned: a death, its undoing, and a second entry.</summary>
+/// <summary>
+/// Updates a case when the register changes for the person concerned: a death, an undone death, or a merge of duplicate entries.
+/// </summary>
 internal sealed class SubjectChanges(Run run) : RunPart(run)
 {
     private const string DiedReason = "Sổ đảng viên ghi đồng chí đã từ trần.";
@@ -29,7 +31,10 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
             .SelectMany(change => change.Effects)
             .Any(effect => effect is MembershipEnded { State: MemberStates.Deceased, Of: null });
 
-    /// <summary>A drawing may say what follows. A need-to-know case may have to go on, so its handlers decide. Any other ends.</summary>
+    /// <summary>
+    /// Handles the subject's death. The drawing may say what follows. Otherwise a need-to-know case is suspended for
+    /// its handlers to decide, because it may have to continue. Any other case ends.
+    /// </summary>
     private Decision EndByDeath()
     {
         Emit(new DeathNoted(IsUndone: false));
@@ -68,7 +73,10 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    /// <summary>What people have done since the wrong note stays. Without that, the case stands as before the note.</summary>
+    /// <summary>
+    /// Handles a death that was recorded by mistake. If people have acted since, their work stays. Otherwise the case
+    /// returns to its earlier state.
+    /// </summary>
     private Decision GoOnAfterAll(int note)
     {
         const string Reason = "Việc từ trần đã ghi nhầm.";
@@ -84,7 +92,10 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
         return Run.Rerouting.RerouteWork(new RerouteWork(Reason) { By = By });
     }
 
-    /// <summary>A campaign counts the entry that stays by its own case.</summary>
+    /// <summary>
+    /// Points the case to the register entry that is kept. A sub-case leaves its campaign instead, because the kept
+    /// entry is counted by its own case.
+    /// </summary>
     internal Decision JoinSubject(JoinSubject join)
     {
         if (State.Parent is not null)

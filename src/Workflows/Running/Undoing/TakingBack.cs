@@ -1,6 +1,6 @@
 namespace Procedures.Running;
 
-/// <summary>Taking back one's own last completion, and what every return to an earlier state has to catch up with.</summary>
+/// <summary>Takes back the actor's own last completion, and brings a restored state up to date.</summary>
 internal sealed class TakingBack(Run run) : RunPart(run)
 {
     internal Decision TakeBack(TakeBack takeBack)
@@ -14,7 +14,9 @@ internal sealed class TakingBack(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    /// <summary>Keeps the last completion open to its author, if this entry has only moved people, days or the version.</summary>
+    /// <summary>
+    /// Lets the author still take back the last completion, if this entry has changed only assignees, due days or the version.
+    /// </summary>
     internal void KeepTakeBack()
     {
         var isRoutine = Run.Events.All(@event =>
@@ -31,7 +33,7 @@ internal sealed class TakingBack(Run run) : RunPart(run)
             Emit(new TakeBackKept(last));
     }
 
-    /// <summary>An earlier state does not undo a move to another version that came after it.</summary>
+    /// <summary>Adapts an earlier state to the current version, so that restoring it does not undo a later migration.</summary>
     internal CaseState OnThisVersion(CaseState earlier) =>
         earlier.DefinitionVersion == State.DefinitionVersion
             ? earlier
@@ -43,7 +45,7 @@ internal sealed class TakingBack(Run run) : RunPart(run)
                 Class = State.Class > earlier.Class ? State.Class : earlier.Class,
             };
 
-    /// <summary>A restored state has the people and the days of its time. Posts, calendars and rules may have changed since.</summary>
+    /// <summary>Updates the assignees and due days of a restored state, because posts, calendars and rules may have changed since.</summary>
     private void CatchUp(string reason)
     {
         Run.Disturbances.FollowCalendar(reason);

@@ -1,7 +1,7 @@
 namespace Procedures.Running;
 
-/// <summary>Gives up a case that should not have been opened. It counts nowhere afterwards and bars nothing.</summary>
-/// <param name="Reason">the opener needs none while he is alone in the case</param>
+/// <summary>Discards a case that should not have been opened. It counts nowhere afterwards and bars nothing.</summary>
+/// <param name="Reason">the opener needs no reason if nobody else has acted in the case</param>
 public sealed record Discard(string? Reason) : CaseCommand;
 
 /// <summary>The level above voids a step and all that followed it. The step is due again, in a closed case too.</summary>
@@ -13,13 +13,13 @@ public sealed record ReopenFrom(string Step, string? Reason) : Command
 /// <summary>The register has noted the death of the person concerned, or has undone that note. The state decides which.</summary>
 public sealed record FollowLife : CaseCommand;
 
-/// <summary>The register had the person concerned twice. The case is about the entry that stays.</summary>
+/// <summary>The person concerned was in the register twice. The case is linked to the entry that is kept.</summary>
 public sealed record JoinSubject(PersonId Person) : CaseCommand;
 
 /// <summary>A person's whole history in the register: an array of <see cref="Organisations.MemberRow"/>.</summary>
 public sealed record MemberRowsFact(PersonId Person) : FactKey;
 
-/// <summary>How any case may end, whatever is drawn. Names on disk never change.</summary>
+/// <summary>The outcomes with which any case may end, whatever is drawn. The stored names never change.</summary>
 public static class CaseEnds
 {
     public const string Discarded = "discarded",

@@ -3,13 +3,13 @@ using Procedures.Organisations;
 
 namespace Procedures.Running;
 
-/// <summary>The case is given up. Its end follows as an event of its own.</summary>
+/// <summary>The case is discarded. Its end follows as a separate event.</summary>
 public sealed record CaseDiscarded(string? Reason) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => @case;
 }
 
-/// <summary>The case stands as before an entry. That entry and those after it are void, and stay in the history.</summary>
+/// <summary>The case returns to its state before an entry. That entry and later ones are void, but stay in the history.</summary>
 /// <param name="Step">the step that is due again; null: a death was undone</param>
 public sealed record CaseRewound(string? Step, int Entry, string Reason, CaseState Before) : CaseEvent
 {
@@ -39,7 +39,7 @@ public sealed record DeathNoted(bool IsUndone) : CaseEvent
     public override CaseState ApplyTo(CaseState @case) => @case;
 }
 
-/// <summary>The case is about another entry of the same person.</summary>
+/// <summary>The case is linked to another register entry of the same person.</summary>
 public sealed record SubjectJoined(PersonId Person, string Name) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>

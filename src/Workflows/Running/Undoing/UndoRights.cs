@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Who may give up a case, or reopen it from a step. The engine and the pages ask the same questions here.</summary>
+/// <summary>Who may discard a case or reopen it from a step. The engine and the pages both use these checks.</summary>
 public sealed class UndoRights(
     CaseState @case,
     IReadOnlyList<CaseEntry> history,
@@ -14,23 +14,23 @@ public sealed class UndoRights(
     DateOnly today
 )
 {
-    /// <summary>A case of a campaign leaves by the campaign's scope.</summary>
+    /// <summary>Whether the case can be discarded. A sub-case cannot: it is removed from its campaign's scope instead.</summary>
     public bool IsDiscardable => !@case.IsClosed && @case.Parent is null && definition.AllowsDiscarding;
 
-    /// <summary>He opened it, nobody else has acted, and no paper has a number.</summary>
+    /// <summary>Whether the person opened the case, nobody else has acted, and no paper has a number.</summary>
     public bool IsAloneInIt =>
         history is [var first, ..]
         && first.Person == person
         && @case.Papers.IsEmpty
         && history.All(entry => entry.Person is null || entry.Person == person || !entry.Events.Any(IsAct));
 
-    /// <summary>Others are at work in the cases that a launch has opened.</summary>
+    /// <summary>Whether discarding needs a reason. It always does after a launch, because others work in the sub-cases.</summary>
     public bool NeedsReason => !IsAloneInIt || history.Any(entry => entry.Events.Only<CampaignLaunched>().Any());
 
     public bool MayDiscard =>
         IsDiscardable && person != @case.Subject.Person && (IsAloneInIt || Oversees(since: 1, fromAbove: false));
 
-    /// <summary>The steps from which he may reopen it, in the order in which they were done.</summary>
+    /// <summary>The steps from which the person may reopen the case, in the order in which they were done.</summary>
     public IEnumerable<string> Reopenable =>
         @case
             .Visits.OrderBy(visit => visit.Value.Number)
@@ -57,7 +57,7 @@ public sealed class UndoRights(
             || @case.Parent?.AnswersClosed is not null
         )
             return Refusal.CaseClosed;
-        // the earlier state may stand at any node, so none may be gone
+        // the earlier state may have a token at any node, so no node may have been removed
         var hasOtherDrawing = Migrations
             .After(visit.Number, history)
             .Any(migrated => migrated.HasRedrawn(step) || !migrated.Redrawn!.Value.All(definition.Nodes.ContainsKey));
@@ -76,7 +76,7 @@ public sealed class UndoRights(
     private IEnumerable<CaseEvent> Since(int entry) =>
         history.Where(written => written.Number >= entry).SelectMany(written => written.Events);
 
-    /// <summary>Whether he is an officer responsible for the case and for all who have acted since an entry. </summary>
+    /// <summary>Whether the person is an officer responsible for the case and for all organisations that have acted since an entry.</summary>
     private bool Oversees(int since, bool fromAbove)
     {
         var acted = Since(since)

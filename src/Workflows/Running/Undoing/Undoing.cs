@@ -3,7 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Running;
 
-/// <summary>Giving a case up, and reopening it from a step. Nothing is overwritten: new events say what is void.</summary>
+/// <summary>Discards a case, or reopens it from a step. Nothing is overwritten: new events say what is void.</summary>
 internal sealed class Undoing(Run run) : RunPart(run)
 {
     private UndoRights Rights =>
@@ -72,8 +72,11 @@ internal sealed class Undoing(Run run) : RunPart(run)
             };
     }
 
-    /// <summary>Takes the case back to before an entry. It keeps its place, its person, its ticks, and the numbers of its papers.</summary>
-    /// <param name="asOpenAgain">what becomes of each work item that was open then</param>
+    /// <summary>
+    /// Restores the case to its state before an entry. It keeps its organisation, its person, its dossier ticks and the
+    /// numbers of its papers.
+    /// </summary>
+    /// <param name="asOpenAgain">transforms each work item that was open at that time</param>
     internal void Rewind(string? step, int entry, string reason, Func<WorkItem, WorkItem> asOpenAgain)
     {
         foreach (var item in State.WorkItems.Values)
@@ -107,7 +110,9 @@ internal sealed class Undoing(Run run) : RunPart(run)
         Run.Periods.AwaitClosing();
     }
 
-    /// <summary>A paper that lists many cases keeps its force for the others.</summary>
+    /// <summary>
+    /// Returns the codes of the case's own papers. A paper that lists many cases is left out, because it stays valid for the others.
+    /// </summary>
     private ImmutableArray<string> OwnPaperCodes(IEnumerable<IssuedPaper> papers) =>
         [
             .. papers

@@ -1,9 +1,9 @@
 namespace Procedures.Running;
 
-/// <summary>Asks every kind of waiting thing about a disturbance.</summary>
+/// <summary>Passes a disturbance on to every kind of thing that waits in a case.</summary>
 internal sealed class Disturbances(Run run) : RunPart(run)
 {
-    /// <summary>Plain work is the last: a round or a confirmation that ends gives its work item back first.</summary>
+    /// <summary>Plain work comes last, because a round or a confirmation that ends must give its work item back first.</summary>
     private IWaiting[] Work =>
         field ??= [Run.WrittenRounds, Run.Confirmations, Run.Agendas, Run.Campaigns, Run.Systems, Run.WorkItems];
 
@@ -27,7 +27,7 @@ internal sealed class Disturbances(Run run) : RunPart(run)
             kind.OnMoveToCell(move);
     }
 
-    /// <summary>The timers answer last here: they follow the work item as it is redrawn.</summary>
+    /// <summary>Timers come last here, because they depend on the migrated work item.</summary>
     internal void MoveToVersion(int workItem, StepChange change)
     {
         foreach (var kind in Work.Append(Run.Timers))
@@ -43,7 +43,7 @@ internal sealed class Disturbances(Run run) : RunPart(run)
             kind.OnCalendarChange(reason);
     }
 
-    /// <summary>All kinds see the work item as it was: the answer of one may end the item.</summary>
+    /// <summary>Every kind gets the work item as it was before, because one kind's handler may end the item.</summary>
     internal void FollowPeople(string reason)
     {
         foreach (var item in State.WorkItems.Values.Where(open => State.Waits(open.Id)))

@@ -30,7 +30,10 @@ internal sealed class Assignment(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    /// <summary>Posts may have changed hands since it was taken. Work that somebody has by name stays his.</summary>
+    /// <summary>
+    /// Finds the assignees again, because posts may have changed since the work was claimed. Work given to somebody by
+    /// name stays with that person.
+    /// </summary>
     private ImmutableArray<Assignee> AssigneesAfterRelease(WorkItem item)
     {
         var isLent = item.DelegatedBy is { } lender && lender != item.ClaimedBy;

@@ -4,7 +4,9 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Work that nobody has done by its day is done as it stands: an invitation goes out though nobody has touched it, a suspension ends.</summary>
+/// <summary>
+/// Completes work as it is when nobody has done it by its day. For example, an untouched invitation is sent, or a suspension ends.
+/// </summary>
 internal sealed class AutomaticCompletion(Run run) : RunPart(run)
 {
     internal void DoByItself(WorkItem item)
@@ -14,7 +16,7 @@ internal sealed class AutomaticCompletion(Run run) : RunPart(run)
         var outcome = step
             .Outcomes.FirstOrDefault(otherOutcome => otherOutcome.ByItself?.Of(untouched).Day <= Today)
             ?.Id;
-        // what somebody has begun to write, where it may go out; else what the form starts with
+        // tries the saved draft first; if that is refused, the form's initial values
         foreach (var form in new[] { Facts.Draft(item.Id), Run.Offers.Offer(item, null).Prefill })
             if (form is { } data && MayStand(item, step, outcome, data))
                 return;
@@ -45,7 +47,7 @@ internal sealed class AutomaticCompletion(Run run) : RunPart(run)
         }
         catch (RefusedException)
         {
-            // nothing is written before all is right; it goes on waiting for somebody
+            // a refused form writes nothing, so the work keeps waiting for a person
             return false;
         }
     }

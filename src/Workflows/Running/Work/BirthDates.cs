@@ -5,15 +5,15 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>
-/// A date of birth is judged where it is typed, when the case is opened and in every form that takes it over, and not at the step that needs the age: by then
-/// letters have gone out and people have met.
+/// Checks a date of birth where it is typed: at the opening of the case, and in every form that copies it. A check at
+/// the step that needs the age would be too late, because by then letters have gone out and people have met.
 /// </summary>
 internal sealed class BirthDates(Run run) : RunPart(run)
 {
     private const string Youngest = "age.open-min",
         Oldest = "age.open-max";
 
-    /// <summary>Why nobody who was born on that day is an applicant today; null when somebody may be.</summary>
+    /// <summary>Returns why a person born on that day cannot be an applicant today; null if the date is acceptable.</summary>
     internal Text? WrongBirth(DateOnly born)
     {
         if (born > Today)
@@ -35,7 +35,7 @@ internal sealed class BirthDates(Run run) : RunPart(run)
         return null;
     }
 
-    /// <summary>The fields of a form that take over the applicant's date of birth are held to the same.</summary>
+    /// <summary>Applies the same check to the fields of a form that copy the applicant's date of birth.</summary>
     internal void CheckBirths(HumanStep step, System.Text.Json.JsonElement data, Errors errors)
     {
         if (State.Subject.Kind != Subject.Applicant)

@@ -78,14 +78,14 @@ internal sealed class Completion(Run run) : RunPart(run)
         );
     }
 
-    /// <summary>What the step came to: one of its outcomes, or the part that was finished, which stands in the place of one.</summary>
+    /// <summary>Returns the step's outcome. If only a part was finished, that part takes the place of the outcome.</summary>
     internal static Outcome OutcomeOf(StepContext context, Settled settled)
     {
         var id = settled.Next is null ? settled.Outcome! : context.Part!.Id;
         return context.Step.Outcome(id) ?? new Outcome(id, new Text(id));
     }
 
-    /// <summary>Everything a completion does, in one order: dossier, deadlines, the visit, papers, register, spans, roads.</summary>
+    /// <summary>Writes a completion, always in this order: dossier, deadlines, the visit, papers, register, spans, paths.</summary>
     internal void Write(
         WorkItem item,
         StepContext context,
@@ -120,7 +120,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         Run.Reminders.EndReminders(item);
         if (outcome.Supplement)
             Run.Deadlines.RestForSupplement(item, on);
-        // put off to another day it is counted from there
+        // a step that loops back keeps its deadline, unless it is put off to another day and counted from there
         else if (again && context.Part?.Due is null && outcome is not { ReturnsToItself: true, Unfinished: true })
             Run.WorkItems.PassOn(item);
         else
@@ -225,7 +225,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         Run.Lapse(outcome.Lapse, steps, outcome.Label.Vi);
     }
 
-    /// <summary>A decided side road closes its host, or gives its deadline a new day.</summary>
+    /// <summary>Applies the outcome of a side path to its host: closes the host, or gives the host's deadline a new day.</summary>
     private void ActOnHost(int host, Outcome outcome, IValues values)
     {
         if (!State.WorkItems.TryGetValue(host, out var item))
@@ -258,7 +258,7 @@ internal sealed class Completion(Run run) : RunPart(run)
             return;
         var token = State.Tokens[item.Token];
         Run.Reminders.EndReminders(item);
-        // The side road itself goes on; only the host and its other side roads end.
+        // This side path continues; only the host ends, and its side tokens are detached from it.
         Run.Deadlines.EndFor(item, null, null);
         Emit(new WorkItemClosed(item.Id, item.Step, outcome.Label.Vi));
         Emit(new TokenConsumed(token.Id));

@@ -21,7 +21,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
         if (Value.At(data, SecondPerson).Whole is not { } id)
             return null;
         var person = new PersonId(id);
-        // it has a code of its own, so it is said alone, once nothing else is wrong
+        // this refusal has its own code, so it is returned alone, once nothing else is wrong
         RefuseUnless(
             person != By.Person || !errors.IsEmpty,
             Refusal.At(
@@ -75,7 +75,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
         );
     }
 
-    /// <summary>Whoever can no longer sign in gives the confirmation up. Without anybody left, the sheet goes back with its figures.</summary>
+    /// <summary>Removes second persons who can no longer sign in. If none is left, the sheet goes back with its figures.</summary>
     private void FollowSecondPerson(WorkItem item)
     {
         const string Reason = "Người xác nhận không còn tài khoản. Đề nghị chọn người khác.";
@@ -158,7 +158,7 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
     // The second person finds the sheet as it was.
     void IWaiting.OnResumption(DateOnly suspendedOn, string reason) { }
 
-    // The second person was at the meeting, so the sheet stays with him.
+    // The second person was at the meeting, so the sheet stays with that person.
     void IWaiting.OnMoveToCell(CellMove move) { }
 
     void IWaiting.OnMoveToVersion(WorkItem item, StepChange change)

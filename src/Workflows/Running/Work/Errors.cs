@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Procedures.Running;
 
-/// <summary>Sentences by path, gathered while a form is read.</summary>
+/// <summary>Error messages by field path, collected while a form is read.</summary>
 internal sealed class Errors(IEnumerable<KeyValuePair<string, ImmutableArray<Text>>> found)
 {
     private ImmutableSortedDictionary<string, ImmutableArray<Text>> byPath = found.ToImmutableSortedDictionary(

@@ -8,7 +8,7 @@ namespace Procedures.Running;
 /// <summary>Examples of a form, for demonstrations and robots.</summary>
 internal sealed class ExampleForms(Run run) : RunPart(run)
 {
-    /// <summary>Completes a form that somebody has begun. His answers and his outcome decide what else is asked.</summary>
+    /// <summary>Fills the rest of a begun form with examples. The given answers and the outcome decide which other fields are asked.</summary>
     internal JsonElement FillByExample(WorkItem item, JsonElement typed, string? outcome)
     {
         var step = Definition.Step(item.Step);
@@ -19,7 +19,7 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
         var ofKind = step.Example(context);
         var data = JsonNode.Parse(context.Typed.GetRawText())!.AsObject();
         outcome ??= step.Outcomes.FirstOrDefault()?.Id;
-        // the counts of an example fit only its own way of voting
+        // an example's counts fit only the example's own way of voting, so its choices replace the typed ones
         foreach (
             var choice in asked.Fields.Where(field => field.Type == FieldType.Choice && ofKind.ContainsKey(field.Id))
         )
@@ -45,7 +45,7 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
             || field.RequiredWhen?.Holds(values) == true
         );
 
-    /// <summary>An example of each field, with what the kind knows of the whole.</summary>
+    /// <summary>Builds an example of each field, overlaid with the example that the kind of step gives for the whole form.</summary>
     internal JsonElement Example(StepContext context, HumanStep asked, string? outcome, RunDirectory directory)
     {
         var usual = FormReader.Example(asked, outcome, Values(asked, CaseJson.Empty), Today, directory);

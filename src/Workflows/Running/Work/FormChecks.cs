@@ -8,7 +8,7 @@ namespace Procedures.Running;
 /// <summary>Reads the form of a step, and checks it with the chosen outcome.</summary>
 internal sealed class FormChecks(Run run) : RunPart(run)
 {
-    /// <summary>A statutory deadline kept late by its event date asks for the reason; typed late is not late.</summary>
+    /// <summary>Requires a reason if the event date is after a statutory deadline. Typing it in late does not count as being late.</summary>
     private void CheckLateness(HumanStep step, JsonElement data, CompleteWorkItem done, Errors errors)
     {
         var on = Run.EventDateOf(step, data);
@@ -46,7 +46,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
     internal static string? BreachReason(JsonElement data, CompleteWorkItem done) =>
         Value.TextAt(data, "breachReason") ?? Value.TextAt(done.Data, "breachReason");
 
-    /// <summary>The outcome that somebody chose; null when the step finds it, or a part of it is finished.</summary>
+    /// <summary>Returns the outcome that the person chose; null if the step computes it, or only a part is finished.</summary>
     internal static Outcome? ChosenIn(HumanStep step, string? id)
     {
         if (id is null)
@@ -95,7 +95,10 @@ internal sealed class FormChecks(Run run) : RunPart(run)
         return Run.Scores.Score(step, read.Data, FormReader.Demands(outcome), errors);
     }
 
-    /// <summary>What is asked for beside the fields, and is missing whatever stands in them: comment, return-to, dossier. It is said together with what is wrong in the fields.</summary>
+    /// <summary>
+    /// Checks what is required besides the fields: the comment, the return target and the dossier. These errors are
+    /// reported together with those of the fields.
+    /// </summary>
     internal void CheckPapers(HumanStep step, Outcome outcome, CompleteWorkItem done, JsonElement data, Errors errors)
     {
         var values = Values(step, data, outcome.Id);
@@ -132,8 +135,8 @@ internal sealed class FormChecks(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>What the whole of the form must satisfy once its fields are right: drawn checks, and the reason for being late.</summary>
-    /// <param name="ends">the step is done with it; no other part follows</param>
+    /// <summary>Checks the form as a whole once its fields are valid: the drawn checks, and the reason for being late.</summary>
+    /// <param name="ends">whether this form completes the step, so that no other part follows</param>
     internal void Check(
         HumanStep step,
         Outcome outcome,
@@ -171,7 +174,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             CheckLateness(step, data, done, errors);
     }
 
-    /// <summary>An outcome that the case does not offer now.</summary>
+    /// <summary>Returns a refusal if the case does not offer the outcome now.</summary>
     internal Refusal? Withheld(HumanStep step, Outcome outcome, JsonElement data) =>
         outcome.When is null || outcome.When.Holds(Values(step, data, outcome.Id))
             ? null

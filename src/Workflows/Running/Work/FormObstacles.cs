@@ -6,7 +6,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>What a form says before anything is typed: what stands in its way, and which fields it will demand.</summary>
+/// <summary>Finds, before anything is typed, what blocks a form and which fields it will require.</summary>
 internal sealed class FormObstacles(Run run) : RunPart(run)
 {
     internal static readonly Field LateReason = new(
@@ -36,7 +36,9 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
         return [.. unmet, .. TooEarly(step, values).Take(1)];
     }
 
-    /// <summary>A date that may lie neither in the future nor before a day to come.</summary>
+    /// <summary>
+    /// Finds date fields that cannot be filled in yet: they allow no future date, but their earliest allowed day is still to come.
+    /// </summary>
     private IEnumerable<Obstacle> TooEarly(HumanStep step, IValues values) =>
         from field in step.Fields
         where
@@ -67,7 +69,9 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
             .Select(path => path is [var head, var field, ..] && head == step.Id ? field : path[0])
             .Where(id => Definition.Step(step.Id).Field(id) is { ReadOnly: false });
 
-    /// <summary>The paths, each in its parts. A named term stands for all that it reads.</summary>
+    /// <summary>
+    /// Returns the paths that the references read, split into segments. A named term is expanded to everything that it reads.
+    /// </summary>
     internal IEnumerable<string[]> PathsReadBy(IEnumerable<Reference> references)
     {
         var seen = new HashSet<string>();
@@ -105,7 +109,7 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
     internal static HumanStep WithLateReason(HumanStep step) =>
         step.Field(LateReason.Id) is null ? step with { Fields = step.Fields.Add(LateReason) } : step;
 
-    /// <summary>The fields and columns that a check of the straight way reads, and so may demand.</summary>
+    /// <summary>The fields and columns that a check of the step's first outcome reads, and so may require.</summary>
     internal IEnumerable<string> CheckedFields(HumanStep step) =>
         from check in ChecksOfStraightWay(step)
         from path in PathsReadBy(check.That.References)

@@ -10,10 +10,10 @@ using Procedures.Votes.Grades;
 
 namespace Procedures.Running;
 
-/// <summary>Points on a form: what was typed is held to the criteria, and the grades that it leaves open are written beside it.</summary>
+/// <summary>Checks the points typed in a form against the criteria, and stores with them the grades that they allow.</summary>
 internal sealed class FormScores(Run run) : RunPart(run)
 {
-    /// <param name="demands">the outcome asks for a whole form; else only what was given must be right</param>
+    /// <param name="demands">whether the outcome requires a complete form; otherwise only the given values are checked</param>
     internal JsonElement Score(HumanStep step, JsonElement data, bool demands, Errors errors)
     {
         foreach (
@@ -51,7 +51,10 @@ internal sealed class FormScores(Run run) : RunPart(run)
         return data;
     }
 
-    /// <summary>Points that nobody types follow from what the step has found as well: how many came to a meeting. They are said with its result.</summary>
+    /// <summary>
+    /// Computes the points that nobody types. They also depend on the step's result, such as attendance at a meeting,
+    /// and are added to the result's words.
+    /// </summary>
     internal (JsonElement Data, Settled Settled) Measured(HumanStep step, JsonElement data, Settled settled)
     {
         if (settled is not { TookPlace: true, Next: null, Record: { ValueKind: JsonValueKind.Object } record })
@@ -88,7 +91,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
     private ScoreSheet Sheet(HumanStep step, Scores drawn, JsonElement data) =>
         new(drawn, id => Rule(id, Run.EventDateOf(step, data)), Values(step, data), ReasonForActor);
 
-    /// <summary>Everybody who sees the case reads what it stores, so that names no sanction.</summary>
+    /// <summary>Builds the score sheet that is stored. Everybody who sees the case can read it, so it names no sanction.</summary>
     private ScoreSheet SheetToStore(HumanStep step, Scores drawn, JsonElement data) =>
         new(drawn, id => Rule(id, Run.EventDateOf(step, data)), Values(step, data), ReasonForAnybody);
 
@@ -141,7 +144,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
     private static Text Print(decimal number) =>
         new(Value.Of(number).Print(), number.ToString("0.##", CultureInfo.InvariantCulture));
 
-    /// <summary>The grade of the last column before this one in which there is any, and who gave it.</summary>
+    /// <summary>Returns the grade of the last earlier column that has one, and that column's name.</summary>
     private (string Grade, Text Column)? GradeBefore(Scores drawn, JsonElement data, HumanStep step)
     {
         var values = Values(step, data);
@@ -163,13 +166,16 @@ internal sealed class FormScores(Run run) : RunPart(run)
             Definition.Nodes.GetValueOrDefault(path.Split('.')[0]) is { } node ? $"“{language(node.Label)}”" : path;
     }
 
-    /// <summary>The points that stand at a path of the case; null: there is no such field.</summary>
+    /// <summary>Returns the scores field at a path of the case; null if there is no such field.</summary>
     private Scores? ScoresAt(string path) =>
         path.Split('.') is [var step, var field] && Definition.Nodes.GetValueOrDefault(step) is HumanStep other
             ? other.Field(field)?.Scores
             : null;
 
-    /// <summary>Grades that are not open on a day, each with the reason: by a rule of gates, or by the points of an earlier step as they count now.</summary>
+    /// <summary>
+    /// Returns the grades that are barred on a day, each with the reason. They follow from a rule of gates, or from an
+    /// earlier step's points as they count now.
+    /// </summary>
     internal ImmutableSortedDictionary<string, Text> Barred(string gates, IValues values, DateOnly on)
     {
         if (ScoresAt(gates) is not { } drawn)
@@ -178,7 +184,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
         return sheet.Barred(values.At($"{gates}.{Scores.Given}") is ObjectValue given ? sheet.SumOf(given.Json) : null);
     }
 
-    /// <summary>Every field of points as it stands in a form, for who fills it in.</summary>
+    /// <summary>Returns the current state of every scores field in a form, for the person who fills it in.</summary>
     internal ImmutableSortedDictionary<string, OfferedScores> OfferScores(HumanStep step, JsonElement typed)
     {
         var offered = ImmutableSortedDictionary.CreateBuilder<string, OfferedScores>(StringComparer.Ordinal);
@@ -223,7 +229,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
                 : null;
     }
 
-    /// <summary>What stands in a form for a field of points; what is no number is left out.</summary>
+    /// <summary>Reads the points typed in a scores field. Values that are not numbers are left out.</summary>
     private static JsonElement Read(Field field, JsonElement typed) =>
         typed.ValueKind == JsonValueKind.Object
         && typed.TryGetProperty(field.Id, out var sent)
@@ -231,7 +237,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
             ? JsonSerializer.SerializeToElement(read[Scores.Given])
             : CaseJson.Empty;
 
-    /// <summary>The form with the best grade that is open wherever points are given and the grade beside them was left empty.</summary>
+    /// <summary>Fills in the best allowed grade wherever points are given and the grade was left empty.</summary>
     internal JsonElement Graded(HumanStep step, JsonElement typed)
     {
         foreach (var field in step.Fields.Where(field => field.Scores?.Chosen is not null))
@@ -249,7 +255,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
         return typed;
     }
 
-    /// <summary>All points, and the best grade that is open with them; over the usual example of a form.</summary>
+    /// <summary>Adds full points, and the best grade that they allow, to the usual example of a form.</summary>
     internal JsonObject ScoreExample(HumanStep step, JsonObject example)
     {
         foreach (

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Running;
 
-/// <summary>What members hear of a meeting to come. Names on disk never change.</summary>
+/// <summary>The kinds of news that members get about a coming meeting. The stored names never change.</summary>
 public enum MeetingNews
 {
     Convened,
@@ -11,16 +11,16 @@ public enum MeetingNews
     CalledOff,
 }
 
-/// <summary>Those who belong to a body hear when it meets, that it meets on another day, or that it does not meet; their calendars follow.</summary>
-/// <param name="On">the day of the meeting; of one that is called off, the day it would have been</param>
-/// <param name="To">who can be written to; the others get it on paper</param>
+/// <summary>The members of a body are notified that a meeting is convened, postponed or called off. Their calendars are updated.</summary>
+/// <param name="On">the day of the meeting; if it is called off, the day on which it was planned</param>
+/// <param name="To">the members who can get a mail; the others get it on paper</param>
 public sealed record MeetingCalled(string Step, MeetingNews News, DateOnly On, ImmutableArray<Recipient> To) : CaseEvent
 {
     public string? Time { get; init; }
     public string? Place { get; init; }
     public string? Agenda { get; init; }
 
-    /// <summary>What is another than in the invitation before, in words; null: it is the first.</summary>
+    /// <summary>What changed since the previous invitation, in words; null: this is the first invitation.</summary>
     public Text? Changed { get; init; }
     public string? Reason { get; init; }
 

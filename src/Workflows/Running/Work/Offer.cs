@@ -21,47 +21,55 @@ public sealed record Offer(
     Deadline? Late
 )
 {
-    /// <summary>The step as it asks now, with the fields of the part that is due; null when nothing could be looked at.</summary>
+    /// <summary>The step with the fields that it asks now, those of the part that is due; null if the offer could not be computed.</summary>
     public HumanStep? Step { get; init; }
 
     /// <summary>The part of the step that is due; null: it is done in one go.</summary>
     public Part? Part { get; init; }
 
-    /// <summary>What stands beside the form; null: nothing.</summary>
+    /// <summary>The information shown beside the form; null: none.</summary>
     public OfferedSheet? Sheet { get; init; }
 
     /// <summary>Its fields of points, by their ids.</summary>
     public ImmutableSortedDictionary<string, OfferedScores> Scores { get; init; } =
         ImmutableSortedDictionary<string, OfferedScores>.Empty;
 
-    /// <summary>By what a vote is measured; null for what is none, and while the rules cannot answer.</summary>
+    /// <summary>The base and thresholds of a vote; null if the step is not a vote, or the rules cannot answer.</summary>
     public OfferedVote? Vote => Sheet?.Vote;
 
-    /// <summary>It may be sent without an outcome: the step finds one, or a part of it is finished.</summary>
+    /// <summary>Whether the form may be sent without an outcome, because the step computes one or only a part is finished.</summary>
     public bool FindsOutcome { get; init; }
 
-    /// <summary>Fields that the form as it is filled does not ask for (their <c>shownWhen</c> does not hold). What follows from the outcome alone is not among them: it is not chosen yet.</summary>
+    /// <summary>
+    /// Fields that the form does not ask for with its current values (their <c>shownWhen</c> does not hold). Fields
+    /// that depend only on the outcome are not listed, because it is not chosen yet.
+    /// </summary>
     public ImmutableSortedSet<string> NotAsked { get; init; } = [];
 
-    /// <summary>Fields that may stay empty in other forms and not in this one (their <c>requiredWhen</c> holds).</summary>
+    /// <summary>Optional fields that are required with the form's current values (their <c>requiredWhen</c> holds).</summary>
     public ImmutableSortedSet<string> Demanded { get; init; } = [];
 
     /// <summary>Optional fields that a check or a passed deadline can demand; a column as "repeat.column".</summary>
     public ImmutableSortedSet<string> MayBeDemanded { get; init; } = [];
 
-    /// <summary>What has to happen before the straight way can be taken.</summary>
+    /// <summary>What must happen before the step's first outcome can be chosen.</summary>
     public ImmutableArray<Obstacle> Obstacles { get; init; } = [];
 
-    /// <summary>What the rules cannot answer for the form as it is filled (a meeting before the oldest value that we know); null when they can.</summary>
+    /// <summary>
+    /// Why the rules cannot answer for the form's current values (such as a meeting before the oldest known rule
+    /// value); null if they can.
+    /// </summary>
     public Text? Trouble { get; init; }
 
-    /// <summary>What whoever fills it in should know before he sends it, and may send all the same.</summary>
+    /// <summary>Warnings to read before sending the form. They do not block it.</summary>
     public ImmutableArray<Text> Warnings { get; init; } = [];
 
-    /// <summary>What a later step will do to the register as things stand; empty where the drawing foresees nothing.</summary>
+    /// <summary>What a later step would do to the register as of now; empty if the drawing has no impact preview.</summary>
     public ImmutableArray<RegisterEffect> Foreseen { get; init; } = [];
 
-    /// <summary>On a shared sheet: what the row is answered with at one tap, by field, in the order of <see cref="SharedSheet.Same"/>.</summary>
+    /// <summary>
+    /// On a shared sheet: the values with which one tap answers the row, by field, in the order of <see cref="SharedSheet.Same"/>.
+    /// </summary>
     public ImmutableArray<JsonElement> Same { get; init; } = [];
 
     /// <summary>On a shared sheet: which of its <see cref="SharedSheet.Marks"/> the row has.</summary>
@@ -70,14 +78,14 @@ public sealed record Offer(
     /// <summary>The meeting from which the sheet was prefilled; null when it was not.</summary>
     public SharedMeeting? Meeting { get; init; }
 
-    /// <summary>The day whose value of the step's basis holds, where the drawing binds it to one; null: today.</summary>
+    /// <summary>The day whose rule value applies as the step's basis, if the drawing binds it to a day; null: today.</summary>
     public DateOnly? BasisOn { get; init; }
 }
 
 /// <param name="Next">Where it leads: the next nodes by their drawn labels; empty for a return.</param>
 public sealed record OfferedOutcome(Outcome Outcome, ImmutableArray<string> ReturnsTo, ImmutableArray<string> Next);
 
-/// <summary>The vote as it stands for a meeting on that day.</summary>
+/// <summary>The base, quorum and threshold of a vote for a meeting on that day.</summary>
 public sealed record OfferedVote(
     OrganisationId Organisation,
     string Body,
@@ -103,7 +111,10 @@ public sealed record OfferedExample(JsonElement Form) : OfferResult;
 
 public sealed record OfferNeeds(ImmutableArray<FactKey> Keys) : OfferResult;
 
-/// <summary>What a withdrawal, a move or an event would be: the drawn interrupt that fits now (null: none) with the fields that it demands now, and what may be chosen in them.</summary>
+/// <summary>
+/// The preview of a withdrawal, a move or an event: the drawn interrupt that fits now (null: none), with its required
+/// fields and their options.
+/// </summary>
 public sealed record OfferedInterrupt(
     Interrupt? Interrupt,
     ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> Options
@@ -112,11 +123,13 @@ public sealed record OfferedInterrupt(
 /// <param name="Row">null: none fits</param>
 public sealed record OfferedCompetence(Competence? Row) : OfferResult;
 
-/// <summary>Looks at a work item without changing anything.</summary>
+/// <summary>Computes what a work item offers, without changing anything.</summary>
 public static class OfferWork
 {
-    /// <param name="typed">What stands in the form now (a draft): conditions and the vote's day follow it.</param>
-    /// <param name="isLike">It is one of many rows that are asked the same: examples, and choices of what is typed once for all, are left to another.</param>
+    /// <param name="typed">The form's current values (a draft). Conditions and the vote's day depend on them.</param>
+    /// <param name="isLike">
+    /// The item is one of many rows with the same form. Examples and the options of the shared fields are left to another row.
+    /// </param>
     public static OfferResult Look(
         CaseState @case,
         Definition definition,
@@ -192,7 +205,7 @@ public static class OfferWork
         return [.. definition.Interrupts.Where(run.Interrupts.Fits)];
     }
 
-    /// <summary>Looks at a withdrawal, a move or an event before it is raised. Of a move the fields speak of the cell it goes to.</summary>
+    /// <summary>Previews a withdrawal, a move or an event before it is raised. For a move, the fields refer to the target cell.</summary>
     public static OfferResult LookAtInterrupt(
         CaseState @case,
         Definition definition,
@@ -211,7 +224,7 @@ public static class OfferWork
         }
     }
 
-    /// <summary>The row of the competence table on which a paper of that day stands.</summary>
+    /// <summary>Returns the row of the competence table that applies to a paper of that day.</summary>
     public static OfferResult LookAtCompetence(
         CaseState @case,
         Definition definition,

@@ -5,22 +5,25 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>What a long list shows of one of its rows: enough to tell whether somebody should look at it. What else its form offers is asked for when it is opened or sent.</summary>
+/// <summary>
+/// What a long list shows for one row: enough to decide whether somebody should check it. The rest of its offer is
+/// computed when the row is opened or sent.
+/// </summary>
 /// <param name="Values">what its fields start with, by field</param>
 /// <param name="Marks">which of the <see cref="SharedSheet.Marks"/> it has</param>
 public sealed record OfferedLine(JsonElement Values, ImmutableArray<string> Marks) : OfferResult
 {
-    /// <summary>How it counts among those of whom only so many may have a grade; null: nobody counts them.</summary>
+    /// <summary>How the row counts towards the quota of a grade; null: no quota applies.</summary>
     public OfferedQuota? Quota { get; init; }
 
-    /// <summary>What whoever does it should know before, and may do it all the same.</summary>
+    /// <summary>Warnings to read before doing the work. They do not block it.</summary>
     public ImmutableArray<Text> Warnings { get; init; } = [];
 }
 
-/// <summary>Looks at a row of a shared sheet without changing anything.</summary>
+/// <summary>Computes what a row of a shared sheet shows, without changing anything.</summary>
 public static class RowWork
 {
-    /// <param name="typed">what stands in its form; null: what it starts with</param>
+    /// <param name="typed">the form's current values; null: its initial values</param>
     public static OfferResult Look(
         CaseState @case,
         Definition definition,
@@ -31,7 +34,7 @@ public static class RowWork
         JsonElement? typed = null
     ) => Try(() => new Run(@case, definition, facts, by, now).Offers.OfferRow(@case.WorkItems[workItem], typed));
 
-    /// <summary>A row that has the step behind it, with the grade that was decided there.</summary>
+    /// <summary>Returns a row whose step is already done, with the grade that was decided there.</summary>
     public static OfferResult LookAtDecided(
         CaseState @case,
         Definition definition,

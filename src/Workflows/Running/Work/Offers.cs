@@ -85,7 +85,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         };
     }
 
-    /// <summary>A column that the answers of other steps rule out is asked for in no row.</summary>
+    /// <summary>Removes from all rows the columns that the answers of other steps hide.</summary>
     private Field WithoutHiddenColumns(Field repeat, HumanStep step, IValues values)
     {
         return repeat.Fields.Any(IsHidden) ? repeat with { Fields = repeat.Fields.RemoveAll(IsHidden) } : repeat;
@@ -124,7 +124,7 @@ internal sealed class Offers(Run run) : RunPart(run)
                 ),
         ];
 
-    /// <summary>A browser does not post what nobody can type, but conditions read it.</summary>
+    /// <summary>Adds the values of read-only fields. A browser does not post them, but conditions read them.</summary>
     internal JsonElement WithReadOnly(HumanStep step, JsonElement typed)
     {
         var form = typed.ValueKind == JsonValueKind.Object ? JsonNode.Parse(typed.GetRawText())!.AsObject() : [];
@@ -151,7 +151,7 @@ internal sealed class Offers(Run run) : RunPart(run)
     private static OfferedOutcome Confirmation(string id, string vi, string en) =>
         new(new Outcome(id, new Text(vi, en)) { CommentRequired = id == "dispute", Final = id == "confirm" }, [], []);
 
-    /// <param name="row">it is one of a long list</param>
+    /// <param name="row">whether the form is a row of a long list</param>
     private JsonElement Prefill(StepContext context, SharedMeeting? meeting, bool row = false)
     {
         var (step, item) = (context.Step, context.Item!);
@@ -183,7 +183,10 @@ internal sealed class Offers(Run run) : RunPart(run)
         return data;
     }
 
-    /// <summary>What a meeting that already decided another case on the same day has typed once. Who would stand in two places of this sheet is left out.</summary>
+    /// <summary>
+    /// Returns the shared fields of a meeting that already decided another case on the same day. A person who would
+    /// have two roles on this sheet is left out.
+    /// </summary>
     private SharedMeeting? MeetingOf(StepContext context)
     {
         if (

@@ -5,10 +5,10 @@ using Procedures.Definitions;
 
 namespace Procedures.Running;
 
-/// <summary>What is finished of a step that is done in parts and not yet done, and the part that is due.</summary>
+/// <summary>The finished parts of a step that is not done yet, and the part that is due.</summary>
 public sealed record PartsDone(ImmutableArray<FinishedPart> Finished, string Next)
 {
-    /// <summary>What stands in a field of the finished parts; what was typed last is read.</summary>
+    /// <summary>Returns a field's value from the finished parts. The last value typed wins.</summary>
     internal Value At(string path) =>
         Finished
             .Where(part => part.Voided is null)
@@ -62,7 +62,7 @@ public sealed record FinishedPart(
     JsonElement Data
 )
 {
-    /// <summary>What it found.</summary>
+    /// <summary>The part's result data.</summary>
     public JsonElement? Record { get; init; }
     public Text? Words { get; init; }
 

@@ -6,7 +6,10 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Who gets the work of a step: posts at places, persons of the case, never the person concerned, never nobody.</summary>
+/// <summary>
+/// Finds who gets the work of a step: holders of posts, or people named in the case. It excludes the person concerned
+/// and always finds somebody.
+/// </summary>
 internal sealed class Routing(Run run) : RunPart(run)
 {
     internal ImmutableArray<Assignee> Assignees(HumanStep step, Token token)
@@ -25,7 +28,7 @@ internal sealed class Routing(Run run) : RunPart(run)
         return found.IsEmpty ? LastResort(step) : found;
     }
 
-    /// <summary>Who gets the work of a step that finds nobody.</summary>
+    /// <summary>Returns the fallback assignees for a step whose rules find nobody.</summary>
     private ImmutableArray<Assignee> LastResort(HumanStep step) =>
         Holders(
             State.Circle is null || Run.Circle.IsPersonnel ? Roles.OrganisationOfficer : Roles.InspectionHead,
@@ -44,8 +47,8 @@ internal sealed class Routing(Run run) : RunPart(run)
             ? step.Part(begun.Next)
             : step.First(new StepContext(Run, step));
 
-    /// <param name="acting">from which "above" is counted</param>
-    /// <param name="before">who handled the step before</param>
+    /// <param name="acting">the organisation from which "above" is counted</param>
+    /// <param name="before">the organisation that handled the previous step</param>
     /// <param name="restricted">the step is need-to-know, whatever the class of its case</param>
     internal ImmutableArray<Assignee> Assignees(
         Who who,
@@ -100,7 +103,10 @@ internal sealed class Routing(Run run) : RunPart(run)
     /// <summary>How a person whom the case names gets its work.</summary>
     internal const string AsPerson = "person";
 
-    /// <summary>A person named in a field of the case, when he can sign in himself and is not the person concerned; his substitute while he is away.</summary>
+    /// <summary>
+    /// Returns the person named in a field of the case, who must have an account and not be the person concerned.
+    /// During an absence it returns the substitute.
+    /// </summary>
     internal ImmutableArray<Assignee>? CasePerson(string path, bool own = false, bool restricted = false)
     {
         if (Values().At(path).Number is not { } id)
@@ -114,7 +120,7 @@ internal sealed class Routing(Run run) : RunPart(run)
         var role = path.Split('.')[^1];
         if (!Facts.Organisations.IsAbsent(person, Today))
             return [new Assignee(person, Facts.Member(person, Today)?.Name ?? "", role, State.Organisation, AsPerson)];
-        // need-to-know work never follows a substitute
+        // need-to-know work never goes to a substitute
         if (restricted || State.Class.IsNeedToKnow())
             return null;
         return
@@ -134,7 +140,7 @@ internal sealed class Routing(Run run) : RunPart(run)
     }
 
     /// <summary>The organisation a place word means for this case today; null where there is none (no sectional committee).</summary>
-    /// <param name="before">who handled the step before</param>
+    /// <param name="before">the organisation that handled the previous step</param>
     internal OrganisationId? PlaceOf(string of, OrganisationId? acting = null, OrganisationId? before = null) =>
         of switch
         {
@@ -153,16 +159,16 @@ internal sealed class Routing(Run run) : RunPart(run)
     internal OrganisationId? AboveOf(OrganisationId organisation) =>
         organisation == Facts.Organisations.Root ? null : Facts.Organisations.Place(Places.Above, organisation, Today);
 
-    /// <summary>The body competent on the case's latest event date: papers decide, not the day of typing.</summary>
+    /// <summary>The body that is competent on the case's latest event date. The date on paper counts, not the day of typing.</summary>
     private OrganisationId DeciderToday() => Run.Competence.On(State.EventDate).Decider;
 
-    /// <summary>The organisation whose step the token came from (or whose step has run over): "above" is counted from it.</summary>
+    /// <summary>Returns the organisation whose step the token came from (or whose step is overdue). "Above" is counted from it.</summary>
     internal OrganisationId? ActingBody(Token token)
     {
         var step = token.Host is { } host && State.WorkItems.TryGetValue(host, out var item) ? item.Step : token.From;
         if (step is null || !Definition.Nodes.TryGetValue(step, out var node) || node is not HumanStep human)
             return null;
-        // the body that has acted, whoever is competent after it
+        // uses the body that actually acted, even if another one is competent now
         if (
             token.Host is null
             && human.CompetentAs is not null
@@ -199,8 +205,8 @@ internal sealed class Routing(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// The competence table on the event date. When it names another body than when the item opened, nothing of what was typed counts: the case
-    /// is routed anew and the person is told why. Null when nothing changed.
+    /// Checks the competence table on the event date. If it names another body than when the item opened, the typed
+    /// form is dropped, the case is re-routed, and the person gets the reason. Returns null if nothing changed.
     /// </summary>
     internal Accepted? Reroute(WorkItem item, HumanStep step, DateOnly on)
     {
@@ -232,7 +238,10 @@ internal sealed class Routing(Run run) : RunPart(run)
         return Accept(new Answer(Answer.Rerouted, reason));
     }
 
-    /// <summary>The organisation that handles a work item through whoever does it now: that of the body or the post, whoever stands in for its holder. Null: the case's own.</summary>
+    /// <summary>
+    /// Returns the organisation for which the actor handles a work item: that of the body or the post, even if somebody
+    /// stands in for its holder. Null: the case's own.
+    /// </summary>
     internal OrganisationId? HandledAt(WorkItem item, HumanStep step, Seat? seat)
     {
         var place = seat?.Organisation
@@ -245,7 +254,9 @@ internal sealed class Routing(Run run) : RunPart(run)
         return place == State.Organisation ? null : place;
     }
 
-    /// <summary>The same of those who may do something; on behalf of a post it is still done where the post is.</summary>
+    /// <summary>
+    /// Returns the handling organisation from a list of who may act. Work done on behalf of a post counts at that post's organisation.
+    /// </summary>
     internal OrganisationId? HandledAt(IEnumerable<Who> who, Token? token)
     {
         var (acting, before) = token is null ? (null, null) : (ActingBody(token), HandlerBefore(token));
@@ -267,7 +278,7 @@ internal sealed class Routing(Run run) : RunPart(run)
             ? visit.Handler ?? State.Organisation
             : null;
 
-    /// <summary>A colleague who got the work by name keeps it while he can sign in. Those who have it beside him follow their posts.</summary>
+    /// <summary>A colleague who got the work by name keeps it while able to sign in. The other assignees follow their posts.</summary>
     internal ImmutableArray<Assignee> HoldersAndColleagues(WorkItem item)
     {
         var named = item.Assignees.RemoveAll(holder => holder.How != Holder.Colleague);
@@ -284,7 +295,7 @@ internal sealed class Routing(Run run) : RunPart(run)
     internal ImmutableArray<Assignee> HoldersByRules(WorkItem item) =>
         Assignees(Definition.Step(item.Step), State.Tokens[item.Token]);
 
-    /// <summary>Where the rules name nobody, open work stays with those who have it.</summary>
+    /// <summary>Returns today's assignees. If the rules name nobody, the work stays with those who have it.</summary>
     internal ImmutableArray<Assignee> HoldersToday(WorkItem item)
     {
         try

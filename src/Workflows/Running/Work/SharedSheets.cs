@@ -6,8 +6,8 @@ namespace Procedures.Running;
 /// <summary>Work that is done on a shared sheet.</summary>
 internal sealed class SharedSheets(Run run) : RunPart(run)
 {
-    /// <summary>Where the work of a step stands on its sheet; null: it has a form of its own.</summary>
-    /// <param name="before">where it stood; what was put off stays so</param>
+    /// <summary>Returns the row of a step's work on its shared sheet; null if the work has its own form.</summary>
+    /// <param name="before">the previous row; if it was put off, it stays put off</param>
     internal SheetRow? RowOf(HumanStep step, Token token, SheetRow? before = null)
     {
         if (step.Together is not { } sheet)
@@ -16,7 +16,7 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
         if (sheet.When?.Holds(values) == false)
             return null;
         var acting = Run.Routing.ActingBody(token);
-        // who enters it for a cell without an account does so on the cell's sheet
+        // a person who enters the work for a cell without an account uses the cell's sheet
         var place = step
             .Who.Where(who => who.Of is not null && who.When?.Holds(values) != false)
             .Select(who => Run.Routing.PlaceOf(who.Of!, acting, Run.Routing.HandlerBefore(token)))
@@ -30,7 +30,7 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
         };
     }
 
-    /// <summary>The case has moved, or people have: its work goes to the sheet of who handles it now.</summary>
+    /// <summary>Moves the work to the sheet of its current handler, after the case or people have moved.</summary>
     internal void FollowSheet(WorkItem item)
     {
         if (RowToday(item) is { } row && row != item.Together)
@@ -50,7 +50,7 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>One row waits for another day. Its work stays open, and nobody's time is paused.</summary>
+    /// <summary>Puts one row off to another day. Its work stays open, and no deadline is paused.</summary>
     internal Decision PutOff(PutOff put)
     {
         RefuseUnless(State.WorkItems.TryGetValue(put.WorkItem, out var item), Refusal.AlreadyDone);
@@ -85,7 +85,10 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
         RefuseOn(errors);
     }
 
-    /// <summary>The fixed day by which the step is due: of a case in a campaign its milestone. A time that is counted from the opening ties no meeting.</summary>
+    /// <summary>
+    /// Returns the fixed day by which the step is due; in a campaign, that is its milestone. A deadline counted from
+    /// the opening does not limit the meeting day.
+    /// </summary>
     private DateOnly? LastDayOf(WorkItem item) =>
         item.Deadline is { } id && State.Deadlines.GetValueOrDefault(id) is { Length: null } deadline
             ? deadline.Due

@@ -5,32 +5,32 @@ using Procedures.Organisations;
 
 namespace Procedures.Running;
 
-/// <summary>Where an open work item stands on a shared sheet.</summary>
+/// <summary>The position of an open work item on a shared sheet.</summary>
 /// <param name="Sheet">name of the sheet</param>
 /// <param name="Organisation">who handles it: every organisation has a sheet of its own</param>
 public sealed record SheetRow(string Sheet, OrganisationId Organisation)
 {
-    /// <summary>Rows with the same words here are one line; null: it stands alone.</summary>
+    /// <summary>Rows with the same group are shown as one line; null: the row is shown alone.</summary>
     public string? Group { get; init; }
 
     /// <summary>Its place among the others: text that is compared letter by letter.</summary>
     public string? Order { get; init; }
 
-    /// <summary>The case whose campaign opened the row's; null: none did. What belongs to different campaigns is done on different sheets.</summary>
+    /// <summary>The case whose campaign opened this row's case; null: none did. Rows of different campaigns are on different sheets.</summary>
     public CaseId? Campaign { get; init; }
 
     /// <summary>The day to which somebody has put it off; the others of its sheet do not wait for it.</summary>
     public DateOnly? PutOff { get; init; }
 
-    /// <summary>The sheet on which it stands. What was put off has one of its own for each new day.</summary>
+    /// <summary>The sheet that the row is on. Rows that were put off get a separate sheet for each new day.</summary>
     [JsonIgnore]
     public SheetKey Key => new(Sheet, Organisation, PutOff) { Campaign = Campaign };
 
-    /// <summary>Days and numbers in their order, words as names are.</summary>
+    /// <summary>Returns a sort key. Days and numbers sort in their natural order, and words sort like names.</summary>
     internal static string? OrderOf(Value value) =>
         value.IsEmpty ? null
         : value.Day is { } day ? day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)
-        // from the smallest number there may be upwards, so that none has a sign
+        // the offset makes every possible number positive, so that none has a sign
         : value.Number is { } number
             ? (number + 1_000_000_000_000m).ToString("0000000000000.######", CultureInfo.InvariantCulture)
         : value.YesNo is { } yes ? (yes ? "1" : "0")
@@ -44,7 +44,10 @@ public readonly record struct SheetKey(string Sheet, OrganisationId Organisation
     /// <summary>The case that launched the campaign of these rows; null: they belong to none.</summary>
     public CaseId? Campaign { get; init; }
 
-    /// <summary>"cell-sitting.1203", "cell-sitting.1203.2026-11-29", with the campaign's id after the organisation; a name of a sheet has no point.</summary>
+    /// <summary>
+    /// Formats as "cell-sitting.1203" or "cell-sitting.1203.2026-11-29". A campaign's id follows the organisation. A
+    /// sheet's name contains no dot.
+    /// </summary>
     public override string ToString() =>
         string.Create(
             CultureInfo.InvariantCulture,
@@ -80,7 +83,7 @@ public readonly record struct SheetKey(string Sheet, OrganisationId Organisation
     }
 }
 
-/// <summary>A work item stands elsewhere on its shared sheet, or was put off.</summary>
+/// <summary>A work item's row on a shared sheet has moved, or was put off.</summary>
 /// <param name="Reason">why it was put off; null: it followed its case</param>
 public sealed record SheetRowMoved(int WorkItem, string Step, SheetRow Row, string? Reason = null) : CaseEvent
 {

@@ -9,7 +9,7 @@ namespace Procedures.Running;
 /// <summary>Opens and closes work items.</summary>
 internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
 {
-    /// <summary>The work item of a step that has come back to itself. The next work item takes over its side roads.</summary>
+    /// <summary>The work item of a step that has looped back to itself. The next work item takes over its side paths.</summary>
     private int? replaced;
 
     /// <summary>What the opener has given for the first form; null once a work item has it.</summary>
@@ -17,14 +17,14 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
 
     internal void StartFirstFormWith(JsonElement data) => FirstForm = data;
 
-    /// <summary>The step goes back to itself: its deadline and its side roads go on with the next work item.</summary>
+    /// <summary>Passes the deadline and side paths of a step that loops back to itself on to the next work item.</summary>
     internal void PassOn(WorkItem item)
     {
         replaced = item.Id;
         Run.Deadlines.KeepFor(item);
     }
 
-    /// <param name="start">what the form starts with: a part that was voided is made anew from what it was</param>
+    /// <param name="start">the form's initial values; a voided part is prefilled with what it contained</param>
     internal void Open(Token token, HumanStep step, Returned? returned, JsonElement? start = null)
     {
         var id = Run.NextId();
@@ -78,7 +78,7 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
     // Work stays with its holders, and the engine refuses to complete it.
     void IWaiting.OnSuspension(string reason) { }
 
-    // Work has followed its holders during the suspension.
+    // Work was already re-routed during the suspension.
     void IWaiting.OnResumption(DateOnly suspendedOn, string reason) { }
 
     void IWaiting.OnMoveToCell(CellMove move)
@@ -91,7 +91,8 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
         }
     }
 
-    // It is the same work, and what was saved stays. Whoever has the form of a changed step open is told so.
+    // It is the same work, and what was saved stays. If the step has changed, the item's version grows, so an open form
+    // is reported as stale.
     void IWaiting.OnMoveToVersion(WorkItem item, StepChange change)
     {
         var step = change.Step;
@@ -103,7 +104,7 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
         );
         var staysWithHolders = !IsPlain(item) || isOwnStep && isGivenByName;
         var assignees = staysWithHolders ? item.Assignees : Run.Routing.Assignees(step, token);
-        // work that was lent stays with the borrower while its lender has it
+        // delegated work stays with the delegate while the person who delegated it is still an assignee
         var staysClaimed = assignees.Any(holder => holder.Person == (item.DelegatedBy ?? item.ClaimedBy));
         var redrawn = item with
         {
@@ -131,6 +132,6 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
             Run.Rerouting.FollowHolders(item, reason);
     }
 
-    /// <summary>It waits for its holders, and not for a second person or for written answers.</summary>
+    /// <summary>Whether the item waits for its holders, and not for a second person or for written answers.</summary>
     private static bool IsPlain(WorkItem item) => item is { Pending: null, InWriting: null };
 }

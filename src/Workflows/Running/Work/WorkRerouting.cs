@@ -5,12 +5,13 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Open work follows the posts, the absences and the tree.</summary>
+/// <summary>Reassigns open work when posts, absences or the tree change.</summary>
 internal sealed class WorkRerouting(Run run) : RunPart(run)
 {
     /// <summary>
-    /// Posts changed hands, somebody is away or back, the tree changed: open work finds its people again. What somebody has taken stays with him while
-    /// he holds the right by which he took it, away or not; what a leader gave to a colleague by name stays with the colleague.
+    /// Finds the assignees of open work again after posts, absences or the tree have changed. Claimed work stays with
+    /// its claimant, even during an absence, while the claimant holds the right by which it was claimed. Work that a
+    /// leader gave to a colleague by name stays with that colleague.
     /// </summary>
     internal Decision RerouteWork(RerouteWork reroute)
     {
@@ -40,7 +41,7 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>Taken work stays with its taker. Of those beside him, it drops whoever has lost both his post and his account.</summary>
+    /// <summary>Keeps claimed work with its claimant, and drops the other assignees who have lost both their post and their account.</summary>
     private void DropLeavers(WorkItem item, ImmutableArray<Assignee> holdersToday, string reason)
     {
         var staying = item.Assignees.RemoveAll(HasLeft);
@@ -53,7 +54,9 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
             && !Facts.HasAccount(assignee.Person);
     }
 
-    /// <summary>Whether who has taken a work item still holds the right by which he took it. A substitute's ends with the absence.</summary>
+    /// <summary>
+    /// Whether the claimant still holds the right by which the work item was claimed. A substitute's right ends with the absence.
+    /// </summary>
     private bool StillMay(PersonId taker, WorkItem item, ImmutableArray<Assignee> assignees)
     {
         if (assignees.Any(assignee => assignee.Person == taker))
@@ -64,7 +67,7 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
         {
             { How: Holder.Colleague } => Facts.HasAccount(taker),
             { How: Holder.AsSubstitute } => false,
-            // a person of the case who is away is named by it all the same
+            // a person whom the case names keeps the work while absent
             { How: Routing.AsPerson } => Facts.Organisations.IsAbsent(taker, Today) && Facts.HasAccount(taker),
             { } through => Facts
                 .Organisations.PostsOf(taker, Today)

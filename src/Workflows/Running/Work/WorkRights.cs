@@ -8,7 +8,9 @@ namespace Procedures.Running;
 /// <summary>Says who may act in a case, and by which right.</summary>
 internal sealed class WorkRights(Run run) : RunPart(run)
 {
-    /// <summary>Somebody who has a part in the case: an administrator, who may start it, or who has work in it now.</summary>
+    /// <summary>
+    /// Whether the actor has a part in the case: as an administrator, as somebody who may start it, or by having work in it now.
+    /// </summary>
     internal bool IsHandler() =>
         By.Administrator
         || State.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == By.Person))
@@ -33,7 +35,7 @@ internal sealed class WorkRights(Run run) : RunPart(run)
             _ => false,
         };
 
-    /// <summary>Through which right the person acts on a work item; refuses when there is none.</summary>
+    /// <summary>Returns the right through which the actor acts on a work item. Refuses if there is none.</summary>
     internal string RightTo(WorkItem item, HumanStep step)
     {
         RefuseUnless(item.InWriting is null, WrittenRounds.BeingAsked);
@@ -43,7 +45,7 @@ internal sealed class WorkRights(Run run) : RunPart(run)
             RefuseUnless(item.ClaimedBy is null || item.ClaimedBy == By.Person, Refusal.ClaimedByAnother(item));
             return assignee.How;
         }
-        // A second person who confirms a vote has an account: nobody does it for him.
+        // A second person who confirms a vote has an account, so nobody confirms on that person's behalf.
         RefuseUnless(item.Pending is null && IsOnBehalf(step), Refusal.NotYours);
         RefuseUnless(item.ClaimedBy is null || item.ClaimedBy == By.Person, Refusal.ClaimedByAnother(item));
         return Holder.OnBehalf;
