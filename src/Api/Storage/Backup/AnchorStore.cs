@@ -10,11 +10,11 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Backup;
 
 /// <summary>
-/// The seal of a stretch of time: a hash of every entry and every frozen paper that was written down in it, bound to the seal before. The chain of a case shows
-/// that one entry was changed; a case that was written anew from its first entry, or taken away whole, shows only here. Whoever keeps a seal outside the
-/// database can prove it.
+/// The seal of a period: a hash of every entry and frozen paper written in it, chained to the previous seal. The chain of a case reveals a
+/// changed entry. Only this seal reveals a case that was rewritten from its first entry or deleted completely. A copy of the seal outside
+/// the database can prove it.
 /// </summary>
-/// <param name="Until">entries written before it are sealed; those before the anchor before this one are sealed there</param>
+/// <param name="Until">entries written before it are sealed; those before the previous anchor are sealed by that anchor</param>
 public sealed record Anchor(Instant Until, int Entries, int Cases, ImmutableArray<byte> Hash)
 {
     /// <summary>The last rows of the two logs that it seals. Anchors of earlier releases seal none.</summary>
@@ -31,14 +31,14 @@ public sealed record Anchor(Instant Until, int Entries, int Cases, ImmutableArra
 /// <param name="Next">cursor of the next page; null on the last</param>
 public sealed record AnchorListing(ImmutableArray<Anchor> Items, string? Next);
 
-/// <param name="Entries">sealed entries that were looked at</param>
+/// <param name="Entries">how many sealed entries were checked</param>
 /// <param name="Broken">anchors that no longer agree with the entries, or with the anchor before</param>
 public sealed record AnchorReport(int Anchors, int Entries, ImmutableArray<Anchor> Broken)
 {
     public bool IsWhole => Broken.IsEmpty;
 }
 
-/// <summary>Seals the entries of all cases, day by day, and looks whether the seals still hold.</summary>
+/// <summary>Seals the entries of all cases day by day, and checks whether the seals still match.</summary>
 public sealed class AnchorStore(IDatabase database)
 {
     private static readonly Instant Beginning = new(long.MinValue);
@@ -75,7 +75,7 @@ public sealed class AnchorStore(IDatabase database)
         Long
     );
 
-    // not "on conflict": of two hosts the second must be told
+    // no "on conflict": if two hosts race, the second must get an error
     private static readonly Statement Insert = new(
         "insert into anchors (until, entries, cases, hash, audit_log_end, access_log_end) values ($1, $2, $3, $4, $5, $6)",
         Long,
@@ -130,14 +130,14 @@ public sealed class AnchorStore(IDatabase database)
         );
     }
 
-    /// <summary>Takes every seal again. Reads every entry once.</summary>
+    /// <summary>Recomputes every seal and compares it with the stored one. Reads every entry once.</summary>
     public async Task<AnchorReport> CheckAsync(CancellationToken cancel = default)
     {
         var anchors = new List<Anchor>();
         await database.ReadAsync(cancel, new Query(ReadAll.With(), row => anchors.Add(ReadAnchor(row))));
         if (anchors.Count == 0)
             return new(0, 0, []);
-        // each is held against the one before as it stands, so that a broken one does not break all that follow
+        // each seal is chained to the stored previous anchor, so that one broken anchor does not break all later ones
         var seals = anchors
             .Select((anchor, index) => new Seal(index == 0 ? null : anchors[index - 1], anchor.Until))
             .ToArray();
@@ -177,7 +177,7 @@ public sealed class AnchorStore(IDatabase database)
         seal.AddHash(await AccessLog.Chain.HashAtAsync(database, ends.Access, cancel));
     }
 
-    /// <summary>An anchor in the making: the entries come in the order of their cases.</summary>
+    /// <summary>An anchor that is being computed. Entries must be added in the order of their cases.</summary>
     private sealed class Seal : IDisposable
     {
         private readonly IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);

@@ -2,7 +2,9 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Backup;
 
-/// <summary>The key under which backups are encrypted. It stands in the settings and in no backup: who has a file alone has nothing, and who has lost the key neither.</summary>
+/// <summary>
+/// The key that encrypts backups. It is kept in the settings, never in a backup. Without it nobody can read a backup, not even its owner.
+/// </summary>
 public sealed class BackupKey(IConfiguration configuration)
 {
     private const string Setting = "Backup:Key";

@@ -10,7 +10,7 @@ internal sealed record BackupTable(string Name, string[] Columns, Column[] Types
 {
     public static BackupTable Of(IEntityType type)
     {
-        // what the database computes it computes again
+        // computed columns are not copied, because the database computes them again
         var columns = type.GetProperties()
             .Where(column => column.ValueGenerated != ValueGenerated.OnAddOrUpdate)
             .ToArray();

@@ -9,8 +9,9 @@ using Procedures.Api.Storage.Secrecy;
 namespace Procedures.Api.Storage.Backup;
 
 /// <summary>
-/// A backup is a SQLite file, whichever database it is of: it needs no tools on the server, can be verified where it lies, and is restored into either. It is the
-/// database of one moment, and nobody waits while it is written. With a key of the settings it is encrypted; with need-to-know cases in it there is none without.
+/// Writes and restores backups. A backup is a SQLite file for either kind of database. It needs no tools on the server, can be verified in
+/// place, and can be restored into either kind. It is a snapshot, and writing it blocks nobody. It is encrypted if the settings have a key.
+/// A database with need-to-know cases cannot be backed up without a key.
 /// </summary>
 public sealed class Backups
 {
@@ -29,16 +30,16 @@ public sealed class Backups
         this.progress = progress;
     }
 
-    // every host that starts notes some
+    // every host writes some settings when it starts
     private static readonly Statement AnySetting = new("select 1 from settings limit 1");
 
     private static readonly Statement AnyRestricted = new(
         $"select 1 from {CaseRows.ForSystem} where {ByClass.NeedToKnow} limit 1"
     );
 
-    /// <summary>Writes the file whole or not at all; never over another one.</summary>
-    /// <param name="forTests">a copy for whoever tries the program out: without need-to-know cases, keys and passwords</param>
-    /// <returns>what whoever keeps the file has to know of its key</returns>
+    /// <summary>Writes the file completely or not at all. Never overwrites another file.</summary>
+    /// <param name="forTests">makes a copy for trying the program out, without need-to-know cases, keys and passwords</param>
+    /// <returns>advice about the key, for whoever keeps the file</returns>
     public async Task<Text> WriteAsync(string file, bool forTests = false, CancellationToken cancel = default)
     {
         if (!await store.ExistsAsync(cancel))
@@ -54,12 +55,12 @@ public sealed class Backups
                 "There are restricted cases, so a backup has to be encrypted. Write Backup:Key into the settings (a good key: openssl rand -base64 32) and keep the key elsewhere, too."
             );
         var part = file + ".part";
-        // what is not encrypted yet never lies where backups are kept
+        // unencrypted data is never written to the folder of the backups
         var clear = key.IsSet || forTests ? Aside() : part;
         try
         {
             Directory.CreateDirectory(Path.GetDirectoryName(file)!);
-            // it holds all that the office knows, and the keys of its sessions
+            // only its owner may read the file: it holds all the office's data and the keys of its sessions
             await using (File.Open(clear, Private(FileMode.Create))) { }
             progress.Begin("Đang chép cơ sở dữ liệu", "Copying the database");
             if (store is SqliteStore sqlite)
@@ -95,7 +96,7 @@ public sealed class Backups
         }
     }
 
-    /// <summary>A name beside the database itself, else among the files of whoever runs the program.</summary>
+    /// <summary>Returns a temporary file name: beside a SQLite database, or else in the user's temporary folder.</summary>
     private string Aside() =>
         store is SqliteStore own ? $"{own.File}.{Path.GetRandomFileName()}" : Path.GetTempFileName();
 
@@ -106,7 +107,10 @@ public sealed class Backups
         return any;
     }
 
-    /// <summary>A lost key is missed on the day on which everything else is lost, too: it is spoken of every time, and of the old ones while files need them.</summary>
+    /// <summary>
+    /// Reminds the operator of the key after every backup, because a lost key is otherwise noticed only when a restore is needed. Also
+    /// mentions earlier keys while other files need them.
+    /// </summary>
     private Text AdviceAboutKey(string file)
     {
         if (key.Value is not { } secret)
@@ -141,7 +145,7 @@ public sealed class Backups
         }
     }
 
-    /// <summary>Fills a database that nobody has worked with. The backup may be of an earlier version, and of the other database.</summary>
+    /// <summary>Restores a backup into an unused database. The backup may be of an earlier version, and of the other kind of database.</summary>
     public async Task RestoreAsync(string file, CancellationToken cancel = default)
     {
         if (!File.Exists(file))
@@ -161,7 +165,7 @@ public sealed class Backups
                 await DecryptAsync(file, copy);
             else
                 await CopyFileAsync(file, copy, cancel);
-            // a database that was put aside after a power cut has its last steps in the log beside it
+            // a database file that was put aside after a power cut has its last steps in the log file beside it
             if (File.Exists(file + Log))
                 await CopyFileAsync(file + Log, copy + Log, cancel);
             await using (var backup = new SqliteStore(copy))
@@ -177,7 +181,7 @@ public sealed class Backups
             }
             if (store is not SqliteStore target)
                 return;
-            // the log of a database that was taken away would be read into this one
+            // otherwise the leftover log of a removed database would be applied to this one
             Remove(target.File, owned: true);
             DurableFile.Move(copy, target.File);
         }
@@ -246,7 +250,7 @@ public sealed class Backups
     {
         await store.MigrateAsync(cancel);
         await CopyAsync(backup, store, cancel);
-        // numbers that the database gives go on after the last one
+        // generated ids must continue after the last restored one
         await using var db = store.Open();
         foreach (var table in db.Model.GetEntityTypes())
         foreach (
@@ -265,12 +269,12 @@ public sealed class Backups
             );
     }
 
-    /// <summary>Every row of every table, as they were at one moment, in one transaction.</summary>
+    /// <summary>Copies a snapshot of every row of every table, in one transaction.</summary>
     private async Task CopyAsync(IStore from, IStore to, CancellationToken cancel)
     {
         await using var db = from.Open();
         var tables = db.Model.GetEntityTypes().Select(BackupTable.Of).ToArray();
-        // what the migrations have put there
+        // delete the rows that the migrations have inserted
         await to.WriteAsync([.. tables.Select(table => new Statement($"delete from {table.Name}").With())], cancel);
         await db.Database.OpenConnectionAsync(cancel);
         var connection = db.Database.GetDbConnection();
@@ -326,7 +330,7 @@ public sealed class Backups
         await from.CopyToAsync(to, cancel);
     }
 
-    /// <summary>For its owner alone.</summary>
+    /// <summary>Returns options for a file that only its owner can read and write.</summary>
     internal static FileStreamOptions Private(FileMode mode)
     {
         var options = new FileStreamOptions { Mode = mode, Access = FileAccess.Write };
@@ -335,8 +339,8 @@ public sealed class Backups
         return options;
     }
 
-    /// <summary>A SQLite file with what lies beside it.</summary>
-    /// <param name="owned">its lock is ours and stays</param>
+    /// <summary>Deletes a SQLite file and its companion files.</summary>
+    /// <param name="owned">we hold its lock, so the lock file stays</param>
     internal static void Remove(string file, bool owned = false)
     {
         foreach (var end in (string[])["", Log, "-shm", "-journal"])

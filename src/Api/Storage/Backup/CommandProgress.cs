@@ -3,7 +3,7 @@ namespace Procedures.Api.Storage.Backup;
 /// <summary>How far a long command has come. The command notes it, and whoever started the command reads it now and then.</summary>
 public sealed class CommandProgress
 {
-    /// <summary>Counts are rounded down to this, so that they tell nothing of need-to-know cases.</summary>
+    /// <summary>Counts are rounded down to a multiple of this, so that they reveal nothing about need-to-know cases.</summary>
     private const int Unit = 1_000;
 
     private long done;

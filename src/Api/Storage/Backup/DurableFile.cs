@@ -17,7 +17,7 @@ internal static class DurableFile
         FlushFolder(Path.GetDirectoryName(Path.GetFullPath(to))!);
     }
 
-    /// <summary>The new name is written in the folder. .NET opens no folders, so the C library does.</summary>
+    /// <summary>Flushes the folder, which stores the new name. .NET cannot open a folder, so the C library is used.</summary>
     private static void FlushFolder(string folder)
     {
         if (OperatingSystem.IsWindows())

@@ -4,7 +4,9 @@ using Org.BouncyCastle.Security;
 
 namespace Procedures.Api.Storage.Backup;
 
-/// <summary>A file that only who has its key can read: an OpenPGP message under AES-256, so that gpg --decrypt opens it too, should this program be lost.</summary>
+/// <summary>
+/// A file that can be read only with its key. It is an OpenPGP message with AES-256, so gpg --decrypt can open it without this program.
+/// </summary>
 internal static class EncryptedFile
 {
     private const int Block = 1 << 16;
@@ -12,11 +14,11 @@ internal static class EncryptedFile
     /// <summary>How often the key is hashed, as RFC 4880 writes it: four million octets.</summary>
     private const int Hashed = 0xC0;
 
-    /// <summary>Whether it begins as such a message does. A database begins with letters.</summary>
+    /// <summary>Checks whether the file begins like an OpenPGP message. A database file begins with letters.</summary>
     public static bool Is(string file)
     {
         using var stream = File.OpenRead(file);
-        // a session key behind a passphrase, with the old header and with the new one
+        // the packet of a passphrase-encrypted session key, in the old or the new header format
         return stream.ReadByte() is 0x8C or 0xC3;
     }
 
@@ -35,14 +37,14 @@ internal static class EncryptedFile
         clear.CopyTo(content, Block);
     }
 
-    /// <summary>Whether the key is its own; of the rest of the file nothing is read.</summary>
+    /// <summary>Checks whether the key fits the file, without reading the rest of it.</summary>
     public static bool Opens(string file, string key)
     {
         using var stream = File.OpenRead(file);
         return Open(stream, key) is not null;
     }
 
-    /// <exception cref="InvalidDataException">The key is another one, or the file is not whole.</exception>
+    /// <exception cref="InvalidDataException">The key is wrong, or the file is damaged.</exception>
     public static void Read(Stream file, Stream clear, string key)
     {
         try

@@ -9,12 +9,12 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Backup;
 
 /// <summary>
-/// What the database keeps in letters made for comparing: search columns, the order of people, the keys of open cases. When the rules of these letters have changed
-/// since, all of it is computed anew before the first request. Ended halfway it is done again; two hosts may do it at once.
+/// Recomputes what the database stores in normalised spelling: search columns, the sort order of people, the keys of open cases. This runs
+/// before the first request if the rules of normalisation have changed. An interrupted run is repeated, and two hosts may run it at once.
 /// </summary>
 internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
 {
-    /// <summary>Moves on with <see cref="Folded"/>, <see cref="NameOrder"/> and <see cref="StepRows.SubjectKey"/>.</summary>
+    /// <summary>Increase it when <see cref="Folded"/>, <see cref="NameOrder"/> or <see cref="StepRows.SubjectKey"/> changes.</summary>
     private const string Rules = "4";
     private const string Setting = "spelling";
     private const int Block = 2000;
@@ -37,7 +37,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
         Str
     );
 
-    // of whom an open case is, its first entry says: what was typed later corrects forms, not the key
+    // the subject of an open case comes from its first entry: later corrections change forms, not the key
     private static readonly Statement Cases = new(
         $"""
         select c.id, c.number, c.subject_name, c.search, e.payload from {CaseRows.ForSystem} c
@@ -48,7 +48,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
     );
     private static readonly Statement PutCase = new("update cases set search = $2 where id = $1", Case, Str);
 
-    // two open cases may get one key: earlier rules told their people apart by letters that look the same
+    // two open cases may get the same key, if earlier rules distinguished their people by letters that look the same
     private static readonly Statement KeepSubject = new(
         """
         insert into open_subjects (procedure, subject_key, another, case_id)
@@ -89,13 +89,13 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
 
     private IEnumerable<Call> OfCase(Row row)
     {
-        // behind a title stands the subject's name
+        // if the case has a title, the subject's name follows it in the search column
         if (
             Folded.Of($"{row.Text(1)} {row.Text(2)}") is var search
             && !row.Text(3).StartsWith(search, StringComparison.Ordinal)
         )
             yield return PutCase.With(row.Case(0), search);
-        // the key by earlier rules stays until the case is closed: nobody has it any more
+        // the key from the earlier rules stays until the case is closed; no subject matches it any more
         if (
             row.DecryptedBytesOrNull(4) is { } first
             && CaseJson.ReadEvents(Packed.Open(first)).OfType<CaseOpened>().FirstOrDefault() is { } opened

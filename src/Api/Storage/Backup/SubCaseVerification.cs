@@ -22,14 +22,14 @@ internal static class SubCaseVerification
         Long
     );
 
-    /// <summary>What does not agree; null when all does.</summary>
+    /// <summary>Describes how the row differs from its case. Returns null if they agree.</summary>
     public static async Task<string?> RowAsync(IDatabase database, CaseState @case, CancellationToken cancel)
     {
         const string HasNoRow = "is in no campaign's scope";
         var fault = (string?)HasNoRow;
         await database.ReadAsync(cancel, new Query(ReadRow.With(@case.Id), row =>
             {
-                // the way follows the tree, and who was taken out of the scope stays out
+                // take the stored unit path, which follows the tree, and accept that a subject was removed from the scope
                 var expected = SubCaseCalls.RowOf(@case, row.Text(1), row.Organisation(0))! with
                 {
                     Added = row.Flag(7),
@@ -66,7 +66,7 @@ internal static class SubCaseVerification
         return rows.Count > 0;
     }
 
-    /// <summary>Sums that are not those of their rows.</summary>
+    /// <summary>Lists the sums that do not match their rows.</summary>
     public static async Task<List<string>> SumsAsync(IDatabase database, CancellationToken cancel)
     {
         var wrong = new List<string>();

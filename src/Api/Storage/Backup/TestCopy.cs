@@ -10,18 +10,18 @@ using Procedures.Organisations;
 namespace Procedures.Api.Storage.Backup;
 
 /// <summary>
-/// Makes of a backup a copy with which people may try the program out: need-to-know cases are not in it, nor what they left in the register, their files, mails and
-/// numbers. Nothing in it opens the real installation. The file is written anew, so that no page of it remembers them.
+/// Turns a backup into a copy for trying the program out. It removes need-to-know cases with their register rows, files, mails and numbers.
+/// Nothing in the copy gives access to the real installation. The file is rewritten, so that no page keeps deleted data.
 /// </summary>
 internal static class TestCopy
 {
     private static readonly string These = $"(select id from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
 
-    // a row of the register names the entry that it came of: "0193f0c1-…/12"
+    // a row of the register names the entry that caused it: "0193f0c1-…/12"
     private static readonly string OfThese =
         $"substr(replace(cause, '-', ''), 1, 32) in (select lower(hex(id)) from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
 
-    // what somebody has sent and no step has taken yet may belong to one of them
+    // an uploaded file that no step has linked yet may belong to a need-to-know case
     private static readonly string Files =
         $"(select id from files where case_id in {These} or (case_id is null and id not in (select file from imports where file is not null) and id not in (select file from papers where file is not null)))";
 
@@ -63,13 +63,13 @@ internal static class TestCopy
     {
         yield return $"delete from file_parts where file_id in {Files}";
         yield return $"delete from files where id in {Files}";
-        // a sanction that was entered by hand or came with an import is as little for everybody as one that a case has written
+        // a sanction that was entered by hand or imported is as confidential as one that a case has written
         yield return $"delete from records where kind = '{RecordKinds.Sanction}' or {OfThese}";
         yield return $"delete from settings where name like '{RestrictedFaultStore.Key}%'";
-        // who was expelled is on no list, as everybody reads it
+        // an expelled person becomes "out", which is the state that everybody may see
         yield return $"update persons set state = '{MemberStates.Out}' where state = '{MemberStates.Expelled}'";
         yield return $"update member_rows set state = '{MemberStates.Out}', record = json_remove(json_set(record, '$.state', '{MemberStates.Out}'), '$.exitDecisionNo') where state = '{MemberStates.Expelled}'";
-        // the rest of what a decision has made of a member stays, or his cell would be counted wrongly; by what it came about is not said
+        // other effects of a decision on a member stay, or the cell would be counted wrongly; only their cause is hidden
         yield return $"update member_rows set cause = 'import' where {OfThese}";
         yield return $"""
             delete from case_numbers where exists (select 1 from {CaseRows.ForSystem} c where c.{ByClass.NeedToKnow} and c.number like case_numbers.prefix || '%')
@@ -88,7 +88,7 @@ internal static class TestCopy
         yield return "delete from access_requests";
         yield return "delete from looks";
         yield return $"delete from case_numbers where prefix = '{AccessLog.Counter}'";
-        // the daily anchors seal what is not here any more; the next one begins anew
+        // the daily anchors seal data that is removed here; the next anchor starts a new chain
         yield return "delete from anchors";
         yield return $"delete from {CaseRows.ForSystem} where {ByClass.NeedToKnow}";
     }

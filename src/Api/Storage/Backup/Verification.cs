@@ -37,9 +37,10 @@ public sealed record VerifyReport(
 }
 
 /// <summary>
-/// Replays every case and compares what the tables say: chain, daily anchors, state, work items, assignees, deadlines, mails, papers, register rows. The tables are
-/// a pure function of the entries; where they are not, somebody has written past the product. Who keeps the server is outside the circle of a need-to-know case: it is
-/// looked at like all others, stands in no number, and one that does not agree has a mark and nothing else.
+/// Replays every case and compares the result with the tables: chain, daily anchors, state, work items, assignees, deadlines, mails,
+/// papers, register rows. The tables are a pure function of the entries, so a difference means that somebody changed the database directly.
+/// The operator is outside the circle of a need-to-know case. Such a case is checked but not counted, and a faulty one is reported only by
+/// a mark.
 /// </summary>
 public sealed class Verification(
     IDatabase database,
@@ -130,7 +131,7 @@ public sealed class Verification(
             await Parallel.ForAsync(0, ids.Count, parallel, async (at, _) =>
             {
                 found[at] = await CheckCaseAsync(ids[at]);
-                // who works in the case while it is read makes it look wrong; what is wrong is so again
+                // a concurrent change can make a case look wrong, so check again: a real fault shows every time
                 for (var again = 0; found[at].Found.IsWrong && again < 2; again++)
                     found[at] = await CheckCaseAsync(ids[at]);
             });
@@ -146,7 +147,7 @@ public sealed class Verification(
             count.Add(fault);
         if (await AuditLog.Chain.FindBreakAsync(database, cancel) is { } entry)
             count.Add($"the audit log breaks at entry {entry}");
-        // a number would tell how often restricted cases were read
+        // a row number in the message would reveal how often restricted cases were read
         if (await AccessLog.Chain.FindBreakAsync(database, cancel) is not null)
             count.Add("the access log was changed");
         var sealedEntries = await anchors.CheckAsync(cancel);
@@ -189,7 +190,7 @@ public sealed class Verification(
         }
     }
 
-    /// <returns>whether only a circle may know of it</returns>
+    /// <returns>whether the case is need-to-know</returns>
     private async Task<bool> VerifyAsync(CaseId id, Count count, CancellationToken cancel)
     {
         var (unitPath, head, version, status, restricted) = ("", Array.Empty<byte>(), 0, "", false);
@@ -456,7 +457,7 @@ public sealed class Verification(
                 faults.Add(fault);
         }
 
-        /// <param name="mark">of a need-to-know case; null: everything is said of it</param>
+        /// <param name="mark">the mark of a need-to-know case; null: the case is reported in full</param>
         public void Add(Count count, string? mark)
         {
             if (mark is not null)
@@ -554,7 +555,7 @@ public sealed class Verification(
             count.Mails += Mails.Count;
             count.Papers += papers.Count;
             count.Meetings += meetings.Count;
-            // A way that a reorganisation has rewritten is not in the entries.
+            // A reorganisation may have rewritten the unit path, and the entries do not record that.
             Compare(
                 items.ToDictionary(pair => pair.Key, pair => pair.Value with { UnitPath = unitPath }),
                 replayed.items,
@@ -571,7 +572,7 @@ public sealed class Verification(
                 id,
                 count
             );
-            // Mails of before entries were written down with them name none.
+            // Mails from earlier releases name no entry.
             Compare(
                 Mails,
                 replayed.Mails.ToDictionary(

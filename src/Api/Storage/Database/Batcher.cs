@@ -1,8 +1,8 @@
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// Joins work that would otherwise stand in a queue. An item that arrives alone runs at once.
-/// The items that arrive while a batch runs form the next batch.
+/// Groups work that would otherwise wait in a queue. An item that arrives alone runs at once. The items that arrive while a batch runs form
+/// the next batch.
 /// </summary>
 /// <param name="longestWait">after this time the next batch starts anyway, so a blocked batch holds nobody back</param>
 internal sealed class Batcher<TItem, TResult>(TimeSpan longestWait)
@@ -13,7 +13,7 @@ internal sealed class Batcher<TItem, TResult>(TimeSpan longestWait)
     private Batch? gathering;
     private Task latest = Task.CompletedTask;
 
-    /// <summary>Everybody in a batch gets its result or its exception.</summary>
+    /// <summary>Every caller in a batch gets the result or the exception of that batch.</summary>
     /// <param name="run">runs the whole batch, if this item is its first</param>
     public Task<TResult> RunAsync(TItem item, Func<IReadOnlyList<TItem>, Task<TResult>> run)
     {

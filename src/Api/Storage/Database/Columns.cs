@@ -3,10 +3,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>How our own types stand in columns. Both databases sort what stands there as the product does.</summary>
+/// <summary>Converts our own types to column values. Both databases sort these values in the same order as the program.</summary>
 internal sealed class CaseIdAsUuid() : ValueConverter<CaseId, Guid>(id => id.Value, value => new CaseId(value));
 
-/// <summary>SQLite has no uuid: 16 bytes in the order in which the id is read, so that ids made later come later.</summary>
+/// <summary>SQLite has no uuid type. The id is stored as 16 big-endian bytes, so that later ids sort later.</summary>
 internal sealed class CaseIdAsBytes()
     : ValueConverter<CaseId, byte[]>(id => id.Value.ToByteArray(true), bytes => new CaseId(new Guid(bytes, true)));
 

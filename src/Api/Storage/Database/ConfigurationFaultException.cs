@@ -1,12 +1,12 @@
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// What keeps the program from starting: a sentence that names the setting and says what to write. It is all that is printed; the host ends
-/// the program with it before anything listens.
+/// An error that stops the program from starting. The message names the setting and says what to write there. The host prints only this
+/// message and exits before it listens on any port.
 /// </summary>
 public sealed class ConfigurationFaultException(string message, Exception? cause = null) : Exception(message, cause)
 {
-    /// <summary>The same in both languages.</summary>
+    /// <summary>Takes the message in both languages.</summary>
     public ConfigurationFaultException(string vi, string en, Exception? cause = null)
         : this($"{vi}\n{en}", cause) { }
 }

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.DataProtection;
 
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>Where the next page begins. What stands in it is nobody's business; one that is not ours begins at the first page.</summary>
+/// <summary>Marks where the next page begins. Clients must treat it as opaque. An invalid cursor leads to the first page.</summary>
 public static class Cursor
 {
     public static string Write(params ReadOnlySpan<object> parts)
@@ -22,7 +22,7 @@ public static class Cursor
         if (string.IsNullOrEmpty(cursor) || cursor.Length > 2000 || !Base64Url.IsValid(cursor))
             return null;
         var read = Encoding.UTF8.GetString(Base64Url.DecodeFromChars(cursor)).Split('\n');
-        // no database takes a NUL in a text
+        // the database does not accept NUL in a text
         return read.Length == parts + 1 && !read.Any(part => part.Contains('\0')) ? read[..parts] : null;
     }
 
@@ -34,10 +34,10 @@ public static class Cursor
     public static int Size(int asked) => Math.Clamp(asked, 1, 200);
 }
 
-/// <summary>For a place that a name makes: a cursor stands in addresses, where nobody shall read one.</summary>
+/// <summary>An encrypted cursor, for positions that contain a name. Cursors appear in URLs, where a name must not be readable.</summary>
 internal sealed class SealedCursor(IDataProtectionProvider? protection)
 {
-    // a host without pages keeps no keys, and its cursors are of no use to others
+    // a host without pages stores no keys, so its cursors do not work on other hosts
     private readonly IDataProtector protector = (protection ?? new EphemeralDataProtectionProvider()).CreateProtector(
         "storage.cursor"
     );

@@ -2,7 +2,10 @@ using System.Security.Cryptography;
 
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>SHA-256 of short texts, four for each new case. Each thread keeps its hashers: to make one takes several times as long as to use it.</summary>
+/// <summary>
+/// Computes SHA-256 of short texts (four for each new case). Each thread reuses its hashers, because creating one takes several times as
+/// long as using it.
+/// </summary>
 internal static class Hashes
 {
     [ThreadStatic]
@@ -11,14 +14,14 @@ internal static class Hashes
     [ThreadStatic]
     private static (byte[] Key, IncrementalHash Hash)? keyed;
 
-    /// <summary>Of the parts one after the other.</summary>
+    /// <summary>Hashes the concatenation of the parts.</summary>
     public static byte[] Of(
         ReadOnlySpan<byte> first,
         ReadOnlySpan<byte> second = default,
         ReadOnlySpan<byte> third = default
     ) => Of(plain ??= IncrementalHash.CreateHash(HashAlgorithmName.SHA256), first, second, third);
 
-    /// <summary>The same as HMAC.</summary>
+    /// <summary>Computes the HMAC of the concatenated parts.</summary>
     public static byte[] Keyed(byte[] key, ReadOnlySpan<byte> first, ReadOnlySpan<byte> second = default)
     {
         if (keyed?.Key != key)

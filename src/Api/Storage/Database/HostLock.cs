@@ -1,17 +1,17 @@
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// Says that a host works on a SQLite file: two would each hold a register of their own and count numbers twice. A file beside it is locked; the system gives the
-/// lock back when the program ends, however it ends, so that nothing has to be tidied up after a power cut.
+/// Ensures that only one host uses a SQLite file. Two hosts would each cache their own register and give out numbers twice. It locks a file
+/// beside the database. The operating system releases the lock however the program ends, so a power cut needs no clean-up.
 /// </summary>
 internal static class HostLock
 {
-    // what "somebody else has it" is called by Linux, macOS and Windows
+    // the error codes for "locked by another process" on Linux, macOS and Windows
     private static readonly int[] Held = [11, 35, unchecked((int)0x80070020)];
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>A program that was killed a moment ago is still being taken away.</summary>
+    /// <summary>How long to wait for the lock. A process that was just killed may still hold it.</summary>
     private static readonly TimeSpan Leaving = TimeSpan.FromSeconds(3);
 
     public static async Task<FileStream> TakeAsync(string database, CancellationToken cancel)

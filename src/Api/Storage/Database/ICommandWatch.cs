@@ -1,8 +1,8 @@
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// Told of every database command of a step just before it runs. The product has none and no setting makes one: a test registers its own, in its own
-/// assembly, to end the host at the n-th command. Nothing that could end a host is compiled into the product.
+/// Is called just before every database command of a step. Only tests implement it, in their own assembly, to end the host at the n-th
+/// command. The product has no implementation and no setting for one, so it contains no code that could end a host.
 /// </summary>
 internal interface ICommandWatch
 {

@@ -9,15 +9,16 @@ namespace Procedures.Api.Storage.Database;
 public interface IDatabase
 {
     /// <summary>
-    /// Runs a step. What it commits is durable when the task ends. An <paramref name="alone"/> step is one that takes a number: whoever else takes
-    /// one waits until it has committed.
+    /// Runs a step. What it commits is durable when the task ends. An <paramref name="alone"/> step takes a number. Other steps that take a
+    /// number wait until it has committed.
     /// </summary>
     /// <exception cref="LostRaceException">Somebody else wrote first; read again and decide again.</exception>
     Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone = false, CancellationToken cancel = default);
 
     /// <summary>
-    /// The same for a step alone that is found undone and run again if it is lost: its commit need not come to the disk by itself. A power cut may take the latest of such steps, and never half
-    /// of one; the next commit of anybody else, and so whatever is done because of them, brings them there first.
+    /// Runs an alone step that is detected and run again if it is lost. Its commit does not wait for the disk. A power cut may lose the
+    /// latest such steps, but never half of one. The next ordinary commit flushes them first, so nothing that depends on them is durable
+    /// before they are.
     /// </summary>
     Task<T> RunRepeatableAsync<T>(Func<ITransaction, Task<T>> step, CancellationToken cancel) =>
         RunAsync(step, alone: true, cancel);
@@ -25,25 +26,25 @@ public interface IDatabase
     /// <summary>Reads, in one round trip where the database can.</summary>
     Task ReadAsync(CancellationToken cancel, params Query[] queries);
 
-    /// <summary>Writes in one transaction; answers how many rows each statement touched.</summary>
+    /// <summary>Writes in one transaction. Returns how many rows each statement affected.</summary>
     Task<int[]> WriteAsync(IReadOnlyList<Call> calls, CancellationToken cancel = default);
 
     /// <summary>
-    /// While a clock that can be moved goes through its days nobody waits for any single commit, and they need not come to the disk one by one: a power cut takes the latest of
-    /// them, and never half of one. The first commit after it has ended brings all of them there.
+    /// Lets commits skip the flush to disk while a movable clock runs through its days, because nobody waits for a single commit then. A
+    /// power cut loses the latest commits, but never half of one. The first commit after switching off flushes them all.
     /// </summary>
     void Hurry(bool on) { }
 
     /// <summary>Encrypts what a stolen copy of this database must not show.</summary>
     DataCipher Cipher { get; }
 
-    /// <summary>How many have had to share the database with others so far: while it grows, whoever writes a great deal writes less at a time.</summary>
+    /// <summary>Counts the callers that have had to share the database with others. While it grows, bulk writers write less at a time.</summary>
     long Waited => 0;
 
-    /// <summary>Whether the same may work in a moment: the connection went, the database is starting or busy.</summary>
+    /// <summary>Checks whether a retry may succeed soon: the connection was lost, or the database is starting or busy.</summary>
     bool IsPassing(Exception exception);
 
-    /// <summary>Works while no other host does under the same name; see <see cref="Turns"/>.</summary>
+    /// <summary>Runs the work while no other host runs work under the same name. See <see cref="Turns"/>.</summary>
     Task<T> BeforeOtherHostsAsync<T>(string name, Func<Task<T>> work) => work();
 
     /// <summary>
@@ -53,28 +54,31 @@ public interface IDatabase
     Task<T> WithReaderAsync<T>(Func<Func<Query[], Task>, Task<T>> work, CancellationToken cancel) =>
         work(queries => ReadAsync(cancel, queries));
 
-    /// <summary>The room that is left on the disk, where this machine can know it.</summary>
+    /// <summary>The free space on the disk, if this machine can know it.</summary>
     long? FreeBytes => null;
 
-    /// <summary>Has the database look how large its tables have become, after whoever writes a great many rows: a plan made for a handful takes seconds over a province.</summary>
+    /// <summary>
+    /// Updates the database's table statistics. Call it after writing very many rows: a query plan made for a few rows takes seconds on a
+    /// whole province.
+    /// </summary>
     Task MeasureAsync(CancellationToken cancel);
 
-    /// <summary>The same of those tables alone that have become twice as large since it looked last, whoever wrote them.</summary>
+    /// <summary>Updates the statistics of only those tables that have doubled in size since their last update.</summary>
     Task MeasureGrownAsync(CancellationToken cancel);
 
-    /// <summary>Now and then: what the database does not see to by itself.</summary>
+    /// <summary>Does the periodic maintenance that the database does not do by itself.</summary>
     Task TidyAsync(CancellationToken cancel = default) => Task.CompletedTask;
 
-    /// <summary>So many blocks of new cases share a commit at most, while nobody else waits.</summary>
+    /// <summary>The most blocks of new cases that share one commit while no other writer waits.</summary>
     internal int BlocksInCommit => 1;
 
     /// <summary>For queries only.</summary>
     internal ProceduresDb Open();
 
-    /// <summary>What a statement adds so that two hosts do not take the same rows; empty where there is one host.</summary>
+    /// <summary>The SQL clause that stops two hosts from taking the same rows. Empty if there is only one host.</summary>
     internal string SkipLocked { get; }
 
-    /// <summary>Writes many rows fast, in the transaction of the other ones of the same <see cref="ImportAsync"/>.</summary>
+    /// <summary>Writes many rows fast. All tables of one <see cref="ImportAsync"/> call share one transaction.</summary>
     internal Task ImportAsync(IReadOnlyList<ImportTable> tables, CancellationToken cancel = default);
 }
 
@@ -83,13 +87,18 @@ public interface ITransaction
 {
     Task ReadAsync(params Query[] queries);
 
-    /// <summary>Takes numbers of a register of case numbers; returns the first. Given back when the step does not commit. Only for a step alone.</summary>
+    /// <summary>Reserves case numbers and returns the first. They are released if the step does not commit. Only for an alone step.</summary>
     Task<int> TakeNumbersAsync(string prefix, int year, int count);
 
-    /// <summary>Writes some rows ahead of the others; they stand or fall with <see cref="CommitAsync"/>. Only for a step alone that has taken a number. Answers how many rows each statement touched.</summary>
+    /// <summary>
+    /// Writes some rows early. They are stored only if <see cref="CommitAsync"/> succeeds. Only for an alone step that has taken a number.
+    /// Returns how many rows each statement affected.
+    /// </summary>
     Task<int[]> WriteAsync(IReadOnlyList<Call> calls);
 
-    /// <summary>Writes all rows of the step, at once or not at all. Once for each step. The calls may be made while the first ones are written.</summary>
+    /// <summary>
+    /// Writes all rows of the step atomically. Call it once per step. Later calls may be produced while the first ones are being written.
+    /// </summary>
     Task CommitAsync(IEnumerable<Call> calls);
 }
 

@@ -1,15 +1,15 @@
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// The calls of one commit, with rows that are put one after the other joined: those of one table go in one statement, for a database opens a table and its indexes anew for each. Whatever else
-/// stands between them keeps its place.
+/// Merges consecutive inserts of one commit into one statement per table, because a database reopens a table and its indexes for every
+/// statement. All other calls keep their position.
 /// </summary>
 internal sealed class JoinedCalls
 {
-    /// <summary>So many rows go as lists; to make and to plan these is not worth it for fewer.</summary>
+    /// <summary>From this many rows on, the values are sent as lists. For fewer rows, building and planning lists does not pay.</summary>
     private const int Many = 24;
 
-    // few: each is a statement that every connection prepares
+    // only a few sizes, because every connection prepares one statement for each
     private static readonly int[] Sizes = [8, 4, 2];
 
     private readonly List<Call> joined = [];
@@ -46,7 +46,7 @@ internal sealed class JoinedCalls
         return joined;
     }
 
-    /// <summary>Rows of one statement. Many are kept column by column.</summary>
+    /// <summary>The rows of one statement. If there are many, they are kept column by column.</summary>
     private sealed class Table(Statement statement)
     {
         private readonly List<Call> few = [];

@@ -1,8 +1,8 @@
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// A statement about many rows at once, named by their keys: a list of fifty costs as many commands as one of a single row. There are few sizes, for each is a statement that
-/// every connection prepares; in places that are left over the last key stands once more.
+/// A statement about many rows, given by their keys. Fifty keys need as many commands as one key. There are only a few list sizes, because
+/// every connection prepares one statement for each. Unused positions repeat the last key.
 /// </summary>
 /// <param name="sql">with <c>$keys</c> where they belong: "where id in ($keys)"</param>
 /// <param name="others">the parameters $1, $2 … beside the keys</param>
@@ -22,15 +22,15 @@ internal sealed class ManyStatement(string sql, Column key, params Column[] othe
         )),
     ];
 
-    /// <summary>So many keys go in one query; of more there are several.</summary>
+    /// <summary>The most keys in one query. More keys are split over several queries.</summary>
     public const int Most = 500;
 
-    /// <summary>Without a key there is nothing to ask.</summary>
+    /// <summary>Returns the queries for these keys, or none if there are no keys.</summary>
     /// <param name="values">of the other parameters</param>
     public IEnumerable<Query> Of<T>(IEnumerable<T> keys, Action<Row> each, params object?[] values) =>
         Calls(keys, values).Select(call => new Query(call, each));
 
-    /// <summary>The same for a statement that writes.</summary>
+    /// <summary>Returns the calls of a statement that writes.</summary>
     public IEnumerable<Call> Calls<T>(IEnumerable<T> keys, params object?[] values) =>
         keys.Distinct()
             .Chunk(Most)

@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>What an administrator watches, in numbers: never who, and never which case.</summary>
+/// <summary>Metrics for administrators. They never identify a person or a case.</summary>
 public static class Measures
 {
     public const string Meter = "Procedures";

@@ -7,19 +7,19 @@ using ZstdSharp.Unsafe;
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// JSON texts of cases as they lie on the disk: byte for byte the same text again, a fraction of its size. They are short and all alike, so they are packed
-/// with a dictionary that knows what entries and states look like. The first byte says how: an opening bracket is the plain text of earlier releases.
+/// Compresses the JSON texts of cases for storage, without loss. The texts are short and alike, so a dictionary of typical entries and
+/// states is used. The first byte names the method. An opening bracket means the plain text of earlier releases.
 /// </summary>
 internal static class Packed
 {
-    // a higher one saves three per cent more and takes half as long again
+    // a higher level saves three per cent more and takes 50 per cent longer
     private const int Level = 1;
     private const int LongestText = 64 * 1024 * 1024;
 
-    // the first byte counts them from 1; what is new is packed with the last
+    // the first byte is the position in this list, counted from 1; new data is packed with the last one
     private static readonly Way[] Ways = [new("packed-1"), new("packed-2")];
 
-    // one for each core, so that nobody waits for another's; the bag has those of threads that were interrupted
+    // one compressor per core, so that threads do not wait for each other; the bag keeps the spare ones of interrupted threads
     private static readonly Compressor?[] OfCore = new Compressor?[Environment.ProcessorCount];
     private static readonly ConcurrentBag<Compressor> Packers = [];
 
@@ -44,7 +44,7 @@ internal static class Packed
         }
     }
 
-    /// <summary>The text again, as UTF-8.</summary>
+    /// <summary>Unpacks the text, as UTF-8.</summary>
     public static ReadOnlySpan<byte> Open(byte[] packed)
     {
         if (packed[0] is (byte)'[' or (byte)'{')
@@ -59,7 +59,7 @@ internal static class Packed
     {
         var packer = new Compressor(Level);
         packer.LoadDictionary(Ways[^1].Dictionary);
-        // which dictionary it was says our own byte
+        // our own first byte already names the dictionary
         packer.SetParameter(ZSTD_cParameter.ZSTD_c_dictIDFlag, 0);
         return packer;
     }

@@ -27,7 +27,7 @@ internal static class PostgresDatabase
         catch (PostgresException taken)
             when (taken.SqlState is PostgresErrorCodes.DuplicateDatabase or PostgresErrorCodes.UniqueViolation)
         {
-            // another host was first
+            // another host has created it first
         }
     }
 

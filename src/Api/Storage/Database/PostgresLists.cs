@@ -6,7 +6,7 @@ using Npgsql.Internal.Postgres;
 
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>Has Npgsql send a <see cref="ValueList"/> as it is, as the array that its parameter names.</summary>
+/// <summary>Makes Npgsql send the bytes of a <see cref="ValueList"/> unchanged, as the array type of its parameter.</summary>
 internal sealed class PostgresLists : PgTypeInfoResolverFactory, IPgTypeInfoResolver
 {
     public override IPgTypeInfoResolver CreateResolver() => this;

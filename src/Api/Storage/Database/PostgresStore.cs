@@ -8,8 +8,9 @@ using Procedures.Api.Storage.Schema;
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// PostgreSQL: a step is two round trips. The first reads; the second is one batch of prepared statements, which the server takes as one transaction.
-/// Keys, not locks, decide races within a case. Ordinary steps that wait at the same time share the second round trip and its commit.
+/// The PostgreSQL store. A step needs two round trips. The first reads. The second is one batch of prepared statements, which the server
+/// runs as one transaction. Unique keys, not locks, decide races within a case. Ordinary steps that wait at the same time share the second
+/// round trip and its commit.
 /// </summary>
 internal sealed class PostgresStore : IStore
 {
@@ -21,7 +22,7 @@ internal sealed class PostgresStore : IStore
     );
     private static readonly Call[] Begin = [new Statement("begin").With()];
 
-    // the log is on the disk a moment later, and before any commit that waits for it
+    // the log reaches the disk a moment later, and always before a later synchronous commit returns
     private static readonly Call[] BeginRepeatable =
     [
         .. Begin,
@@ -59,7 +60,7 @@ internal sealed class PostgresStore : IStore
 
     public string SkipLocked => " for update skip locked";
 
-    // nobody stands in a queue here: whoever commits a step shares processor and disk with the others
+    // there is no queue here, so every committed step counts: it shares processor and disk with the others
     public long Waited => Interlocked.Read(ref steps);
 
     public ProceduresDb Open() => contexts.Value.CreateDbContext();
@@ -179,8 +180,8 @@ internal sealed class PostgresStore : IStore
         await transaction.CommitAsync(cancel);
     }
 
-    // It does so by itself too, but only a minute or more after rows have come, and plans for a handful until then. An empty table stays unmeasured: one that is known to be
-    // empty is read from end to end, also by statements that are planned now and used when it is large.
+    // PostgreSQL also analyses by itself, but a minute or more after rows arrive, and plans for a few rows until then. Empty tables are
+    // skipped: a table known to be empty gets full scans, and prepared statements keep that plan when it is large.
     public Task MeasureAsync(CancellationToken cancel) => MeasureAsync("pg_relation_size(oid) > 0", cancel);
 
     public Task MeasureGrownAsync(CancellationToken cancel) =>
@@ -212,7 +213,7 @@ internal sealed class PostgresStore : IStore
 
     public ValueTask DisposeAsync() => source.DisposeAsync();
 
-    // A reader passes over statements without rows of their own: what only begins something is no query.
+    // The reader skips statements that return no rows, so the opening calls do not count as queries.
     private async Task ReadAsync(NpgsqlConnection connection, Query[] queries, Call[] first, CancellationToken cancel)
     {
         await using var batch = Batch(connection, first.Concat(queries.Select(query => query.Call)));
@@ -341,7 +342,7 @@ internal sealed class PostgresStore : IStore
             began = false;
         }
 
-        /// <returns>false: nothing was written, and each step finds out alone whether it was the cause</returns>
+        /// <returns>false if nothing was written; each step then commits alone to find out whether it was the cause</returns>
         private async Task<bool> TryCommitTogetherAsync(IReadOnlyList<IReadOnlyList<Call>> steps)
         {
             try
@@ -360,11 +361,14 @@ internal sealed class PostgresStore : IStore
             }
         }
 
-        /// <summary>After a lost connection nobody knows. An <see cref="ArgumentException"/> is a value that could not be sent.</summary>
+        /// <summary>
+        /// Checks whether the failure surely wrote nothing. After a lost connection this is unknown. An <see cref="ArgumentException"/>
+        /// means that a value could not be sent.
+        /// </summary>
         private static bool WroteNothing(Exception failure) =>
             failure is LostRaceException or PostgresException { InvariantSeverity: "ERROR" } or ArgumentException;
 
-        /// <summary>A step that took a number and then was refused, or failed, gives it back.</summary>
+        /// <summary>Rolls back a step that took a number and then was refused or failed. This releases the number.</summary>
         public async Task LeaveAsync()
         {
             if (!began || connection.State != System.Data.ConnectionState.Open)

@@ -60,7 +60,7 @@ internal readonly struct Row(DbDataReader reader, DataCipher? cipher = null)
 
     public OrganisationId? OrganisationOrNull(int column) => reader.IsDBNull(column) ? null : Organisation(column);
 
-    /// <summary>A value as a statement takes it back.</summary>
+    /// <summary>Reads a value in the form that a statement accepts as a parameter.</summary>
     public object Value(int column, Column type) =>
         type switch
         {
@@ -75,7 +75,10 @@ internal readonly struct Row(DbDataReader reader, DataCipher? cipher = null)
 
     private DataCipher Cipher => cipher ?? throw new InvalidOperationException("This row is read without a cipher.");
 
-    /// <summary>SQLite keeps a day as text, always in one form: a morning reads thousands, and the provider would look for the culture of each.</summary>
+    /// <summary>
+    /// Parses a day, which SQLite stores as text in one fixed format. A morning run reads thousands, and the provider would look up the
+    /// culture for each.
+    /// </summary>
     private static DateOnly DayOf(ReadOnlySpan<char> text) =>
         new(Number(text[..4]), Number(text[5..7]), Number(text[8..10]));
 

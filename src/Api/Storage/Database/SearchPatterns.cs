@@ -2,11 +2,13 @@ namespace Procedures.Api.Storage.Database;
 
 internal static class SearchPatterns
 {
-    /// <summary>Patterns for a text with a space at each end: each word begins a word of it, or is one.</summary>
+    /// <summary>
+    /// Returns patterns for a text that has a space at each end. Each search word must match the start of a word, or a whole word.
+    /// </summary>
     public static IEnumerable<string> OfWords(string? query, bool whole) =>
         Of(query).Select(pattern => $"% {pattern[1..^1]}{(whole ? " " : "")}%");
 
-    /// <summary>The words of a search, each as a LIKE pattern with \ before what LIKE would take for its own.</summary>
+    /// <summary>Returns a LIKE pattern for each word of a search. LIKE's special characters are escaped with \.</summary>
     public static IEnumerable<string> Of(string? query) =>
         Folded
             .Of(query)

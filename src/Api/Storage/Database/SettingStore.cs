@@ -38,7 +38,7 @@ public sealed class SettingStore(IDatabase database)
 
     internal static Call Setting(string name, string value) => Put.With(name, value);
 
-    /// <summary>The value that was there first, whoever of several hosts came first.</summary>
+    /// <summary>Returns the stored value, or stores a new one. If several hosts race, all get the value of the first.</summary>
     public async Task<string> GetOrAddAsync(string name, Func<string> make, CancellationToken cancel = default)
     {
         if (await GetAsync(name, cancel) is { } there)
@@ -56,7 +56,7 @@ public sealed class SettingStore(IDatabase database)
         string NewKey() => database.Cipher.Encrypt(Convert.ToBase64String(RandomNumberGenerator.GetBytes(KeyBytes)));
     }
 
-    /// <summary>The key of the hashes in open_subjects: the table alone does not say about whom there is a case.</summary>
+    /// <summary>The key of the hashes in open_subjects. Without it, the table does not reveal whom a case is about.</summary>
     public byte[] SubjectKey =>
         subjectKey
         ?? throw new InvalidOperationException("The settings are read when the host has prepared its storage.");

@@ -3,18 +3,19 @@ using SQLitePCL;
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// Brings the pages of a SQLite file's log to their places, on a thread and a connection of its own: whoever writes goes on meanwhile. Only a log of which nothing is left to bring, and
-/// in which nobody reads, is begun anew. While others never stop there is no such moment: from a certain length on the writer sees to one.
+/// Checkpoints the write-ahead log of a SQLite file on its own thread and connection, so writers can continue. SQLite restarts the log only
+/// when it is fully checkpointed and has no readers. Under constant load that never happens, so the writer forces a restart when the log
+/// reaches a certain length.
 /// </summary>
 internal sealed class SqliteLog : IDisposable
 {
-    // 16 MB: a page that many steps touch is written to its place once for all of them
+    // 16 MB: a page that many steps change is checkpointed once for all of them
     private const int Enough = 4_000;
 
-    // 64 MB: a reader looks for each page in all of it
+    // 64 MB: a reader searches the whole log for each page
     private const int Most = 16_000;
 
-    // whoever reads for longer, as a backup does, holds nobody up
+    // a longer reader, such as a backup, must not block the writer
     private const int LongestWait = 50;
 
     private readonly SqliteSession session;
@@ -23,11 +24,11 @@ internal sealed class SqliteLog : IDisposable
     private readonly Thread thread;
     private volatile bool closed;
 
-    // pages that were written since some were brought last; and since the log was begun anew
+    // pages written since the last checkpoint, and since the last restart of the log
     private int left,
         length;
 
-    /// <param name="session">its own: no other thread uses it</param>
+    /// <param name="session">a session that no other thread uses</param>
     public SqliteLog(SqliteSession session)
     {
         this.session = session;
@@ -35,13 +36,13 @@ internal sealed class SqliteLog : IDisposable
         thread.Start();
     }
 
-    /// <summary>The writer has committed so many pages.</summary>
+    /// <summary>Records that the writer has committed this many pages.</summary>
     public void Grew(int pages, SqliteSession writer)
     {
         length += pages;
         if (length >= Most)
         {
-            // SQLite turns away whoever comes while another brings pages; a reader who was in the way is looked for again soon
+            // SQLite refuses a checkpoint while another one runs; if a reader blocks the restart, it is tried again soon
             lock (bringing)
                 length = writer.Checkpoint(raw.SQLITE_CHECKPOINT_RESTART, LongestWait) ? 0 : Most - Enough;
             Volatile.Write(ref left, 0);

@@ -5,8 +5,8 @@ using SQLitePCL;
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// A connection with its prepared statements. Used by one thread at a time. Writes bind and step the statement itself: a command of the provider makes a
-/// reader for every row and looks every parameter up by its name, which costs as much as SQLite's own work.
+/// A connection with its prepared statements, used by one thread at a time. Writes bind and step the SQLite statement directly. The
+/// provider's commands create a reader for every row and look up parameters by name, which costs as much as SQLite's own work.
 /// </summary>
 internal sealed class SqliteSession : IDisposable
 {
@@ -32,7 +32,7 @@ internal sealed class SqliteSession : IDisposable
     private readonly Dictionary<(Statement, int Rows), Prepared> listed = [];
     private readonly ICommandWatch? watch;
 
-    /// <param name="cache">kilobytes of pages it keeps; readers are many and have the system's cache behind them</param>
+    /// <param name="cache">size of the page cache in kilobytes; small for readers, which are many and also have the system's cache</param>
     public SqliteSession(string connectionString, int cache = 4_000, ICommandWatch? watch = null)
     {
         this.watch = watch;
@@ -40,8 +40,7 @@ internal sealed class SqliteSession : IDisposable
         connection.Open();
         // PostgreSQL has this function built in; ChainedLog uses it
         connection.CreateFunction("sha256", (byte[] bytes) => Hashes.Of(bytes), isDeterministic: true);
-        // A commit is on the disk before anybody is answered; readers never wait for the writer.
-        // Pages come from the log to their places by SqliteLog.
+        // A commit is on the disk before the caller gets an answer. Readers never wait for the writer. SqliteLog does the checkpoints.
         using var settings = connection.CreateCommand();
         settings.CommandText =
             $"pragma journal_mode = wal; pragma synchronous = full; pragma wal_autocheckpoint = 0; pragma busy_timeout = {LongestWait.ToString(CultureInfo.InvariantCulture)}; pragma cache_size = -{cache.ToString(CultureInfo.InvariantCulture)}; pragma temp_store = memory;";
@@ -60,7 +59,7 @@ internal sealed class SqliteSession : IDisposable
         }
     }
 
-    /// <summary>The same as of one moment, which also costs less: else each question looks anew at what others have written meanwhile.</summary>
+    /// <summary>Runs the queries on one snapshot. This is also cheaper, because otherwise each query checks again for new writes.</summary>
     public void ReadTogether(Query[] queries)
     {
         if (queries.Length < 2)
@@ -79,7 +78,7 @@ internal sealed class SqliteSession : IDisposable
         }
     }
 
-    /// <summary>Runs a statement that answers no rows; how many it touched.</summary>
+    /// <summary>Runs a statement that returns no rows. Returns how many rows it affected.</summary>
     public int Execute(Call call)
     {
         watch?.Before(call.Statement.Sql);
@@ -91,7 +90,8 @@ internal sealed class SqliteSession : IDisposable
         var (statement, places, bound) = Prepare(call.Statement);
         for (var i = 0; i < call.Values.Length; i++)
         {
-            // rows of one table that come one after the other have most in common, and a statement keeps what it was given; bytes may have been changed in their place
+            // Consecutive rows share most values and a statement keeps its bindings, so equal values are not bound again. Byte arrays are
+            // always bound, because their content may have changed.
             if (call.Statement.Columns[i] != Column.Bytes && Equals(bound[i], call.Values[i]))
                 continue;
             bound[i] = Unknown;
@@ -101,10 +101,13 @@ internal sealed class SqliteSession : IDisposable
         return Step(statement);
     }
 
-    /// <summary>Rows that come column by column. Within one statement SQLite stays where it has put the last key of each index, and the next one mostly follows it.</summary>
+    /// <summary>
+    /// Inserts rows that are given column by column. Within one statement SQLite keeps its position in each index, and the next key usually
+    /// follows the previous one.
+    /// </summary>
     private int Run(Statement otherStatement, object?[] lists)
     {
-        // of each column where its next value stands, and the one that the statement still has in that place
+        // for each column: the offset of its next value, and of the value that is still bound to the statement
         var (count, touched, next, kept) = (
             ((ValueList)lists[0]!).Count,
             0,
@@ -146,7 +149,7 @@ internal sealed class SqliteSession : IDisposable
             ? prepared
             : writes[statement] = Prepare(statement.Sql, statement.Columns.Length);
 
-    // "or fail": SQLite keeps no copy of each page to take back this one statement, for the whole step is taken back when it fails
+    // With "or fail", SQLite keeps no page copies to undo this one statement. On a failure the whole step is rolled back anyway.
     private Prepared PrepareRows(Statement one, int rows) =>
         listed.TryGetValue((one, rows), out var prepared)
             ? prepared
@@ -158,7 +161,7 @@ internal sealed class SqliteSession : IDisposable
     private Prepared Prepare(string sql, int parameters)
     {
         Check(raw.sqlite3_prepare_v2(connection.Handle, sql, out var made));
-        // SQLite numbers $2 before $1 where it stands first
+        // SQLite numbers parameters in order of appearance, so $2 may come before $1
         return new(
             made,
             [.. Names.Take(parameters).Select(name => raw.sqlite3_bind_parameter_index(made, name))],
@@ -179,13 +182,13 @@ internal sealed class SqliteSession : IDisposable
         return raw.sqlite3_changes(connection.Handle);
     }
 
-    /// <summary>So many pages have gone to the log since it was asked last.</summary>
+    /// <summary>Returns how many pages were written to the log since the last call.</summary>
     public int TakeWritten() =>
         raw.sqlite3_db_status(connection.Handle, PagesWritten, out var pages, out _, 1) == raw.SQLITE_OK ? pages : 0;
 
-    /// <summary>Brings pages of the log to their places: all of them, or as many as others leave it within that time. What it cannot bring is as safe in the log.</summary>
+    /// <summary>Checkpoints the log: all pages, or as many as other connections allow within that time. The rest stays safe in the log.</summary>
     /// <param name="wait">milliseconds</param>
-    /// <returns>false: somebody was in the way</returns>
+    /// <returns>false if another connection blocked it</returns>
     public bool Checkpoint(int mode, int wait)
     {
         _ = raw.sqlite3_busy_timeout(connection.Handle, wait);
@@ -251,6 +254,6 @@ internal sealed class SqliteSession : IDisposable
             Column.Str or Column.Day => SqliteType.Text,
         };
 
-    /// <param name="Bound">the values of the last time; at first all are null, as in the statement</param>
+    /// <param name="Bound">the values that were bound last; at first all are null, as in the statement</param>
     private sealed record Prepared(sqlite3_stmt Statement, int[] Places, object?[] Bound);
 }

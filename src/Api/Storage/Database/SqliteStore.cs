@@ -7,8 +7,9 @@ using Procedures.Api.Storage.Schema;
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// SQLite: one file, any number of readers, one writer with a queue in order. What waits in the queue shares a commit, each behind its own savepoint;
-/// nobody is answered before it. Steps read and decide on their own threads; keys decide races, as on PostgreSQL.
+/// The SQLite store: one file, any number of readers, and one writer with an ordered queue. Queued writes share a commit, each in its own
+/// savepoint, and no caller gets an answer before that commit. Steps read and decide on their own threads. Unique keys decide races, as on
+/// PostgreSQL.
 /// </summary>
 internal sealed class SqliteStore : IStore
 {
@@ -21,7 +22,7 @@ internal sealed class SqliteStore : IStore
     private FileStream? owned;
     private bool isDisposed;
 
-    // Else SQLite counts every piece of memory that it takes, behind one lock for all connections. It can be told only before the first of them is opened.
+    // Otherwise SQLite counts every allocation, under one lock for all connections. This can be set only before the first connection opens.
     static SqliteStore()
     {
         SQLitePCL.Batteries_V2.Init();
@@ -57,7 +58,7 @@ internal sealed class SqliteStore : IStore
 
     public long Waited => writer.Value.Waited;
 
-    // a block changes pages all over the indexes, and the next one many of the same
+    // a block changes pages all over the indexes, and the next block changes many of the same pages
     public int BlocksInCommit => 16;
 
     public string File { get; }
@@ -111,7 +112,7 @@ internal sealed class SqliteStore : IStore
 
     public async Task OwnAsync(CancellationToken cancel) => owned ??= await HostLock.TakeAsync(File, cancel);
 
-    /// <summary>Opening a file that is not there makes it, and one that is empty is written to.</summary>
+    /// <summary>Checks for the file without opening it. Opening would create a missing file and write to an empty one.</summary>
     public bool IsThere => new FileInfo(File) is { Exists: true, Length: > 0 };
 
     public async Task<bool> ExistsAsync(CancellationToken cancel) =>
@@ -120,7 +121,7 @@ internal sealed class SqliteStore : IStore
     public async Task<bool> IsCurrentAsync(CancellationToken cancel) =>
         IsThere && await SchemaVersion.IsCurrentAsync(this, SqlMigrations.Sqlite, cancel);
 
-    /// <summary>Writes the database of this moment into an empty file; steps go on meanwhile.</summary>
+    /// <summary>Writes a snapshot of the database into an empty file. Steps continue meanwhile.</summary>
     public async Task SaveAsync(string into, CancellationToken cancel)
     {
         await using var connection = new SqliteConnection(connectionString);
@@ -136,7 +137,7 @@ internal sealed class SqliteStore : IStore
     {
         if (await IsCurrentAsync(cancel))
             return;
-        // nobody may work on it meanwhile
+        // no other host may use the file during the migration
         await using var alone = owned is null ? await HostLock.TakeAsync(File, cancel) : null;
         await using var connection = new SqliteConnection(connectionString);
         await connection.OpenAsync(cancel);
@@ -148,7 +149,7 @@ internal sealed class SqliteStore : IStore
     public Task ImportAsync(IReadOnlyList<ImportTable> tables, CancellationToken cancel) =>
         writer.Value.ImportAsync(tables);
 
-    // every row of an index is looked at: with a limit it takes a state that half the people have for a rare one
+    // read every row of each index: with a limit, SQLite takes a state that half the people have for a rare one
     public Task MeasureAsync(CancellationToken cancel) => MeasureAsync("analyze");
 
     public async Task MeasureGrownAsync(CancellationToken cancel)
@@ -163,7 +164,7 @@ internal sealed class SqliteStore : IStore
                 row => known.Add(row.Text(0), 0)
             )
         );
-        // it is there once anything was measured
+        // sqlite_stat1 exists only after the first "analyze"
         await ReadAsync(
             cancel,
             new Query(new Statement("select 1 from sqlite_master where name = 'sqlite_stat1'").With(), _ =>
@@ -178,7 +179,7 @@ internal sealed class SqliteStore : IStore
                     row => known[row.Text(0)] = row.Long(1)
                 )
             );
-        // rows are numbered as they come, so that the last number says how many there are and costs nothing
+        // rowids are sequential, so the highest one is a cheap count of the rows
         await ReadAsync(
             cancel,
             [.. known.Select(table => new Query(new Statement($"select max(rowid) from \"{table.Key}\"").With(), row =>
@@ -187,13 +188,13 @@ internal sealed class SqliteStore : IStore
                         grown.Add(table.Key);
                 }))]
         );
-        // whoever writes waits for one table at a time
+        // one table at a time, so that writers wait only for one table
         await MeasureAsync([.. grown.Select(table => $"analyze \"{table}\"")]);
     }
 
     public async ValueTask DisposeAsync()
     {
-        // the container knows it by two interfaces, and disposes of it for each
+        // the DI container has this store under two interfaces, and disposes it once for each
         if (isDisposed)
             return;
         isDisposed = true;
@@ -204,7 +205,7 @@ internal sealed class SqliteStore : IStore
             await owned.DisposeAsync();
     }
 
-    /// <summary>Looks again at tables that have become ten times as large.</summary>
+    /// <summary>Updates the statistics of tables that have grown tenfold.</summary>
     public async Task TidyAsync(CancellationToken cancel)
     {
         await MeasureAsync("pragma optimize = 0x10002");
@@ -214,7 +215,7 @@ internal sealed class SqliteStore : IStore
     {
         foreach (var statement in statements)
             await writer.Value.MeasureAsync(statement);
-        // open connections go on with the sizes that they read first
+        // open connections keep using the statistics that they read first
         CloseIdle();
     }
 
@@ -222,7 +223,7 @@ internal sealed class SqliteStore : IStore
     {
         while (readers.TryTake(out var reader))
             reader.Dispose();
-        // a pool is found by the very text of its connection string; what stays open keeps its log beside the file
+        // a pool is identified by the exact connection string; a connection that stays open leaves the log beside the file
         using var last = new SqliteConnection(pooled);
         SqliteConnection.ClearPool(last);
     }

@@ -4,7 +4,7 @@ using SQLitePCL;
 
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>Gives values to a prepared statement of SQLite; each answers SQLite's result.</summary>
+/// <summary>Binds values to a prepared SQLite statement. Each method returns SQLite's result code.</summary>
 internal static class SqliteValues
 {
     public static int Bind(sqlite3_stmt statement, int at, object? value) =>

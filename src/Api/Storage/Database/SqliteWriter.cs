@@ -3,8 +3,8 @@ using Microsoft.Data.Sqlite;
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// The one writer of a SQLite file, with a queue in order. Who finds it idle writes at once, on his own thread; whatever comes meanwhile is done by the
-/// writer's thread in one transaction, each piece behind its own savepoint.
+/// The only writer of a SQLite file, with an ordered queue. A caller that finds it idle writes at once on its own thread. The writer's
+/// thread does the work that arrives meanwhile in one transaction, each piece in its own savepoint.
 /// </summary>
 internal sealed class SqliteWriter : IAsyncDisposable
 {
@@ -29,31 +29,31 @@ internal sealed class SqliteWriter : IAsyncDisposable
     private readonly Queue<IPiece> queue = [];
     private readonly List<IPiece> done = new(MostInOneCommit);
 
-    // does not spin: while it waits, the cores belong to the steps
+    // does not spin, so that the cores stay free for the steps while it waits
     private readonly AutoResetEvent waiting = new(false);
     private readonly Thread thread;
 
-    // under the turn: whether somebody writes, and whether anybody may come
+    // guarded by the lock "turn": whether a write is running, and whether new work is refused
     private bool busy,
         closed;
     private volatile bool hurries;
 
-    // as the connection was told last
+    // the mode that was last set on the connection
     private bool hurried;
 
     /// <summary>How many transactions it has ended; several pieces may share one.</summary>
     public long Commits { get; private set; }
 
-    /// <summary>Whether commits need not come to the disk one by one; the next one sees to it.</summary>
+    /// <summary>Whether commits may skip the flush to disk. It takes effect at the next commit.</summary>
     public bool Hurries
     {
         set => hurries = value;
     }
 
-    /// <summary>How many have had to wait for others so far.</summary>
+    /// <summary>How many callers have had to wait for others so far.</summary>
     public long Waited { get; private set; }
 
-    /// <summary>How many pieces wait for the next one.</summary>
+    /// <summary>How many pieces wait for the next commit.</summary>
     public int Waiting
     {
         get
@@ -79,8 +79,8 @@ internal sealed class SqliteWriter : IAsyncDisposable
             return (touched, true);
         });
 
-    /// <summary>Runs a whole step here, between the others: it may take numbers, and it sees everything that was done before it.</summary>
-    /// <param name="repeatable">it would be run again if it was lost, and is not waited for until it is on the disk</param>
+    /// <summary>Runs a whole step inside the writer, in turn with the others. It may take numbers, and it sees all earlier writes.</summary>
+    /// <param name="repeatable">the step is run again if it is lost, so its commit does not wait for the disk</param>
     public Task<T> AloneAsync<T>(Func<ITransaction, Task<T>> step, bool repeatable = false) =>
         EnqueueAsync(
             session =>
@@ -148,7 +148,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
         return piece.Task;
     }
 
-    /// <summary>Whoever has written once goes on with his own work; those who came meanwhile are the thread's.</summary>
+    /// <summary>Lets the caller return to its own work after one commit. The writer's thread takes over what was queued meanwhile.</summary>
     private void PassOn()
     {
         lock (turn)
@@ -179,7 +179,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
         }
     }
 
-    /// <param name="repeatable">the commit does not wait for the disk: only what need not wait for it comes in</param>
+    /// <param name="repeatable">this commit does not wait for the disk, so only repeatable pieces may join it</param>
     private bool Next(bool repeatable, out IPiece? piece)
     {
         lock (turn)
@@ -195,7 +195,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
             return queue.TryPeek(out var next) && next.IsRepeatable;
     }
 
-    /// <summary>One commit of what waits. Only who has made the writer busy comes here.</summary>
+    /// <summary>Writes the waiting pieces in one commit. Only the thread that has made the writer busy may call this.</summary>
     private void WriteWaiting()
     {
         done.Clear();
@@ -217,7 +217,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
         catch (Exception failed)
 #pragma warning restore CA1031
         {
-            // Begin or commit failed (disk full, file gone): none of them happened.
+            // Begin or commit failed (disk full, file gone), so none of the pieces was stored.
             Abandon();
             if (done.Count == 0 && Next(repeatable, out var first))
                 done.Add(first!);
@@ -230,7 +230,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
         log.Grew(session.TakeWritten(), session);
     }
 
-    /// <param name="alone">nothing was done before it in this transaction: going back to the beginning takes back this piece and nothing else</param>
+    /// <param name="alone">it is the first piece of this transaction, so a full rollback undoes only this piece</param>
     private void Try(IPiece piece, bool alone)
     {
         if (!alone)
@@ -309,7 +309,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
         public void Fail(Exception exception) => answer.TrySetException(failure ?? exception);
     }
 
-    /// <summary>A step on the writer's own thread; all its awaits are over when they begin.</summary>
+    /// <summary>A step that runs inside the writer. All its tasks complete synchronously.</summary>
     private sealed class Inside(SqliteSession session) : ITransaction
     {
         public bool Committed { get; private set; }

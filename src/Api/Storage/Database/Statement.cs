@@ -32,13 +32,16 @@ internal sealed class Statement(string sql, params Column[] columns)
     public string Sql { get; } = sql;
     public Column[] Columns { get; } = columns;
 
-    /// <summary>Puts one row and asks for no other, and could put several: nothing but the list of values speaks of parameters.</summary>
+    /// <summary>True for a plain insert of one row that can be extended to several rows: parameters appear only in its list of values.</summary>
     public bool PutsRow { get; init; }
 
     /// <summary>A job's query whose time grows with the installation. It has no time limit, or the job would fail every night.</summary>
     public bool IsLong { get; init; }
 
-    /// <summary>Puts any number of that statement's rows: each parameter is the <see cref="ValueList"/> of its column. The words are PostgreSQL's; SQLite is given the rows.</summary>
+    /// <summary>
+    /// Set if this statement inserts any number of that statement's rows. Each parameter is then the <see cref="ValueList"/> of its column.
+    /// The SQL is for PostgreSQL; SQLite gets the rows instead.
+    /// </summary>
     public Statement? ListsOf { get; private init; }
 
     public Call With(params object?[] values) =>
@@ -46,7 +49,7 @@ internal sealed class Statement(string sql, params Column[] columns)
             ? new Call(this, values)
             : throw new ArgumentException($"{values.Length} values for {Columns.Length} parameters: {Sql}");
 
-    /// <summary>The same for a row that cannot be there yet: it is not looked for first.</summary>
+    /// <summary>Returns this insert for a row that cannot exist yet, without the check for an existing row.</summary>
     public Statement OfNew() =>
         fresh
         ?? Interlocked.CompareExchange(
@@ -84,7 +87,7 @@ internal sealed class Statement(string sql, params Column[] columns)
             );
         });
 
-    /// <summary>Where the row stands.</summary>
+    /// <summary>Finds the "values (…)" clause in the SQL.</summary>
     private (int Begin, int End) Place() =>
         Sql.IndexOf(Values, StringComparison.Ordinal) is var begin ? (begin, Sql.IndexOf(')', begin) + 1) : default;
 }
@@ -100,11 +103,11 @@ public sealed class Call
     internal void Deconstruct(out Statement statement, out object?[] values) =>
         (statement, values) = (Statement, Values);
 
-    /// <summary>Our types become what columns hold.</summary>
+    /// <summary>Converts our own types to the values that columns hold.</summary>
     internal static object? Plain(object? value) =>
         value switch
         {
-            // PostgreSQL has no such letter; nobody types it on purpose
+            // PostgreSQL cannot store NUL, and nobody types it on purpose
             string text => text.Contains('\0', StringComparison.Ordinal)
                 ? text.Replace("\0", "", StringComparison.Ordinal)
                 : text,
@@ -114,7 +117,7 @@ public sealed class Call
             _ => value,
         };
 
-    /// <summary>What a column of numbers holds of it.</summary>
+    /// <summary>Converts a value to the number that a numeric column holds.</summary>
     internal static long Number(object value) =>
         value switch
         {
@@ -128,7 +131,7 @@ public sealed class Call
         };
 }
 
-/// <summary>A statement whose rows are wanted.</summary>
+/// <summary>A statement that returns rows, with the handler for each row.</summary>
 public sealed class Query
 {
     internal Query(Call call, Action<Row> each) => (Call, Each) = (call, each);

@@ -1,9 +1,12 @@
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>One after the other, on all hosts: for a rule over many cases, which the version of none of them guards. Whoever has a turn asks for no second one.</summary>
+/// <summary>
+/// Runs work of the same name one at a time across all hosts. It is for rules over many cases, which the version of a single case cannot
+/// guard. Code that holds a turn must not ask for a second one.
+/// </summary>
 public sealed class Turns(IDatabase database)
 {
-    // few, as each may hold a connection; names that share one only wait for each other
+    // only a few, because each may hold a connection; names that share a semaphore merely wait for each other
     private readonly SemaphoreSlim[] doors = [.. Enumerable.Range(0, 16).Select(_ => new SemaphoreSlim(1))];
 
     public async Task<T> TakeAsync<T>(string name, Func<Task<T>> work)

@@ -5,12 +5,13 @@ using System.Text;
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// The values of one column in many rows, as one run of bytes: a block waits for its commit, and the collector would copy every value that is an object of its own. The bytes are an array
-/// as PostgreSQL takes it: a head, then each value behind its length, numbers with the highest byte first, and -1 as the length of one that is missing.
+/// The values of one column in many rows, as one run of bytes. Separate objects would be copied by the garbage collector while a block
+/// waits for its commit. The format is PostgreSQL's binary array: a header, then each value after its length. Numbers are big-endian, and a
+/// missing value has the length -1.
 /// </summary>
 internal sealed class ValueList(Column column)
 {
-    /// <summary>Where the first value stands.</summary>
+    /// <summary>The offset of the first value.</summary>
     public const int First = 20;
 
     private const int Missing = -1;
@@ -62,7 +63,7 @@ internal sealed class ValueList(Column column)
         }
     }
 
-    /// <summary>Lays the lists of one statement side by side in an array that is lent; nothing can be added after it.</summary>
+    /// <summary>Copies the lists of one statement into one rented array. Nothing can be added afterwards.</summary>
     public static ValueList[] Finish(ValueList[] lists)
     {
         var (all, at) = (ArrayPool<byte>.Shared.Rent(lists.Sum(list => list.length)), 0);
@@ -76,7 +77,10 @@ internal sealed class ValueList(Column column)
         return lists;
     }
 
-    /// <summary>The lists of these calls are written and never read again. Who does not say so leaves them to the collector.</summary>
+    /// <summary>
+    /// Returns the arrays of written calls to the pool. Their lists must not be read again. If this is not called, the garbage collector
+    /// frees them.
+    /// </summary>
     public static void GiveBack(IEnumerable<Call> calls)
     {
         foreach (var call in calls.Where(call => call.Statement.ListsOf is not null))
@@ -88,7 +92,7 @@ internal sealed class ValueList(Column column)
         }
     }
 
-    /// <summary>The value that stands there, with its length in front: the next one follows it.</summary>
+    /// <summary>Returns the value at this offset, with its length in front. The next value follows directly.</summary>
     public ReadOnlySpan<byte> At(int at) =>
         bytes.AsSpan(
             start + at,
@@ -108,7 +112,7 @@ internal sealed class ValueList(Column column)
 
     private void WriteHead()
     {
-        // one dimension, whether any is missing, PostgreSQL's number of the type, how many, counted from 1
+        // the header: one dimension, whether any value is missing, PostgreSQL's type id, the count, the lower bound 1
         ReadOnlySpan<int> head = [1, misses ? 1 : 0, TypeOf(column), Count, 1];
         for (var i = 0; i < head.Length; i++)
             BinaryPrimitives.WriteInt32BigEndian(bytes.AsSpan(i * sizeof(int)), head[i]);

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Diagnostics;
 
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>PostgreSQL takes no NUL in a text and would answer as if it were broken: whoever looks for one looks for the text without it.</summary>
+/// <summary>Removes NUL from the texts of a query. PostgreSQL does not accept NUL, and its error would look like a broken database.</summary>
 internal sealed class WithoutNul : DbCommandInterceptor
 {
     public override ValueTask<InterceptionResult<DbDataReader>> ReaderExecutingAsync(

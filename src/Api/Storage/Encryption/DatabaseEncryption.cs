@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Encryption;
 
-/// <summary>Opens a database with Database:Key, and brings it under a new key.</summary>
+/// <summary>Opens a database with Database:Key, and re-encrypts it with a new key.</summary>
 public sealed class DatabaseEncryption
 {
     private const string KeysSetting = "data-keys";
@@ -22,7 +22,7 @@ public sealed class DatabaseEncryption
         settings = new(store);
     }
 
-    /// <summary>The settings have a key, but the database is from the time without one.</summary>
+    /// <summary>The settings have a key, but the database is not encrypted yet.</summary>
     public bool IsPending => key.IsSet && !store.Cipher.IsOn;
 
     /// <summary>A host must not write plain data while its operator believes that it is encrypted.</summary>

@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Encryption;
 
-/// <summary>The key that opens an encrypted database. It stands in the settings, and in no database or backup.</summary>
+/// <summary>The key that opens an encrypted database. It is kept in the settings, never in a database or backup.</summary>
 public sealed class DatabaseKey
 {
     private const int LeastLength = 24;

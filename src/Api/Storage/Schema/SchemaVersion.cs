@@ -5,12 +5,15 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Schema;
 
-/// <summary>Of which schema a database is. EF Core can say so too, but builds its whole model first: a third of a start.</summary>
+/// <summary>
+/// Reads the schema version of a database. EF Core could do it too, but it builds its whole model first, which takes a third of the
+/// start-up time.
+/// </summary>
 internal static class SchemaVersion
 {
     private static readonly Statement Applied = new("""select max("MigrationId") from "__EFMigrationsHistory" """);
 
-    /// <exception cref="ConfigurationFaultException">The database is of a newer program, which has stored what this one does not know.</exception>
+    /// <exception cref="ConfigurationFaultException">The database belongs to a newer program, and holds data that this one does not know.</exception>
     public static async Task<bool> IsCurrentAsync(IStore store, SqlMigrations migrations, CancellationToken cancel)
     {
         var (applied, latest) = (await ReadAsync(store, cancel), migrations.Ids[^1]);
@@ -22,7 +25,7 @@ internal static class SchemaVersion
         return applied == latest;
     }
 
-    /// <summary>The latest migration; null where nothing of ours is.</summary>
+    /// <summary>Returns the latest applied migration, or null if this product has no database there.</summary>
     public static async Task<string?> ReadAsync(IStore store, CancellationToken cancel)
     {
         string? applied = null;

@@ -5,8 +5,8 @@ using Microsoft.EntityFrameworkCore.Infrastructure;
 namespace Procedures.Api.Storage.Schema;
 
 /// <summary>
-/// The migrations of one kind of database. Each is a file of SQL that tools/Migrate wrote once and that never changes.
-/// They are applied without EF Core, which would build a whole model for each; its history table stays the record.
+/// The migrations of one kind of database. Each is a SQL file that tools/Migrate wrote once and that never changes. They are applied
+/// without EF Core, which would build a whole model for each. They are still recorded in EF Core's history table.
 /// </summary>
 internal sealed class SqlMigrations
 {
@@ -50,8 +50,8 @@ internal sealed class SqlMigrations
     public ImmutableArray<string> Ids { get; }
 
     /// <summary>Applies what the history lacks, in one transaction: an upgrade that fails or is killed leaves the database as it was.</summary>
-    /// <param name="connection">an open one</param>
-    /// <param name="count">only so many of the oldest, for tests of an upgrade</param>
+    /// <param name="connection">an open connection</param>
+    /// <param name="count">apply only this many of the oldest, for tests of an upgrade</param>
     public async Task ApplyAsync(DbConnection connection, int count = int.MaxValue, CancellationToken cancel = default)
     {
         await using var transaction = await connection.BeginTransactionAsync(cancel);

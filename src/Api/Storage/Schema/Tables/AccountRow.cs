@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>Who can sign in: with a password here, or as somebody whom an identity provider knows.</summary>
+/// <summary>An account that can sign in, with a local password or through an identity provider.</summary>
 internal sealed class AccountRow
 {
     public required string UserName { get; init; }
@@ -12,19 +12,19 @@ internal sealed class AccountRow
     public bool Enabled { get; init; }
     public string? Issuer { get; init; }
 
-    /// <summary>The provider's own name for the person; an address may change, this never does.</summary>
+    /// <summary>The provider's id for the person. An address may change, but this id never does.</summary>
     public string? Sub { get; init; }
 
-    /// <summary>Every session carries it; another one ends them all.</summary>
+    /// <summary>Every session carries this stamp. Changing it ends all sessions.</summary>
     public required string Stamp { get; init; }
 
-    /// <summary>The password was given out by somebody else and is good for choosing one's own.</summary>
+    /// <summary>The password was handed out by somebody else. It is valid only for choosing one's own password.</summary>
     public bool OneTime { get; init; }
 
-    /// <summary>From when on a one-time password is good for nothing; null: no end.</summary>
+    /// <summary>When the one-time password expires; null: never.</summary>
     public Instant? OneTimeUntil { get; init; }
 
-    /// <summary>With the next two, the <see cref="Access.SecondFactor"/>; null without one.</summary>
+    /// <summary>This column and the next two hold the <see cref="Access.SecondFactor"/>. Null if there is none.</summary>
     public string? TotpSecret { get; init; }
     public long? TotpStep { get; init; }
 
@@ -60,7 +60,7 @@ internal sealed class SettingRow
     }
 }
 
-/// <summary>Something that recurs. Quartz only ticks; the row knows when it is next.</summary>
+/// <summary>A recurring job. Quartz only ticks; this row stores when the job is due next.</summary>
 internal sealed class ScheduleRow
 {
     public required string Name { get; init; }
@@ -73,7 +73,7 @@ internal sealed class ScheduleRow
     }
 }
 
-/// <summary>Keys of cookies and forms: every host reads the same.</summary>
+/// <summary>A key that protects cookies and forms. All hosts share these keys.</summary>
 internal sealed class DataProtectionKeyRow
 {
     public required string Name { get; init; }

@@ -3,7 +3,9 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>An entry of the protocol: who did what to whose account, posts or absences, or to the register, and when. Entries are only ever added.</summary>
+/// <summary>
+/// An entry of the audit log: who did what to whose account, posts or absences, or to the register, and when. Rows are only added.
+/// </summary>
 internal sealed class AdministrationActRow
 {
     /// <summary>Counted without gaps.</summary>
@@ -29,7 +31,7 @@ internal sealed class AdministrationActRow
     public string? Detail { get; init; }
     public string? Reason { get; init; }
 
-    /// <summary>Of a list that was taken: how many people it names.</summary>
+    /// <summary>For an exported list: how many people it names.</summary>
     public int? People { get; init; }
     public string? Route { get; init; }
 
@@ -48,7 +50,7 @@ internal sealed class AdministrationActRow
             builder.Property(row => row.Number).ValueGeneratedNever();
             builder.HasIndex(row => new { row.Person, row.Number });
             builder.HasIndex(row => new { row.Organisation, row.Number }).HasFilter("person = 0");
-            // the protocol of one kind of act; how many people somebody has taken in a day
+            // for the audit log of one kind of act, and for counting how many people a user has exported in a day
             builder.HasIndex(row => new { row.Act, row.Number });
             builder.HasIndex(row => row.At).HasFilter("people is not null");
             builder

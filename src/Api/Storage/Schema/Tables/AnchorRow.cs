@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>The seal of all entries that were written down before a midnight and after the one before.</summary>
+/// <summary>The seal of all entries that were written between two consecutive midnights.</summary>
 internal sealed class AnchorRow
 {
     /// <summary>Entries written before it are sealed.</summary>
@@ -15,7 +15,7 @@ internal sealed class AnchorRow
     /// <summary>The last row of the audit log that it seals; 0 for none.</summary>
     public int AuditLogEnd { get; init; }
 
-    /// <summary>The same of the access log.</summary>
+    /// <summary>The last row of the access log that it seals; 0 for none.</summary>
     public int AccessLogEnd { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<AnchorRow>

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A day that differs from the calendar files; for one organisation and below, or for all when there is none.</summary>
+/// <summary>A day that differs from the calendar files. It applies to one organisation and below, or to all if no organisation is set.</summary>
 internal sealed class CalendarDayRow
 {
     public const string Off = "off",
@@ -13,7 +13,7 @@ internal sealed class CalendarDayRow
     public int Organisation { get; init; }
     public DateOnly Day { get; init; }
 
-    /// <summary>off, working, or removed: what stands there from above does not hold.</summary>
+    /// <summary>off, working or removed. "removed" cancels the entry that is inherited from above.</summary>
     public required string Kind { get; init; }
     public required string Vi { get; init; }
     public required string En { get; init; }
@@ -37,7 +37,7 @@ internal sealed class CalendarDayRow
     }
 }
 
-/// <summary>A change of a calendar and how far the recount of the cases has come: the work goes on from here whoever started it.</summary>
+/// <summary>A change of a calendar, with the progress of the recount of cases. The recount continues from here, whoever started it.</summary>
 internal sealed class CalendarChangeRow
 {
     public const string Running = "running",

@@ -10,7 +10,7 @@ internal sealed class CalendarFeedRow
 
     public required string TokenHash { get; init; }
 
-    /// <summary>The stamp that the account had then. Whatever ends all its sessions ends the feed too.</summary>
+    /// <summary>The account's stamp when the feed was created. Whatever ends all sessions of the account also ends the feed.</summary>
     public required string Stamp { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<CalendarFeedRow>

@@ -4,7 +4,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A step that opens cases for others, from its launch on: how far that is, and what it was launched with.</summary>
+/// <summary>A launched step that opens cases for others, with its progress and the data of its launch.</summary>
 internal sealed class CampaignRow
 {
     /// <summary>The launching case.</summary>
@@ -23,7 +23,7 @@ internal sealed class CampaignRow
     /// <summary>The event that launched it, as JSON, with the days that were moved since.</summary>
     public required string Launch { get; init; }
 
-    /// <summary>How often a milestone was moved, and how many of these moves its cases have been told.</summary>
+    /// <summary>How often a milestone was moved, and how many of these moves have been passed on to the sub-cases.</summary>
     public int Moves { get; init; }
     public int Told { get; init; }
 

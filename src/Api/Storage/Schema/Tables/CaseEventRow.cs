@@ -4,8 +4,8 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 namespace Procedures.Api.Storage.Schema.Tables;
 
 /// <summary>
-/// One accepted command of a case. The only table that is written by hand: everything else of a case follows from it. The digest of the payload
-/// stands in the hash, so that a payload can be destroyed while the chain still verifies.
+/// One accepted command of a case. This table is the source: all other data of a case is derived from it. The hash covers the digest of the
+/// payload, so a payload can be destroyed and the chain still verifies.
 /// </summary>
 internal sealed class CaseEventRow
 {

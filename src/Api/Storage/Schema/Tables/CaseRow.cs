@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A case: what lists filter and sort by as columns, the rest as the state.</summary>
+/// <summary>A case. What lists filter and sort by is in columns, and the rest is in the state.</summary>
 internal sealed class CaseRow
 {
     public CaseId Id { get; init; }
@@ -14,7 +14,7 @@ internal sealed class CaseRow
     public required string DefinitionVersion { get; init; }
     public OrganisationId Organisation { get; init; }
 
-    /// <summary>The way from the province to the organisation: "mine and below" is a prefix of it.</summary>
+    /// <summary>The path from the province to the organisation. "My unit and below" is a search by prefix.</summary>
     public required string UnitPath { get; init; }
     public required string SubjectKind { get; init; }
     public PersonId? SubjectPerson { get; init; }
@@ -28,13 +28,13 @@ internal sealed class CaseRow
     public Instant OpenedAt { get; init; }
     public Instant? ClosedAt { get; init; }
 
-    /// <summary>The period of which it is: 2027-01, 2027-Q1; null of a case that does not recur.</summary>
+    /// <summary>The period of the case, such as 2027-01 or 2027-Q1. Null if the case does not recur.</summary>
     public string? Period { get; init; }
 
     /// <summary>The case whose step opened this one.</summary>
     public CaseId? Parent { get; init; }
 
-    /// <summary>For whom: a <see cref="Campaigns.ScopeKey"/>.</summary>
+    /// <summary>Whom the parent opened this case for, as a <see cref="Campaigns.ScopeKey"/>.</summary>
     public long? ParentRow { get; init; }
     public int Version { get; init; }
     public int Faults { get; init; }
@@ -42,10 +42,12 @@ internal sealed class CaseRow
     /// <summary>Hash of the latest entry: the end of the chain.</summary>
     public required byte[] Head { get; init; }
 
-    /// <summary>What the engine knows of it, packed. A closed case has none, nor has one that was only opened: it is what its entries give.</summary>
+    /// <summary>
+    /// The engine's state, packed. Null for a case that is closed or has only been opened: its state is rebuilt from its entries.
+    /// </summary>
     public byte[]? State { get; init; }
 
-    /// <summary>Of a closed case: the digest of the state's text.</summary>
+    /// <summary>For a closed case: the digest of the state's text.</summary>
     public byte[]? StateDigest { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<CaseRow>
@@ -73,7 +75,7 @@ internal sealed class CaseRow
             // a search of the whole province reads the words of the cases that do not recur
             builder.HasIndex(row => new { row.Search, row.Id }).HasFilter("period is null");
             builder.HasIndex(row => new { row.Status, row.OpenedAt }).HasFilter("status <> 'running'");
-            // the cases of a period, and those of a unit and below among them, counted by how they ended
+            // for counting the cases of a period by outcome, also within a unit and below
             builder
                 .HasIndex(row => new
                 {
@@ -85,7 +87,7 @@ internal sealed class CaseRow
                 })
                 .HasFilter("period is not null");
             builder.HasIndex(row => row.Parent).HasFilter("parent is not null");
-            // the cases of a version: may it be deleted, which move, how long do its steps take
+            // for the cases of a version: whether it may be deleted, which cases migrate, how long its steps take
             builder.HasIndex(row => new
             {
                 row.DefinitionVersion,

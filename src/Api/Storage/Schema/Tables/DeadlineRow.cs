@@ -4,7 +4,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>An open deadline of a case. The table is the truth of what falls due; nothing waits in memory.</summary>
+/// <summary>An open deadline of a case. Only this table says what is due; no timer is kept in memory.</summary>
 internal sealed record DeadlineRow
 {
     public CaseId CaseId { get; init; }
@@ -16,25 +16,25 @@ internal sealed record DeadlineRow
     public bool IsSpan { get; init; }
     public bool IsWait { get; init; }
 
-    /// <summary>No deadline but a mail to come on the day.</summary>
+    /// <summary>It is not a real deadline, only a mail to be sent on that day.</summary>
     public bool IsReminder { get; init; }
     public int? WorkItem { get; init; }
     public bool Statutory { get; init; }
     public DateOnly Start { get; init; }
     public DateOnly Due { get; init; }
 
-    /// <summary>So many working days are counted from the start; null where another unit or a fixed day is meant, which no calendar moves.</summary>
+    /// <summary>The number of working days from the start. Null for another unit or a fixed day, which no calendar change moves.</summary>
     public int? WorkingDays { get; init; }
 
-    /// <summary>Working days added by extensions and rests.</summary>
+    /// <summary>Working days added by extensions and pauses.</summary>
     public int ExtendedBy { get; init; }
     public bool Passed { get; init; }
     public bool Resting { get; init; }
 
-    /// <summary>When the engine wants to look at it next.</summary>
+    /// <summary>When the engine must check it next.</summary>
     public Instant? NextAt { get; init; }
 
-    /// <summary>Until then one host has it in hand; the others leave it alone. Real time.</summary>
+    /// <summary>One host has claimed it until then, and the others skip it. Real time.</summary>
     public Instant? ClaimedUntil { get; init; }
     public required string UnitPath { get; init; }
 
@@ -45,7 +45,7 @@ internal sealed record DeadlineRow
             builder.ToTable("deadlines").HasKey(row => new { row.CaseId, row.Deadline });
             builder.HasIndex(row => row.NextAt).HasFilter("next_at is not null");
             builder.HasIndex(row => new { row.Due, row.CaseId });
-            // a calendar moves what counts working days over the changed day
+            // a calendar change moves the deadlines that count working days across the changed day
             builder.HasIndex(row => new { row.Due, row.Start }).HasFilter("working_days is not null");
         }
     }

@@ -16,7 +16,7 @@ internal sealed class DefinitionRow
     public required string Json { get; init; }
     public Instant CreatedAt { get; init; }
 
-    /// <summary>Grows with every saving, also from one version to the next: the version that an editor has seen.</summary>
+    /// <summary>Grows with every save, also across versions. It identifies the state that an editor has seen.</summary>
     public int Revision { get; init; }
     public Instant SavedAt { get; init; }
     public PersonId? Author { get; init; }
@@ -32,7 +32,7 @@ internal sealed class DefinitionRow
         {
             builder.ToTable("definitions").HasKey(row => row.VersionId);
             builder.HasIndex(row => new { row.Procedure, row.Version }).IsUnique();
-            // rows of before the designer
+            // defaults for rows that are older than the designer
             builder.Property(row => row.Name).HasDefaultValue("");
             builder.Property(row => row.Revision).HasDefaultValue(1);
             builder.Property(row => row.SavedAt).HasDefaultValue(default(Instant));
@@ -41,7 +41,7 @@ internal sealed class DefinitionRow
     }
 }
 
-/// <summary>Who has a procedure open for editing. It warns the next one and keeps nobody out.</summary>
+/// <summary>Records who has a procedure open for editing. It warns the next editor, but blocks nobody.</summary>
 internal sealed class DefinitionLockRow
 {
     public required string Procedure { get; init; }
@@ -56,7 +56,7 @@ internal sealed class DefinitionLockRow
     }
 }
 
-/// <summary>A publication: which version took whose place, and which running cases go with it.</summary>
+/// <summary>A publication: which version replaced which, and which running cases migrate to it.</summary>
 internal sealed class PublicationRow
 {
     public required string VersionId { get; init; }
@@ -67,11 +67,11 @@ internal sealed class PublicationRow
     public Instant At { get; init; }
     public PersonId Person { get; init; }
 
-    /// <summary>What was asked for: which groups of cases move, and where steps that vanished lead, as JSON.</summary>
+    /// <summary>The request, as JSON: which groups of cases migrate, and which steps replace the removed ones.</summary>
     public required string Asked { get; init; }
     public int Moved { get; init; }
 
-    /// <summary>The cases that could not be moved, each with the sentence why, as JSON.</summary>
+    /// <summary>The cases that could not be migrated, each with its reason, as JSON.</summary>
     public required string Failed { get; init; }
     public Instant? UndoneAt { get; init; }
 

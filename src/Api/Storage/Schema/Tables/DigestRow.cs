@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>What a leader was last told of a deadline in his digest.</summary>
+/// <summary>What a leader's digest last reported about a deadline.</summary>
 internal sealed class DigestLineRow
 {
     public PersonId Person { get; init; }
@@ -42,7 +42,7 @@ internal sealed class DigestOffRow
     }
 }
 
-/// <summary>Open work of which somebody has been told by a mail.</summary>
+/// <summary>Open work that a mail has announced to a person.</summary>
 internal sealed class NotifiedWorkRow
 {
     public PersonId Person { get; init; }
@@ -50,7 +50,7 @@ internal sealed class NotifiedWorkRow
     public int Item { get; init; }
     public DateOnly ToldOn { get; init; }
 
-    /// <summary>The key of the mail; as long as it waits in the outbox nobody has been told.</summary>
+    /// <summary>The key of the mail. While that mail waits in the outbox, the person does not count as notified.</summary>
     public required string Mail { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<NotifiedWorkRow>

@@ -75,7 +75,7 @@ internal sealed class FileRow
     }
 }
 
-/// <summary>A stretch of a file, small enough to be written in a short transaction.</summary>
+/// <summary>A chunk of a file, small enough to be written in a short transaction.</summary>
 internal sealed class FilePartRow
 {
     public required string FileId { get; init; }

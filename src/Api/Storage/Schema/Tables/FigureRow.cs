@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>The figures of an organisation for a period, as it has locked them. Rows are only added; one that was undone says so.</summary>
+/// <summary>The locked figures of an organisation for a period. Rows are only added. A lock that was undone is marked.</summary>
 internal sealed class FigureLockRow
 {
     public long Id { get; init; }
@@ -33,7 +33,10 @@ internal sealed class FigureLockRow
     }
 }
 
-/// <summary>A number that no entry of a case gives: a target, or what was typed with its source. Rows are only added; the latest one of a figure and period stands.</summary>
+/// <summary>
+/// A number that does not come from cases: a target, or a value typed in with its source. Rows are only added. The latest row of a figure
+/// and period is valid.
+/// </summary>
 internal sealed class FigureEntryRow
 {
     public long Id { get; init; }
@@ -43,7 +46,7 @@ internal sealed class FigureEntryRow
     public DateOnly FirstDay { get; init; }
     public DateOnly LastDay { get; init; }
 
-    /// <summary>Null: what stood there was taken back.</summary>
+    /// <summary>Null: the earlier value was withdrawn.</summary>
     public long? Number { get; init; }
     public required string Source { get; init; }
     public Instant At { get; init; }

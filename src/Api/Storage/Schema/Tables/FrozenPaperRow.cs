@@ -7,7 +7,7 @@ namespace Procedures.Api.Storage.Schema.Tables;
 /// <summary>A paper as it was issued. Rows are only added.</summary>
 internal sealed class FrozenPaperRow
 {
-    /// <summary>The case that issued it; of a paper that lists the cases of a campaign, the campaign.</summary>
+    /// <summary>The case that issued the paper. For a paper that lists the cases of a campaign, it is the campaign.</summary>
     public CaseId CaseId { get; init; }
     public required string Paper { get; init; }
 
@@ -41,7 +41,7 @@ internal sealed class FrozenPaperRow
     }
 }
 
-/// <summary>An entry that has issued papers which may not be frozen yet. Entry 0 stands for all of an earlier release.</summary>
+/// <summary>An entry whose issued papers are possibly not frozen yet. Entry 0 means all entries from an earlier release.</summary>
 internal sealed class PaperToFreezeRow
 {
     public CaseId CaseId { get; init; }

@@ -4,7 +4,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A list from a file on its way into the register: read, looked at, confirmed or left, perhaps undone.</summary>
+/// <summary>A list from a file on its way into the register. It is read, previewed, then confirmed or abandoned, and it can be undone.</summary>
 internal sealed class ImportRow
 {
     /// <summary>Counted from 1: "đợt nhập 3".</summary>
@@ -26,13 +26,13 @@ internal sealed class ImportRow
     /// <summary>reading, read, refused, confirmed, undone, left.</summary>
     public required string State { get; init; }
 
-    /// <summary>Whose people or organisations it may change: his who imports, and below.</summary>
+    /// <summary>The import may change people and organisations in this organisation and below. It is the importer's own.</summary>
     public OrganisationId Reach { get; init; }
 
-    /// <summary>Whose list it is.</summary>
+    /// <summary>The organisation that the list belongs to.</summary>
     public OrganisationId Scope { get; init; }
 
-    /// <summary>The day of its figures; what it changes holds from then on.</summary>
+    /// <summary>The day that the list's data refers to. Its changes apply from that day.</summary>
     public DateOnly AsOf { get; init; }
 
     /// <summary>What was answered and chosen, as JSON.</summary>
@@ -47,21 +47,21 @@ internal sealed class ImportRow
     /// <summary>Lines read so far.</summary>
     public int Progress { get; init; }
 
-    /// <summary>Moves whenever it is read anew or something is chosen.</summary>
+    /// <summary>Increases whenever the file is read again or a choice is made.</summary>
     public int Version { get; init; }
 
     /// <summary>The last row of members' histories that the preview has seen.</summary>
     public long Seen { get; init; }
 
-    /// <summary>The host that reads it, and until when it has it in hand. Real time.</summary>
+    /// <summary>The host that is reading the file, and until when it has claimed it. Real time.</summary>
     public string? ReadBy { get; init; }
     public Instant? ReadUntil { get; init; }
 
-    /// <summary>The entries of the protocol that say who confirmed and who undid it.</summary>
+    /// <summary>The audit log entries that say who confirmed the import and who undid it.</summary>
     public int? ConfirmedAct { get; init; }
     public int? UndoneAct { get; init; }
 
-    /// <summary>What came of confirming or undoing it, as JSON.</summary>
+    /// <summary>The result of confirming or undoing it, as JSON.</summary>
     public string? Outcome { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<ImportRow>
@@ -76,7 +76,10 @@ internal sealed class ImportRow
     }
 }
 
-/// <summary>A line of a list with what becomes of it. Whoever is new stands here as he will stand in the register, so that confirming copies rows.</summary>
+/// <summary>
+/// A line of an imported list, with its planned result. A new person is stored here in the register's format, so that confirming only
+/// copies rows.
+/// </summary>
 internal sealed class ImportLineRow
 {
     public int Import { get; init; }
@@ -89,10 +92,10 @@ internal sealed class ImportLineRow
     /// <summary>The cell, or the organisation itself.</summary>
     public OrganisationId? Organisation { get; init; }
 
-    /// <summary>Whom it means; somebody new has his number already.</summary>
+    /// <summary>The person that the line refers to. A new person already has an id.</summary>
     public PersonId? Person { get; init; }
 
-    /// <summary>The last row of his history that the preview has seen; null: nobody was found.</summary>
+    /// <summary>The last row of the person's history that the preview has seen; null: no person was found.</summary>
     public long? Seen { get; init; }
 
     /// <summary>What the line says, as JSON, without the personal number.</summary>
@@ -101,12 +104,12 @@ internal sealed class ImportLineRow
     /// <summary>Differences, reason and choices, as JSON.</summary>
     public string? Told { get; init; }
 
-    /// <summary>The post that the file gives him: a role and where it is held, or only the words.</summary>
+    /// <summary>The post that the file gives the person: a role and where it is held, or only its text.</summary>
     public string? Post { get; init; }
     public OrganisationId? PostAt { get; init; }
     public string? PostWords { get; init; }
 
-    /// <summary>Something had come of it when the import was undone, so it stayed.</summary>
+    /// <summary>The line was not undone with the import, because later data depends on it.</summary>
     public bool Kept { get; init; }
 
     public string? Search { get; init; }
@@ -122,7 +125,7 @@ internal sealed class ImportLineRow
     public DateOnly? ValidFrom { get; init; }
     public string? Email { get; init; }
 
-    /// <summary>The record as it will be; of an organisation that was changed: as it was.</summary>
+    /// <summary>The record as it will be. For a changed organisation, the record as it was before.</summary>
     public string? Record { get; init; }
     public string? Card { get; init; }
     public long? PersonalKey { get; init; }

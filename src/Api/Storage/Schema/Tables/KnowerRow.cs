@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>Somebody who may know a need-to-know case, who did or who will: a <see cref="Knower"/> with the moment at which he was out.</summary>
+/// <summary>A past, present or future member of a need-to-know case's circle: a <see cref="Knower"/> with the time of leaving it.</summary>
 internal sealed record KnowerRow
 {
     public CaseId CaseId { get; init; }
@@ -44,14 +44,14 @@ internal sealed record KnowerRow
         public void Configure(EntityTypeBuilder<KnowerRow> builder)
         {
             builder.ToTable("circle").HasKey(row => new { row.CaseId, row.Number });
-            // the question of every list: which cases does he know
+            // every list asks which cases the viewer may know
             builder.HasIndex(row => new { row.Person, row.Until });
             builder.HasIndex(row => row.Organisation).HasFilter("person is null");
         }
     }
 }
 
-/// <summary>Somebody looked at a need-to-know case. A row of an earlier release sums up one hour.</summary>
+/// <summary>Records that somebody opened a need-to-know case. A row from an earlier release sums up one hour.</summary>
 internal sealed record AccessLogRow
 {
     public int Number { get; init; }

@@ -4,7 +4,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>What a completed vote says of its meeting, so that the meeting's next case need not type it again.</summary>
+/// <summary>The meeting details from a completed vote, so that they need not be typed again for the meeting's next case.</summary>
 internal sealed record MeetingRow
 {
     public OrganisationId Organisation { get; init; }

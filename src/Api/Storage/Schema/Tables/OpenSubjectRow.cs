@@ -3,13 +3,16 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>Who has an open case of a procedure, as a keyed hash: two open cases about one person cannot both be written. Of a case that has an <see cref="OpeningRow"/> that one sees to it.</summary>
+/// <summary>
+/// The subject of an open case of a procedure, as a keyed hash. It prevents two open cases about one person. For a case that has an
+/// <see cref="OpeningRow"/>, that row does this instead.
+/// </summary>
 internal sealed class OpenSubjectRow
 {
     public required string Procedure { get; init; }
     public required byte[] SubjectKey { get; init; }
 
-    /// <summary>Counts those of whom somebody has said that they are other people with the same name and birthday.</summary>
+    /// <summary>Numbers the people who were declared to be different persons with the same name and birthday.</summary>
     public int Another { get; init; }
     public CaseId CaseId { get; init; }
 
@@ -32,8 +35,8 @@ internal sealed class OpenSubjectRow
 }
 
 /// <summary>
-/// What a case was opened for, as a keyed hash of its subject, period and the values that its procedure names. Kept when the case is closed: whoever opens it, job or
-/// hand, opens it once.
+/// What a case was opened for, as a keyed hash of its subject, its period and the values that its procedure names. The row stays after the
+/// case is closed, so neither a job nor a user can open the same case twice.
 /// </summary>
 internal sealed class OpeningRow
 {

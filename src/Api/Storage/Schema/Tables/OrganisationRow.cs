@@ -34,7 +34,7 @@ internal sealed class OrganisationRow
     }
 }
 
-/// <summary>Name and place that an organisation had until others were recorded.</summary>
+/// <summary>An earlier name and place of an organisation, valid until new ones were recorded.</summary>
 internal sealed class OrganisationNameRow
 {
     public OrganisationId Organisation { get; init; }
@@ -50,7 +50,7 @@ internal sealed class OrganisationNameRow
     }
 }
 
-/// <summary>What hung below what, from a day to a day.</summary>
+/// <summary>The parent of an organisation during a range of days.</summary>
 internal sealed class OrganisationParentRow
 {
     public OrganisationId Organisation { get; init; }

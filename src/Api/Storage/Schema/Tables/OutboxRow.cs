@@ -4,7 +4,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A mail to one person, written with the step that calls for it and sent later. Its key makes it be sent once.</summary>
+/// <summary>A mail to one person. It is stored with the step that causes it and sent later. Its key ensures that it is sent only once.</summary>
 internal sealed class OutboxRow
 {
     public const string Queued = "queued",
@@ -14,7 +14,9 @@ internal sealed class OutboxRow
         NoAddress = "no-address",
         NotConfigured = "not-configured";
 
-    /// <summary>Waits for the morning's mail; is said in one; was no longer true when it could have been sent.</summary>
+    /// <summary>
+    /// Gathering: waits for the morning mail. Gathered: is included in one. Outdated: was no longer true when it could have been sent.
+    /// </summary>
     public const string Gathering = "gathering",
         Gathered = "gathered",
         Outdated = "outdated";
@@ -28,10 +30,10 @@ internal sealed class OutboxRow
     public required string Name { get; init; }
     public string? Address { get; init; }
 
-    /// <summary>The entry of the case that called for it, and says what it says.</summary>
+    /// <summary>The entry of the case that caused the mail and holds its content.</summary>
     public int? Entry { get; init; }
 
-    /// <summary>What it says, when no entry does.</summary>
+    /// <summary>The content of the mail, if no entry holds it.</summary>
     public string? Model { get; init; }
 
     /// <summary>Case time, for the text.</summary>

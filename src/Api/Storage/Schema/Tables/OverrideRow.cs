@@ -3,7 +3,9 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>What the office entered over something that comes with the program, from a day: a rule value, competence, a post, a template. Rows are only ever added.</summary>
+/// <summary>
+/// The office's replacement for shipped content (a rule value, competence, a post, a template), valid from a day. Rows are only added.
+/// </summary>
 internal sealed class OverrideRow
 {
     /// <summary>In the order in which they were entered.</summary>
@@ -13,7 +15,7 @@ internal sealed class OverrideRow
     public DateOnly ValidFrom { get; init; }
     public DateOnly? ValidTo { get; init; }
 
-    /// <summary>JSON; null: what comes with the program holds again.</summary>
+    /// <summary>JSON; null: the shipped content applies again.</summary>
     public string? Content { get; init; }
 
     /// <summary>The document, as rule files write it; null: none yet.</summary>
@@ -21,7 +23,7 @@ internal sealed class OverrideRow
     public required string State { get; init; }
     public required string Reason { get; init; }
 
-    /// <summary>What came with the program when it was entered, JSON; null: nothing.</summary>
+    /// <summary>The shipped content at the time of the override, as JSON; null: there was none.</summary>
     public string? OverShipped { get; init; }
     public PersonId EnteredBy { get; init; }
     public required string EnteredByName { get; init; }

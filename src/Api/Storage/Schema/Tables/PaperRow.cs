@@ -4,7 +4,7 @@ using Procedures.Papers;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A number of a register of papers. Taken once for ever; a lapsed paper keeps it.</summary>
+/// <summary>A number in a register of papers. It is never reused, and a lapsed paper keeps it.</summary>
 public sealed record PaperRow
 {
     public OrganisationId Issuer { get; init; }
@@ -17,38 +17,38 @@ public sealed record PaperRow
     /// <summary>The digits with which the number begins; the next paper of the series gets the next one.</summary>
     public int Serial { get; init; }
 
-    /// <summary>Null: no case has issued it, the office has noted it in the register.</summary>
+    /// <summary>Null: no case issued the paper. The office entered it directly in the register.</summary>
     public CaseId? CaseId { get; init; }
     public required string Code { get; init; }
     public required string Step { get; init; }
     public DateOnly PaperDate { get; init; }
     public bool Lapsed { get; init; }
 
-    // What the register says beside what the case does. None of it is in the entries of a case.
+    // The columns below belong to the register of papers. None of them is in the entries of a case.
 
     /// <summary><see cref="PaperStates"/>; null: issued by a case, and never touched.</summary>
     public string? State { get; init; }
 
-    /// <summary>Its name in the addresses of the case; null: what it says has not been written here yet.</summary>
+    /// <summary>The paper's name in the URLs of the case; null: its details have not been copied to this row yet.</summary>
     public string? Paper { get; init; }
 
-    /// <summary>Quyết định, quy định: QĐ stands for both.</summary>
+    /// <summary>The kind of paper. The series does not say it: QĐ means both quyết định and quy định.</summary>
     public string? Kind { get; init; }
     public string? About { get; init; }
     public string? Signer { get; init; }
     public string? Recipients { get; init; }
 
-    /// <summary>Where the signed paper lies.</summary>
+    /// <summary>Where the signed paper is kept.</summary>
     public string? KeptAt { get; init; }
     public string? Remark { get; init; }
 
     /// <summary>The last day of a number that is held.</summary>
     public DateOnly? HeldUntil { get; init; }
 
-    /// <summary>The paper that took its force, as it is printed.</summary>
+    /// <summary>The paper that revoked this one, as it is printed.</summary>
     public string? RevokedBy { get; init; }
 
-    /// <summary>The paper whose force it took.</summary>
+    /// <summary>The paper that this one revoked.</summary>
     public string? Revokes { get; init; }
 
     /// <summary>The scan of the signed paper. Never replaced.</summary>
@@ -57,7 +57,7 @@ public sealed record PaperRow
     /// <summary>Its words, folded.</summary>
     public string? Search { get; init; }
 
-    /// <summary>The last entry of the protocol about it; tells whoever changes it that somebody else has.</summary>
+    /// <summary>The last audit log entry about the paper. It is used to detect a concurrent change.</summary>
     public int? Entry { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<PaperRow>
@@ -76,7 +76,7 @@ public sealed record PaperRow
             builder.HasIndex(row => row.CaseId);
             builder.HasIndex(row => row.Serial);
             builder.HasIndex(row => row.File).HasFilter("file is not null");
-            // a book is read by its numbers, and the last one is the question of every new paper
+            // a book is read in order of its numbers, and every new paper needs the last number
             builder.HasIndex(row => new
             {
                 row.Issuer,
@@ -97,7 +97,7 @@ internal sealed class PaperBookRow
     /// <summary><see cref="PaperBook.Begins"/></summary>
     public int Book { get; init; }
 
-    /// <summary>The last number that was used before the program numbered in it.</summary>
+    /// <summary>The last number that was used before the program began to number this book.</summary>
     public int Last { get; init; }
 
     /// <summary>Nothing is written into it from then on.</summary>

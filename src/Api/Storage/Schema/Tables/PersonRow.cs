@@ -5,7 +5,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A person of the register with what the newest rows of his history say today: what lists search and filter.</summary>
+/// <summary>A person in the register, with today's values from the newest rows of the history. Lists search and filter these rows.</summary>
 internal sealed class PersonRow
 {
     public PersonId Id { get; init; }
@@ -16,11 +16,11 @@ internal sealed class PersonRow
     public required string Sorted { get; init; }
     public DateOnly? BirthDate { get; init; }
 
-    /// <summary>How much of the date of birth is known; the rest of it is a first day.</summary>
+    /// <summary>How much of the date of birth is known. An unknown day or month is stored as the first.</summary>
     public KnownPart BirthKnown { get; init; }
     public string? Email { get; init; }
 
-    /// <summary>Identity number; apart from everything else and never in a list.</summary>
+    /// <summary>The identity number. It is kept apart from other data and never appears in a list.</summary>
     public string? PrivateId { get; init; }
     public required string State { get; init; }
     public OrganisationId Cell { get; init; }
@@ -51,7 +51,7 @@ internal sealed class PersonRow
     }
 }
 
-/// <summary>A stretch of a person's history as it was known from a moment on. Rows are only ever added.</summary>
+/// <summary>A period of a person's history, as it was known from a given moment. Rows are only added.</summary>
 internal sealed class MemberHistoryRow
 {
     public long Id { get; init; }
@@ -61,7 +61,7 @@ internal sealed class MemberHistoryRow
     public DateOnly? ValidTo { get; init; }
     public Instant RecordedAt { get; init; }
 
-    /// <summary>"case/entry", "import", or "act 12": the entry of the protocol that says who changed what, and why.</summary>
+    /// <summary>"case/entry", "import", or "act 12". The last names the audit log entry that says who changed what, and why.</summary>
     public required string Cause { get; init; }
     public required string State { get; init; }
     public DateOnly? VotingFrom { get; init; }

@@ -68,7 +68,7 @@ internal sealed class BodyMemberRow
     }
 }
 
-/// <summary>One row that every step reads: when it moves, the organisations, posts and calendars in memory are read again.</summary>
+/// <summary>A single row that every step reads. When it changes, the cached organisations, posts and calendars are reloaded.</summary>
 internal sealed class RegisterVersionRow
 {
     public int Id { get; init; }

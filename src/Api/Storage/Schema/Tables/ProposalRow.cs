@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A correction of the register that somebody proposes who may not make it himself.</summary>
+/// <summary>A correction of the register, proposed by somebody who may not make it directly.</summary>
 internal sealed class ProposalRow
 {
     public const string Open = "open",
@@ -22,7 +22,7 @@ internal sealed class ProposalRow
     /// <summary>What would be done, as JSON.</summary>
     public required string Act { get; init; }
 
-    /// <summary>The same in words, as it was proposed.</summary>
+    /// <summary>The proposed act in words.</summary>
     public required string Words { get; init; }
     public required string State { get; init; }
     public Instant? AnsweredAt { get; init; }

@@ -3,7 +3,10 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>Something that the register notes of a person or an organisation beside the record: a card, later a rating, a sanction, an award. Rows are only ever added; a state says that one no longer counts.</summary>
+/// <summary>
+/// A record about a person or an organisation, besides its main row: a card, a rating, a sanction, an award. Rows are only added. A state
+/// marks a row that no longer counts.
+/// </summary>
 internal sealed class RecordRow
 {
     /// <summary>The condition of the index by kind and day. SQLite uses that index only for a query that repeats it.</summary>
@@ -22,7 +25,7 @@ internal sealed class RecordRow
     public DateOnly? ValidTo { get; init; }
     public Instant RecordedAt { get; init; }
 
-    /// <summary>"act 12": the entry of the protocol, or "case/entry".</summary>
+    /// <summary>"act 12" (an audit log entry) or "case/entry".</summary>
     public required string Cause { get; init; }
 
     /// <summary>Null: it counts.</summary>
@@ -32,29 +35,32 @@ internal sealed class RecordRow
     /// <summary>What a record of its kind holds, as JSON.</summary>
     public required string Data { get; init; }
 
-    /// <summary>Of a card: the first 64 bits of the HMAC of the holder's personal number. It finds him; the number itself is kept nowhere.</summary>
+    /// <summary>
+    /// For a card: the first 64 bits of the HMAC of the holder's personal number. It is used to find the holder. The number itself is not
+    /// stored.
+    /// </summary>
     public long? PersonalKey { get; init; }
 
-    /// <summary>The same of the card's number.</summary>
+    /// <summary>The same kind of hash, of the card's number.</summary>
     public long? CardKey { get; init; }
 
-    // what lists and counts look for, out of the data; the database computes it
-    /// <summary>Of a card or a badge. Nobody gets one that somebody has.</summary>
+    // The database computes the next columns from the data, for lists and counts.
+    /// <summary>The number of a card or a badge. Two people cannot have the same one.</summary>
     public string? Number { get; init; }
 
-    /// <summary>Of a rating or an award.</summary>
+    /// <summary>The year of a rating or an award.</summary>
     public int? Year { get; init; }
 
-    /// <summary>Of a rating: member, leader, collective or organisation.</summary>
+    /// <summary>What a rating is about: member, leader, collective or organisation.</summary>
     public string? Object { get; init; }
 
-    /// <summary>Of a rating; where there is none, why not.</summary>
+    /// <summary>The grade of a rating, or the reason why there is none.</summary>
     public string? Grade { get; init; }
 
     internal static void Compute(EntityTypeBuilder<RecordRow> builder, bool postgres)
     {
         string Of(string value) => postgres ? $"data::json ->> '{value}'" : $"json_extract(data, '$.{value}')";
-        // PostgreSQL keeps what it computes, SQLite computes it when it is asked
+        // PostgreSQL stores computed columns; SQLite computes them on each read
         builder.Property(row => row.Number).HasComputedColumnSql($"({Of("number")})", postgres);
         builder
             .Property(row => row.Year)
@@ -71,7 +77,7 @@ internal sealed class RecordRow
             builder.Property(row => row.Id).ValueGeneratedOnAdd();
             builder.HasIndex(row => new { row.Person, row.Kind });
             builder.HasIndex(row => new { row.Organisation, row.Kind }).HasFilter("organisation is not null");
-            // nobody lists the cards of a unit, and everybody has one
+            // cards are left out of this index: everybody has one, and no list shows the cards of a unit
             builder
                 .HasIndex(row => new
                 {

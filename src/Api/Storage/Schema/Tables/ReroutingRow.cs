@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A change on account of which open work has to find its people again; gone when it has.</summary>
+/// <summary>A change after which open work must be reassigned. The row is deleted when that is done.</summary>
 internal sealed class ReroutingRow
 {
     public long Id { get; init; }
@@ -12,7 +12,7 @@ internal sealed class ReroutingRow
     public required string Kind { get; init; }
     public OrganisationId? Organisation { get; init; }
 
-    /// <summary>Who had the work before: numbers with commas between.</summary>
+    /// <summary>The people who had the work before, as ids separated by commas.</summary>
     public required string People { get; init; }
     public required string Reason { get; init; }
 

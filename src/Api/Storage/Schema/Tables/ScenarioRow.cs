@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A story of a procedure that an administrator saved, beside those that come with the program.</summary>
+/// <summary>A scenario of a procedure that an administrator saved, in addition to the shipped ones.</summary>
 internal sealed class ScenarioRow
 {
     public required string Procedure { get; init; }

@@ -23,7 +23,7 @@ internal sealed class SigningRequestRow
 {
     public required string Id { get; init; }
 
-    /// <summary>Of a paper that lists many cases, the first one.</summary>
+    /// <summary>For a paper that lists many cases, the first of them.</summary>
     public CaseId CaseId { get; init; }
 
     public int Item { get; init; }

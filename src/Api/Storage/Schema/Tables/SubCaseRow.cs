@@ -7,12 +7,15 @@ using Procedures.Campaigns;
 namespace Procedures.Api.Storage.Schema.Tables;
 
 /// <summary>
-/// Somebody in the scope of a campaign, and how far his case is: what its board and lists read, so that they never look into a case. Written in the commits of the
-/// launching case and of his own.
+/// A subject in the scope of a campaign, with the progress of its case. The campaign's board and lists read these rows and never the cases.
+/// The row is written in the commits of the launching case and of the sub-case.
 /// </summary>
 public sealed record SubCaseRow
 {
-    /// <summary>Has no case yet; has an open one; counts as done; ended without; gets none; is no longer meant.</summary>
+    /// <summary>
+    /// In this order: has no case yet; has an open case; counts as done; ended without being done; gets no case; was removed from the
+    /// scope.
+    /// </summary>
     public const string Planned = "planned",
         Open = "open",
         Done = "done",
@@ -37,7 +40,7 @@ public sealed record SubCaseRow
     /// <summary>Came into the scope after the launch.</summary>
     public bool Added { get; init; }
 
-    /// <summary>Why he has no case, or is no longer meant: an id of the drawing, or a sentence.</summary>
+    /// <summary>Why the subject has no case or was removed: an id from the drawing, or a sentence.</summary>
     public string? Reason { get; init; }
     public string? Result { get; init; }
     public DateOnly? DoneOn { get; init; }
@@ -48,7 +51,7 @@ public sealed record SubCaseRow
     /// <summary>Which conditions of the campaign's structure hold, a bit for each; null: none.</summary>
     public int? Structure { get; init; }
 
-    /// <summary>What stands beside it in its unit's table: JSON by column.</summary>
+    /// <summary>The values shown beside it in its unit's table, as JSON by column.</summary>
     public string? Shown { get; init; }
 
     /// <summary>A milestone was reached after its day.</summary>
@@ -79,7 +82,7 @@ public sealed record SubCaseRow
                 builder.Property<DateOnly?>($"Reached_{number}");
             }
             builder.HasIndex(row => row.CaseId).IsUnique();
-            // one unit of a campaign; what is late in it
+            // for one unit of a campaign, and for what is late in it
             builder.HasIndex(row => new
             {
                 row.Parent,
@@ -100,7 +103,10 @@ public sealed record SubCaseRow
     }
 }
 
-/// <summary>How many of a campaign's sub-cases under one grassroots organisation stand in a column. Written with each of them, so that communes never wait for each other.</summary>
+/// <summary>
+/// The count of a campaign's sub-cases in one column, for one grassroots organisation. It is updated with each sub-case. Each commune has
+/// its own rows, so communes never wait for each other.
+/// </summary>
 internal sealed class SubCaseCountRow
 {
     public CaseId Parent { get; init; }

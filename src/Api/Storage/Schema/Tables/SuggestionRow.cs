@@ -3,13 +3,16 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A case that it is time to open, and that somebody has to decide about: found anew every morning, gone once the case is open or nothing calls for it any more. What was dismissed stays.</summary>
+/// <summary>
+/// A case that is due, but opens only if somebody decides so. Suggestions are found again every morning. The row is deleted when the case
+/// is opened or no longer needed. Dismissed rows stay.
+/// </summary>
 internal sealed class SuggestionRow
 {
     public long Id { get; init; }
     public required string Procedure { get; init; }
 
-    /// <summary>The key of the opening that it would be: see <see cref="OpeningRow"/>.</summary>
+    /// <summary>The key that its opening would have. See <see cref="OpeningRow"/>.</summary>
     public required byte[] SubjectKey { get; init; }
     public PersonId? Person { get; init; }
 
@@ -22,7 +25,7 @@ internal sealed class SuggestionRow
     public required string Vi { get; init; }
     public string? En { get; init; }
 
-    /// <summary>For what it would be opened, as JSON.</summary>
+    /// <summary>The occasion that the case would be opened for, as JSON.</summary>
     public required string Occasion { get; init; }
 
     /// <summary>What its first form starts with, as JSON.</summary>

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>An officer who is asked to agree to the correction of a step. The proposal itself stands in the case.</summary>
+/// <summary>An officer who is asked to agree to the correction of a step. The proposal itself is stored in the case.</summary>
 internal sealed class WaitingCorrectionRow
 {
     public CaseId CaseId { get; init; }

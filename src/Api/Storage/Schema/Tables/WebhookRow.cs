@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>The envelope of a message to another system. Its content stands in the entry of the case alone.</summary>
+/// <summary>The envelope of a message to another system. Its content is stored only in the entry of the case.</summary>
 internal sealed class WebhookRow
 {
     public CaseId CaseId { get; init; }

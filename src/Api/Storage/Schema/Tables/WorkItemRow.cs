@@ -28,7 +28,7 @@ internal sealed record WorkItemRow
     public bool Statutory { get; init; }
     public required string UnitPath { get; init; }
 
-    /// <summary>The shared sheet on which it stands, as a <see cref="SheetKey"/> is written; null: it has a page of its own.</summary>
+    /// <summary>The shared sheet that it is on, as the text of a <see cref="SheetKey"/>; null: it has a page of its own.</summary>
     public string? SheetGroup { get; init; }
 
     /// <summary>Id of the part that is due or was done; null: its step is done in one go.</summary>
@@ -40,22 +40,25 @@ internal sealed record WorkItemRow
         {
             builder.ToTable("work_items").HasKey(row => new { row.CaseId, row.Item });
             builder.HasIndex(row => new { row.DoneBy, row.DoneAt }).HasFilter("done_by is not null");
-            // the agenda of a meeting: what waits on its sheet
+            // for the agenda of a meeting: the open work on its sheet
             builder.HasIndex(row => row.SheetGroup).HasFilter("sheet_group is not null and state = 'open'");
         }
     }
 }
 
-/// <summary>A person who may do a work item, and in which box of his inbox it lies. Past rows stay: they are the circle of a confidential step.</summary>
+/// <summary>
+/// A person who may do a work item, and the box of the inbox that shows it. Past rows stay, because they form the circle of a confidential
+/// step.
+/// </summary>
 internal sealed record WorkItemAssigneeRow
 {
-    /// <summary>His alone; one of several; claimed by somebody else; no longer his or done.</summary>
+    /// <summary>In this order: the only assignee; one of several; claimed by somebody else; no longer assigned, or done.</summary>
     public const string Mine = "mine",
         Queue = "queue",
         Taken = "taken",
         Past = "past";
 
-    /// <summary>A value of <see cref="How"/>: the case names him, so the work does not depend on a post.</summary>
+    /// <summary>A value of <see cref="How"/>: the case names the person, so the work does not depend on a post.</summary>
     public const string ByName = "person";
 
     public CaseId CaseId { get; init; }
