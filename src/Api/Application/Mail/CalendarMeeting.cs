@@ -6,9 +6,9 @@ using Calendar = Ical.Net.Calendar;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>A meeting as a calendar keeps it. The same id with a higher sequence takes the place of what was sent before.</summary>
+/// <summary>A meeting as a calendar stores it. The same id with a higher sequence replaces what was sent before.</summary>
 /// <param name="Id">the same for all invitations to one meeting</param>
-/// <param name="Sequence">grows with each news of the same meeting</param>
+/// <param name="Sequence">grows with each update of the same meeting</param>
 /// <param name="At">null: the calendar shows a whole day</param>
 internal sealed record CalendarMeeting(
     string Id,
@@ -23,6 +23,6 @@ internal sealed record CalendarMeeting(
 {
     public static readonly TimeSpan Length = TimeSpan.FromMinutes(90);
 
-    /// <summary>It does not take place: calendars take it out.</summary>
+    /// <summary>The meeting is cancelled, and calendars remove it.</summary>
     public bool IsCancelled { get; init; }
 }

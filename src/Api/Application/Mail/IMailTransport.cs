@@ -3,13 +3,16 @@ using Procedures.Api.Application.Mail.Smtp;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>The boundary to the world's mail. The outbox hands over what is due and records what comes back.</summary>
+/// <summary>The interface to the mail server. The outbox hands over the mails that are due and records the results.</summary>
 public interface IMailTransport
 {
     /// <summary>False: there is no mail server, and mails stay readable in the outbox.</summary>
     bool IsConfigured { get; }
 
-    /// <summary>Sends one mail after the other and answers for each as soon as its fate is known, in the same order. The server's and the net's faults are answers, not exceptions. When told to stop it ends after the mail in hand.</summary>
+    /// <summary>
+    /// Sends the mails in order, and returns each result as soon as it is known. Server and network faults are results, not exceptions.
+    /// When cancelled, it finishes the current mail first.
+    /// </summary>
     IAsyncEnumerable<MailResult> SendAsync(IReadOnlyList<MailMessage> batch, CancellationToken cancellation);
 }
 
@@ -36,19 +39,19 @@ public sealed record RecipientResult(string Address, MailVerdict Verdict, MailSt
     /// <summary>The reply as the outbox shows it.</summary>
     public string Answer => Code == 0 ? Text : $"{Code} {Text}";
 
-    /// <summary>The content was on its way and no answer came: nobody knows whether the server has the mail.</summary>
+    /// <summary>The content was being sent and no reply came, so it is unknown whether the server has the mail.</summary>
     public bool IsInDoubt => Verdict == MailVerdict.Temporary && Stage == MailStage.Content && Code == 0;
 }
 
 public enum MailVerdict
 {
-    /// <summary>The server has taken the mail and answers for it from now on.</summary>
+    /// <summary>The server has accepted the mail and is responsible for it from here on.</summary>
     Accepted,
 
     /// <summary>Later it may succeed: a 4yz reply, or the connection failed. See <see cref="RecipientResult.IsInDoubt"/>.</summary>
     Temporary,
 
-    /// <summary>The same again would fail again: a 5yz reply, an untrusted certificate.</summary>
+    /// <summary>A retry would fail again: a 5yz reply, or an untrusted certificate.</summary>
     Permanent,
 
     /// <summary>There is no mail server.</summary>

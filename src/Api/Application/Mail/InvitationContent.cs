@@ -5,7 +5,9 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>An invitation to a meeting, or the news that it is on another day or not at all. The calendar file says the same to the receiver's calendar.</summary>
+/// <summary>
+/// An invitation to a meeting, or a notice that it is moved or cancelled. The calendar file tells the recipient's calendar the same.
+/// </summary>
 internal static class InvitationContent
 {
     public static MailContent Of(InvitationMail invitation, MailSubject about)

@@ -5,7 +5,9 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>Where the pages are that mails and papers lead to (Public:Url, else where the host listens), and the right-hand side of Message-IDs.</summary>
+/// <summary>
+/// Builds the links in mails and papers (from Public:Url, or else the host's listening address) and the domain part of Message-IDs.
+/// </summary>
 public sealed class MailAddresses
 {
     /// <summary>Where the code on a paper leads.</summary>
@@ -14,11 +16,11 @@ public sealed class MailAddresses
     private readonly Func<string?> find;
     private string? root;
 
-    /// <param name="listening">an address on which the host answers, once it does</param>
+    /// <param name="listening">returns an address on which the host listens, once it has started</param>
     public MailAddresses(IConfiguration configuration, Func<string?> listening)
     {
         find = () => (configuration["Public:Url"] is { Length: > 0 } url ? url : Reachable(listening()))?.TrimEnd('/');
-        // the sender's domain: ours by right, and the same after a restart
+        // use the sender's domain: it belongs to us and stays the same after a restart
         Domain =
             configuration["Smtp:From"] is { } from && Mailbox.IsAddress(from)
                 ? new Mailbox(from).WireAddress.Split('@')[1]
@@ -27,10 +29,12 @@ public sealed class MailAddresses
 
     public string Domain { get; }
 
-    /// <summary>A mail that is written before the host listens, as a demo's past is, does not settle it for the later ones.</summary>
+    /// <summary>
+    /// The fallback is not cached. So a mail written before the host listens, as in a demo's past, does not fix the address of later mails.
+    /// </summary>
     private string Root => (root ??= find()) ?? "http://localhost:5080";
 
-    /// <summary>Every address of a machine is this one too.</summary>
+    /// <summary>Replaces a wildcard address with localhost.</summary>
     private static string? Reachable(string? listening) =>
         listening is null
             ? null
@@ -66,7 +70,7 @@ public sealed class MailAddresses
     public string MessageId(string key) =>
         $"{string.Concat(key.Select(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.' ? c : '.'))}@{Domain}";
 
-    /// <summary>As <see cref="MessageId"/>; of a need-to-know one no header says to which case or person it belongs.</summary>
+    /// <summary>Like <see cref="MessageId"/>. For a need-to-know mail the key is hashed, so that no header reveals its case or person.</summary>
     public string MessageIdOf(OutboxMail mail) =>
         mail.MessageId
         ?? MessageId(

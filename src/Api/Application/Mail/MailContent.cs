@@ -3,13 +3,13 @@ using System.Text;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>What a mail says, in one language, before it is drawn. HTML and plain text are both made from this, so that they say the same.</summary>
+/// <summary>The content of a mail in one language, before rendering. HTML and plain text are both made from it, so they say the same.</summary>
 public sealed record MailContent
 {
     public required Language Language { get; init; }
     public required string Subject { get; init; }
 
-    /// <summary>Of a notice: the step that gave it.</summary>
+    /// <summary>For a notice: the step that sent it.</summary>
     public string? Kind { get; init; }
     public required string Greeting { get; init; }
 
@@ -17,7 +17,7 @@ public sealed record MailContent
     public required string Lead { get; init; }
     public ImmutableArray<MailLine> Lines { get; init; } = [];
 
-    /// <summary>A list of things to look at, the gravest group first.</summary>
+    /// <summary>Lists of things that need attention, the most serious group first.</summary>
     public ImmutableArray<MailSection> Sections { get; init; } = [];
 
     /// <summary>What to do, or the text of a notice.</summary>
@@ -25,7 +25,7 @@ public sealed record MailContent
     public MailButton? Button { get; init; }
     public required string Footer { get; init; }
 
-    /// <summary>The meeting that the receiver's calendar is told of.</summary>
+    /// <summary>The meeting to send to the recipient's calendar.</summary>
     internal CalendarMeeting? Calendar { get; init; }
 
     public string ToPlainText()
@@ -68,8 +68,8 @@ public sealed record MailLine(string Label, string Value);
 /// <summary>A group of a list: "Quá hạn pháp định (2)".</summary>
 public sealed record MailSection(string Title, ImmutableArray<MailItem> Items);
 
-/// <summary>One thing to look at: what it is, and its button.</summary>
-/// <param name="State">how it stands: "Còn 3 ngày"</param>
+/// <summary>One thing that needs attention, with its button.</summary>
+/// <param name="State">its status: "Còn 3 ngày"</param>
 /// <param name="Pressing">it is late, or due today</param>
 public sealed record MailItem(string Lead, string Text, MailButton Button, string? State = null, bool Pressing = false);
 

@@ -39,7 +39,7 @@ public sealed partial record MailMessage
 
     public MailCalendar? Calendar { get; init; }
 
-    /// <summary>RFC 3834. Every mail of this product is written by a machine: nobody's absence notice shall answer it.</summary>
+    /// <summary>RFC 3834. Every mail of this product is automatic, so out-of-office replies must not answer it.</summary>
     public string AutoSubmitted
     {
         get;

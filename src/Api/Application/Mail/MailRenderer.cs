@@ -4,7 +4,7 @@ using Procedures.Api.Application.Mail.Templates;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>Draws mails. One for each batch: the renderer keeps what it has drawn until it is disposed.</summary>
+/// <summary>Renders mails. Create one for each batch, because the renderer keeps its output until it is disposed.</summary>
 internal sealed class MailRenderer(IServiceProvider services, ILoggerFactory loggers) : IAsyncDisposable
 {
     private readonly HtmlRenderer renderer = new(services, loggers);

@@ -10,9 +10,9 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>What a mail is about and whom it goes to: the case as it stands when the mail is written.</summary>
+/// <summary>What a mail is about and who gets it, with the state of the case when the mail is written.</summary>
 /// <param name="Class">C: the mail names the case by its number and says nothing else.</param>
-/// <param name="AsOf">the day of the case's time on which the mail was called for</param>
+/// <param name="AsOf">the day, in case time, on which the mail was queued</param>
 internal sealed record MailSubject(
     CaseState Case,
     Definition? Definition,
@@ -29,7 +29,7 @@ internal sealed record MailSubject(
 
     public string Say(string vi, string en) => Language == Language.English ? en : vi;
 
-    /// <summary>The texts of a mail as they stand on the day it was called for.</summary>
+    /// <summary>Returns the texts of a mail that are valid on the day it was queued.</summary>
     public MailWords Words(string mail) => Register.Words(mail, AsOf, Language);
 
     public string ProcedureName => Definition?.Name.In(Language) ?? Case.Procedure;
@@ -48,7 +48,7 @@ internal sealed record MailSubject(
         (Definition?.Nodes.GetValueOrDefault(step) as HumanStep)?.Neutral?.In(Language)
         ?? Say("Một việc của đồng chí", "A task of yours");
 
-    /// <summary>The work item that a link leads to: the deadline's own, or the one he has in this case.</summary>
+    /// <summary>Returns the work item to link to: that of the deadline, or else one that the recipient has in this case.</summary>
     public int? WorkItemFor(int? deadline)
     {
         if (deadline is { } id && Case.Deadlines.GetValueOrDefault(id)?.WorkItem is { } own && Has(own))
@@ -67,7 +67,7 @@ internal sealed record MailSubject(
             ? new(Say("Mở việc này", "Open this task"), Addresses.OfWorkItem(Case.Id, id))
             : new(Say("Mở hồ sơ", "Open the case"), Addresses.OfCase(Case.Id));
 
-    /// <summary>Who has the work, each with the post through which he has it.</summary>
+    /// <summary>Names the people who have the work, each with the post through which they have it.</summary>
     public string? HandlersOf(int? deadline)
     {
         if (
@@ -86,7 +86,7 @@ internal sealed record MailSubject(
         return handlers.IsEmpty ? null : string.Join(", ", handlers);
     }
 
-    /// <summary>What the deadline stands on, with its source.</summary>
+    /// <summary>Returns the legal basis of the deadline, with its source.</summary>
     public string? BasisOf(string? rule, DateOnly start) =>
         rule is not null && Register.Rules.TryAt(rule, start, out RuleValue? value, Register.Province)
             ? value.Cited.In(Language)

@@ -4,7 +4,9 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>An e-mail address with the name shown beside it. An address that could break out of a header or of an SMTP command does not come into being.</summary>
+/// <summary>
+/// An e-mail address with its display name. The constructor rejects an address that could break out of a header or an SMTP command.
+/// </summary>
 public sealed record Mailbox
 {
     private static readonly IdnMapping Idn = new() { UseStd3AsciiRules = true };

@@ -1,17 +1,18 @@
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>When a mail that was not taken is tried again. Real time, whatever the clock of the cases says.</summary>
+/// <summary>Decides when a mail that was not accepted is tried again. It uses real time, not the clock of the cases.</summary>
 internal static class OutboxRetry
 {
     private static readonly TimeSpan First = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
     private static readonly TimeSpan Patience = TimeSpan.FromDays(3);
 
-    /// <summary>A mail that is refused so often, each time right after others were taken, is itself the cause.</summary>
+    /// <summary>If a mail is refused this often, each time right after others were accepted, the mail itself is the cause.</summary>
     public const int MostRefusalsAmongAccepted = 20;
 
     /// <summary>
-    /// The server has blamed itself after it saw this mail. In case the mail is the cause after all, another one goes first after the pause.
+    /// The delay for a mail at which the server reported a fault of its own. The mail may still be the cause, so another mail goes first
+    /// after the pause.
     /// </summary>
     public static TimeSpan AfterServerFault(bool repeated) => repeated ? Longest : 2 * SendingRound.Pause;
 

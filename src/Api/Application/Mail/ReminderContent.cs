@@ -5,7 +5,9 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>The mails of a deadline's ladder: some days before, on the day, and too late; to who has the work, and to those above him.</summary>
+/// <summary>
+/// The reminders of a deadline's ladder: some days before, on the day, and after it. They go to the assignees and their superiors.
+/// </summary>
 internal static class ReminderContent
 {
     public static MailContent Of(ReminderMail reminder, MailSubject about)
@@ -104,7 +106,7 @@ internal static class ReminderContent
         );
     }
 
-    /// <summary>A day that comes by itself, as the end of a probation does: nobody is late with it.</summary>
+    /// <summary>Writes the mail for a day that simply arrives, such as the end of a probation. Nobody can be late for it.</summary>
     private static MailContent Day(ReminderMail reminder, MailSubject about, string name, MailWords words) =>
         new()
         {
@@ -162,7 +164,7 @@ internal static class ReminderContent
 
     private static string Days(int days) => days == 1 ? "1 working day" : $"{days} working days";
 
-    /// <summary>Where the deadline stands on the day of the mail.</summary>
+    /// <summary>The state of the deadline on the day of the mail.</summary>
     private sealed record Stage(int DaysLeft, int DaysLate, bool Today)
     {
         public static Stage Of(ReminderMail reminder, MailSubject about) =>
@@ -174,7 +176,7 @@ internal static class ReminderContent
 
         public int Days => DaysLate > 0 ? DaysLate : DaysLeft;
 
-        /// <summary>How the texts of such a mail are called: "leadLate".</summary>
+        /// <summary>The suffix of the names of this stage's texts, as in "leadLate".</summary>
         public string Name =>
             DaysLate > 0 ? "Late"
             : Today ? "Today"

@@ -3,8 +3,8 @@ using Procedures.Api.Storage.Mail;
 namespace Procedures.Api.Application.Mail;
 
 /// <summary>
-/// What a mail says of work that only a circle may know of: that it is there, and by when. Servers on the way, and whoever looks over a shoulder, read no name, number,
-/// procedure, organisation or step; the button leads to the reader's own work and not to the case.
+/// The mail about need-to-know work. It says only that there is work, and when it is due. Mail servers and bystanders see no name, number,
+/// procedure, organisation or step. The button leads to the reader's own work, not to the case.
 /// </summary>
 internal static class RestrictedContent
 {

@@ -32,7 +32,7 @@ internal sealed partial class SendingRound
         offeredBefore = isRecent ? before.Offered : 0;
     }
 
-    /// <summary>How many mails to take in hand next; 0 ends the round.</summary>
+    /// <summary>How many mails to claim next; 0 ends the round.</summary>
     public int NextBatch
     {
         get

@@ -6,7 +6,7 @@ using Procedures.Mails;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>What a unit has not reached of a campaign: one mail with all of it, never one for each case.</summary>
+/// <summary>One mail that lists everything that a unit has not yet reached in a campaign. There is never a mail for each case.</summary>
 internal static class CampaignContent
 {
     public static MailContent Of(

@@ -8,10 +8,10 @@ using Procedures.Digests;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>A leader's digest as it stands now.</summary>
-/// <param name="Leader">false: nobody sends him one</param>
-/// <param name="On">whether he wants it</param>
-/// <param name="SentAt">when this morning's was written; null when there was none</param>
+/// <summary>A leader's current digest.</summary>
+/// <param name="Leader">false: the viewer gets no digest</param>
+/// <param name="On">whether the viewer wants the digest</param>
+/// <param name="SentAt">when this morning's digest was written; null if there was none</param>
 public sealed record DigestView(
     bool Leader,
     bool On,
@@ -24,9 +24,9 @@ public sealed record DigestView(
 public sealed record DigestSectionView(string Consequence, string Title, IReadOnlyList<DigestLineView> Lines);
 
 /// <param name="Words">"Quá hạn 6 ngày làm việc …"</param>
-/// <param name="About">step, person, case and organisation; of a need-to-know case its number only</param>
-/// <param name="ToldOn">the day on which his digest last told of it</param>
-/// <param name="News">would be told in a digest written now</param>
+/// <param name="About">step, person, case and organisation; for a need-to-know case only its number</param>
+/// <param name="ToldOn">the day on which the leader's digest last reported it</param>
+/// <param name="News">a digest written at this moment would report it</param>
 public sealed record DigestLineView(
     string Case,
     string CaseNumber,
@@ -36,7 +36,7 @@ public sealed record DigestLineView(
     bool News
 );
 
-/// <summary>Shows a leader his own digest, and switches it.</summary>
+/// <summary>Shows a leader's own digest, and switches it on or off.</summary>
 public sealed class DigestQueries(DigestStore store, ReferenceDataCache referenceData, CaseClock clock)
 {
     private static readonly DirectoryCache<OrganisationId, Dictionary<PersonId, Leader>> Leaders = new(

@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Mailing;
 
 /// <param name="Allowed">the rhythms that the office allows</param>
 /// <param name="HasGateway">the office can send short messages</param>
-/// <param name="TellsBelow">whether the mails tell of others' work; null for somebody who leads nothing</param>
+/// <param name="TellsBelow">whether the mails report other people's work; null for somebody who leads nothing</param>
 public sealed record MailChoiceView(
     MailChoice Choice,
     IReadOnlyList<string> Allowed,

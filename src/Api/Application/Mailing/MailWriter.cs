@@ -9,10 +9,10 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>Writes the mail of an outbox row from the entry that called for it and the case as it stands now.</summary>
+/// <summary>Writes the mail of an outbox row from the entry that caused it and the current state of the case.</summary>
 public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache referenceData)
 {
-    /// <summary>The cases that mails about several speak of.</summary>
+    /// <summary>Returns the cases that are named by mails about several cases.</summary>
     public static IEnumerable<CaseId> CasesOf(IEnumerable<OutboxMail> mails) =>
         mails
             .Select(Gathered)
@@ -29,7 +29,7 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
                 }
             );
 
-    /// <summary>The tasks that mornings' mails name.</summary>
+    /// <summary>Returns the tasks that morning mails name.</summary>
     public static IEnumerable<(PersonId Person, CaseId Case, int Item)> TasksOf(IEnumerable<OutboxMail> mails) =>
         mails.SelectMany(mail =>
             Gathered(mail) is MorningMail morning
@@ -54,8 +54,8 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
             ? MailJson.Read(mail.Kind, json)
             : null;
 
-    /// <summary>Null when the row speaks of nothing that is here any more.</summary>
-    /// <param name="stillOpen">of the tasks that it names, those that are not done; null: it is shown as it was written</param>
+    /// <summary>Writes the content. Returns null if what the row refers to no longer exists.</summary>
+    /// <param name="stillOpen">the named tasks that are not done yet; null: show the mail as it was written</param>
     public MailContent? Write(
         OutboxMail mail,
         MailSource source,
@@ -132,7 +132,7 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
                 addresses,
                 language
             );
-            // of a secret step the number may be said, as everybody knows its case; of a secret case nothing
+            // for a secret step the mail may give the case number, because the case is not secret; for a secret case it gives nothing
             return @case.Class.IsNeedToKnow() ? RestrictedContent.Of(about, day) : write(about);
         }
     }

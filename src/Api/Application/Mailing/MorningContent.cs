@@ -8,16 +8,16 @@ using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>The one mail of a working morning: one's own work, then who holds up what, then what one has to know; each with its button.</summary>
+/// <summary>The one mail of a working morning: the reader's own work, then who is delaying what, then notices. Each item has a button.</summary>
 internal static class MorningContent
 {
-    /// <summary>Up to so many notices are told one by one; of more, those of a kind stand in one line.</summary>
+    /// <summary>Up to this many notices are listed one by one. If there are more, notices of the same kind share one line.</summary>
     private const int FewNotices = 8,
         FewOfAKind = 2,
         FewNames = 3;
 
-    /// <param name="isOpen">whether the receiver still has a task; what is done by now is not told</param>
-    /// <returns>null: nothing of it is true any more</returns>
+    /// <param name="isOpen">whether the recipient still has a task; finished tasks are left out</param>
+    /// <returns>null if nothing in the mail is true any more</returns>
     public static MailContent? Of(
         MorningMail mail,
         IReadOnlyDictionary<CaseId, CaseSummary> cases,

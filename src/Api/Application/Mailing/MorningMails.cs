@@ -13,8 +13,9 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Mailing;
 
 /// <summary>
-/// Writes to everybody who has something new once a working morning. At half past one, and before the offices close, they hear of new work who had no mail
-/// that day, or whose new work is due that day. A host that dies on the way goes on where it stopped: what one person is written is one transaction.
+/// Writes one mail each working morning to everybody who has news. At 13:30 and before the offices close, it announces new work to people
+/// who had no mail that day, or whose new work is due that day. Each person's mails are one transaction, so a host that dies continues
+/// where it stopped.
 /// </summary>
 public sealed class MorningMails(
     DigestStore deadlines,
@@ -27,11 +28,11 @@ public sealed class MorningMails(
     ScheduleStore schedules
 )
 {
-    // the name that the row has had since there were only leaders' digests
+    // existing databases store the schedule under this name
     internal const string Schedule = "morning-digests";
     private const int AtOnce = 8;
 
-    // days off of an organisation's own may lie between; the exact day is looked at line by line
+    // a margin for an organisation's own days off; the exact day is checked for each line
     private const int Slack = 14;
 
     // after the morning's reminders
@@ -39,13 +40,13 @@ public sealed class MorningMails(
         Midday = TimeSpan.FromHours(13.5),
         Evening = TimeSpan.FromHours(16.5);
 
-    // what the keys of a day's mails end with
+    // the suffixes of the keys of one day's mails
     private static readonly string[] Parts = ["", "/2", "/3"];
 
-    /// <summary>When they are next; null before the first time.</summary>
+    /// <summary>Returns when the next round is due, or null before the first round.</summary>
     public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
 
-    /// <summary>How many were written; 0 when it is not yet time.</summary>
+    /// <summary>Runs the round that is due. Returns how many mails were written, or 0 if it is not time yet.</summary>
     public async Task<int> RunDueAsync(Instant now, CancellationToken cancel = default)
     {
         var due = await NextAsync(cancel);
@@ -139,7 +140,7 @@ public sealed class MorningMails(
             if (!Works(today))
                 return null;
             var firstWorkingDay = Enumerable.Range(0, 7).Select(Weeks.MondayOf(today).AddDays).First(Works);
-            // who wants to hear nothing of others' work still hears of his own
+            // a leader who has switched off news of other people's work still gets news of his own work
             var concerned = off.Contains(person) ? leader with { Leads = [], Administrator = false } : leader;
             var rhythm = MailChoices.RhythmOf(chosen.GetValueOrDefault(person), current, today);
             var getsBrief = readers.ContainsKey(person) && rhythm != MailChoice.UrgentOnly;
@@ -202,13 +203,13 @@ public sealed class MorningMails(
         return written;
     }
 
-    /// <summary>Of what somebody was told, what has reached him.</summary>
+    /// <summary>Keeps only the reported lines whose mail has really been sent.</summary>
     private static IEnumerable<ToldLine> Known(IEnumerable<ToldLine> told, IEnumerable<OutboxMail> unsent) =>
         unsent.Select(mail => (DateOnly?)mail.QueuedAt.Day).Min() is { } first
             ? told.Where(line => line.On < first)
             : told;
 
-    /// <summary>The same on every host and at every try.</summary>
+    /// <summary>Returns the key of the mail, which is the same on every host and at every try.</summary>
     internal static string KeyOf(PersonId person, DateOnly day) =>
         string.Create(CultureInfo.InvariantCulture, $"morning/{person}/{day:yyyyMMdd}");
 
@@ -218,7 +219,7 @@ public sealed class MorningMails(
     internal static DateOnly Until(ReferenceData current, DateOnly today, int soon) =>
         current.Calendars.Province.AddWorkingDays(today, soon).AddDays(Slack);
 
-    /// <summary>Nobody is written to on a day off of all the organisations through which he has work or which he leads.</summary>
+    /// <summary>A person gets no mail on a day that is a day off in all organisations where the person has work or is a leader.</summary>
     internal static bool IsWorkingDayOf(
         Leader reader,
         IEnumerable<OrganisationId> works,

@@ -5,7 +5,7 @@ using Procedures.Digests;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>What could be told to one person at one hour. It decides whether that is worth a mail.</summary>
+/// <summary>The possible news for one person in one round. It decides whether they are worth a mail.</summary>
 internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Today)
 {
     /// <summary>The deadlines that concern them.</summary>
@@ -27,11 +27,11 @@ internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Toda
 
     public bool IsBriefDue => BriefUnit is not null && (BeginsWeek || Unsent.Any(mail => mail.Kind == MailKinds.Brief));
 
-    /// <summary>False where their work need not even be read.</summary>
+    /// <summary>False if the person's work need not even be loaded.</summary>
     public bool MayHaveNews =>
         IsBriefDue || !Waiting.IsEmpty || !Unsent.IsEmpty || Lines.Any(line => IsNews(line) || line.Item.Due == Today);
 
-    /// <summary>Ordinary and need-to-know work are judged apart, so that the one mail tells nothing of the other.</summary>
+    /// <summary>Ordinary and need-to-know work are judged separately, so that the mail about one reveals nothing about the other.</summary>
     public bool WantsMail(IEnumerable<OwnWork> own, bool restricted)
     {
         OwnWork[] tasks = [.. own.Where(work => work.Restricted == restricted)];
@@ -80,13 +80,13 @@ internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Toda
             _ => new("Nhắc thời hạn", "Reminder"),
         };
 
-    /// <summary>A mail tells all that is late, so all of it is repeated together a week later.</summary>
+    /// <summary>A mail lists everything that is late, so all of it is repeated together a week later.</summary>
     public IEnumerable<ToldLine> MailedLines() =>
         from line in Lines
         where !line.Item.Secret && (line.Consequence != Consequence.DueSoon || IsOwn(line))
         select new ToldLine(line.Item.Case, line.Item.Deadline, line.Consequence, line.Item.Due, Today);
 
-    /// <summary>Who gets a brief reads there what others hold, and what has long been late.</summary>
+    /// <summary>A reader of the brief learns there about other people's work, and about work that has long been late.</summary>
     private bool IsNews(DigestLine line)
     {
         if (line is not { IsNews: true, Consequence: not Consequence.DueSoon, Item.ComesRound: false })

@@ -11,11 +11,11 @@ using Procedures.Digests;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>What all mails of one hour are written from.</summary>
-/// <param name="KeyEnd">tells the mails of this hour from the others of the day</param>
+/// <summary>The data shared by all mails of one round.</summary>
+/// <param name="KeyEnd">distinguishes the mails of this round from the other mails of the day</param>
 internal sealed record MorningRound(ReferenceData Register, Instant Now, string KeyEnd)
 {
-    /// <summary>Null after the morning: later mails tell own work only.</summary>
+    /// <summary>Null after the morning, because later mails report only the reader's own work.</summary>
     public LateWork? Late { get; init; }
 
     public Dictionary<OrganisationId, BriefWriter> Briefs { get; init; } = [];
@@ -57,7 +57,7 @@ public sealed class MorningWriter(
                 )
             );
 
-        // what is not told now waits for the next mail, unless the reader wants urgent mails only
+        // what this mail leaves out waits for the next mail, unless the reader wants urgent mails only
         var isInThisMail = reader.Waiting.ToLookup(
             row => row.Mail.Class.IsNeedToKnow() ? tellsRestricted : tellsOrdinary,
             row => row.Mail.Id
@@ -164,7 +164,9 @@ public sealed class MorningWriter(
         };
     }
 
-    /// <summary>What has to be said beside his own work and what is late below him: notices, and reminders of others' work.</summary>
+    /// <summary>
+    /// Returns notices and reminders of other people's work. They come in addition to the reader's own work and the late work below.
+    /// </summary>
     private IEnumerable<MorningNotice> Notices(MorningReader reader, List<OwnWork> own)
     {
         foreach (
@@ -200,7 +202,7 @@ public sealed class MorningWriter(
         }
     }
 
-    /// <summary>What an unsent mail said that still has to be said.</summary>
+    /// <summary>Returns the notices of an unsent mail that are still relevant.</summary>
     private static IEnumerable<MorningNotice> Lasting(OutboxMail unsent) =>
         unsent.Model is { } json && MailJson.Read(unsent.Kind, json) is MorningMail mail
             ? mail.Notices.Where(notice => !notice.Passing)

@@ -21,7 +21,9 @@ public sealed class OutboxBatches(
 {
     private static readonly TimeSpan TheNextMorning = TimeSpan.FromHours(1);
 
-    /// <summary>Writes what is to be sent. It goes through even when the host is told to stop: mails in hand are given back only by who sends them.</summary>
+    /// <summary>
+    /// Writes the messages to send. It finishes even when the host is stopping, because only the sender releases claimed mails.
+    /// </summary>
     internal async Task<(List<(OutboxMail Mail, MailMessage Message)> Ready, OutboxRun Run)> PrepareAsync(
         ImmutableArray<OutboxMail> mails
     )
@@ -29,7 +31,7 @@ public sealed class OutboxBatches(
         await referenceData.RefreshAsync();
         var run = OutboxRun.Nothing;
         var ready = new List<(OutboxMail, MailMessage)>(mails.Length);
-        // a morning's mail is true on its day; the next one takes its place
+        // a morning mail is valid only on its day; the next one replaces it
         foreach (var late in mails.Where(IsPast))
             await outbox.RetryAsync(
                 late.Id,

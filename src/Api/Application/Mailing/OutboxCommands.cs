@@ -15,7 +15,7 @@ public sealed record SentAgainView(int Queued);
 /// <summary>Sends failed mails again, after an administrator has removed the cause.</summary>
 public sealed class OutboxCommands(IDatabase database, MailServerStore server, TimeProvider time)
 {
-    /// <summary>Older mails mostly speak of what is over. They can be sent one by one.</summary>
+    /// <summary>Older mails are mostly about things that are over. They can be sent again one by one.</summary>
     public const int RecentDays = 7;
     private const int MostChosen = 500;
 

@@ -27,7 +27,7 @@ public sealed class OutboxMessages(
     private readonly SmtpOptions smtp = options.Value;
     private readonly ILogger<OutboxSender> log = loggers.CreateLogger<OutboxSender>();
 
-    /// <summary>Without fault and message: nothing that it says is true any more.</summary>
+    /// <summary>A result with neither a message nor a fault means that nothing in the mail is true any more.</summary>
     internal async IAsyncEnumerable<(OutboxMail Mail, MailMessage? Message, string? Fault)> WriteAsync(
         ImmutableArray<OutboxMail> mails
     )

@@ -20,8 +20,8 @@ public sealed record RenderedMail(
 }
 
 /// <summary>
-/// Shows the mails of an installation without a mail server, which nobody gets otherwise. With a server the mails are their readers' own, and the
-/// administrator sees envelopes only.
+/// Shows the mails of an installation without a mail server, where nobody would get them otherwise. With a server, mails are private to
+/// their readers, and the administrator sees only envelopes.
 /// </summary>
 public sealed class OutboxPreview(
     Outbox outbox,
@@ -36,7 +36,7 @@ public sealed class OutboxPreview(
     /// <summary>Whether mails can be read here at all.</summary>
     public bool IsOpen => !transport.IsConfigured;
 
-    /// <summary>Null when there is no such mail, or not for these eyes.</summary>
+    /// <summary>Returns null if there is no such mail, or the viewer may not see it.</summary>
     public async Task<RenderedMail?> FindAsync(
         ReadScope scope,
         long id,
@@ -46,7 +46,7 @@ public sealed class OutboxPreview(
     {
         if (!IsOpen || await outbox.FindAsync(scope, id, cancel) is not { } mail)
             return null;
-        // a brief is stored in the words in which it was sent
+        // a brief is stored in the language in which it was sent
         if (mail.Kind == MailKinds.Brief)
             language = Language.Vietnamese;
         if (

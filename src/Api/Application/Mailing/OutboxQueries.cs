@@ -31,7 +31,7 @@ public sealed class OutboxQueries(Outbox outbox, MailServerStore server, IMailTr
         if (!transport.IsConfigured || !viewer.Administrator)
             return new(transport.IsConfigured, null);
         var state = await server.ReadAsync();
-        // a fault beside an outbox that looks empty would tell of a restricted mail
+        // a fault beside an outbox that looks empty would reveal a restricted mail
         var isShown = state.Fault is not null && await outbox.HasOrdinaryWaitingAsync();
         return new(Configured: true, isShown ? state.Fault : null);
     }

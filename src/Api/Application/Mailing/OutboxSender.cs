@@ -9,7 +9,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>What came of sending.</summary>
+/// <summary>The result of sending, as counts of mails.</summary>
 /// <param name="Sent">the server has them</param>
 /// <param name="Kept">there is no mail server; they can be read on the administrator's page</param>
 /// <param name="Waiting">are tried again later</param>
@@ -23,8 +23,9 @@ public sealed record OutboxRun(int Sent, int Kept, int Waiting, int Failed)
 }
 
 /// <summary>
-/// Sends what waits in the outbox, in batches over one connection each, and writes down what became of each mail as soon as it is known. A mail costs
-/// a few journeys to the server, not work: when a batch is full, two go beside each other. The transport's third connection stays free for passwords.
+/// Sends the waiting mails in batches, each over one connection, and stores each result as soon as it is known. A mail costs round trips
+/// rather than processor time, so two batches run in parallel when a batch is full. The transport's third connection stays free for
+/// passwords.
 /// </summary>
 public sealed class OutboxSender(
     IDatabase database,
@@ -41,7 +42,7 @@ public sealed class OutboxSender(
     private const string InDoubt = "Máy chủ thư không trả lời: không rõ thư đã đến hay chưa";
     private const string WaitsForServer = "Chờ máy chủ thư nhận thư trở lại";
 
-    // a batch is given back long before another host may take it
+    // a batch is released long before another host may claim it
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     private readonly SmtpOptions smtp = options.Value;
@@ -107,7 +108,9 @@ public sealed class OutboxSender(
         return run;
     }
 
-    /// <summary>When it is told to stop, or the server takes no more, it ends after the mail in hand and gives the others back.</summary>
+    /// <summary>
+    /// Sends one batch. If it is cancelled or the server accepts no more, it finishes the current mail and releases the others.
+    /// </summary>
     private async Task<OutboxRun> SendBatchAsync(
         ImmutableArray<OutboxMail> mails,
         SendingRound round,
@@ -118,7 +121,7 @@ public sealed class OutboxSender(
         if (ready.Count == 0)
             return run;
 
-        // Each fate is written down at once, beside the next mail's journey: what a sudden end leaves in doubt is one mail, not the batch.
+        // Each result is stored at once, while the next mail is sent. So a crash leaves only one mail in doubt, not the batch.
         var settled = new List<Task<OutboxRun>>(ready.Count);
         var begun = time.GetTimestamp();
         var cutOff = true;
@@ -143,7 +146,7 @@ public sealed class OutboxSender(
         {
             foreach (var otherRun in await Task.WhenAll(settled))
                 run += otherRun;
-            // What was cut off on its way may have arrived: it keeps its lease. The others were not begun.
+            // A mail that was cut off while being sent may have arrived, so it keeps its lease. The others were not started.
             var unsent = ready.Skip(cutOff ? settled.Count + 1 : settled.Count).Select(mail => mail.Mail).ToArray();
             if (unsent.Length > 0)
                 await PersistAsync(() => outbox.GiveBackAsync(unsent, round.Refusal is null ? null : WaitsForServer));
@@ -187,7 +190,7 @@ public sealed class OutboxSender(
         }
         if (result.IsInDoubt)
         {
-            // once more under the same Message-ID, and no third time: a server that never answers would fill somebody's mailbox
+            // send it once more with the same Message-ID, but no third time: a server that never replies would fill somebody's mailbox
             if (mail.LastAnswer == InDoubt)
             {
                 await PersistAsync(() => outbox.GivenUpAsync(mail.Id, InDoubt));
@@ -211,7 +214,7 @@ public sealed class OutboxSender(
         return new(0, 0, 0, 1);
     }
 
-    /// <summary>A database that is away for a moment must not make a mail that has left be sent again.</summary>
+    /// <summary>Retries the write, so that a short database outage does not cause a sent mail to be sent again.</summary>
     private async Task PersistAsync(Func<Task> write)
     {
         for (var tries = 1; ; tries++)

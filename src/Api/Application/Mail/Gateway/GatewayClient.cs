@@ -7,8 +7,8 @@ using Procedures.Api.Storage.Mail;
 
 namespace Procedures.Api.Application.Mail.Gateway;
 
-/// <param name="Words">for the outbox. They never hold the gateway's own text, which may repeat a number</param>
-/// <param name="Pause">set when every other message would fare the same: all wait so long, and no try is counted</param>
+/// <param name="Words">the text for the outbox; never the gateway's own text, which may repeat a phone number</param>
+/// <param name="Pause">set if every other message would fail too: all wait this long, and no attempt is counted</param>
 internal sealed record GatewayAnswer(MailVerdict Verdict, string Words, TimeSpan? Pause = null);
 
 /// <summary>Posts one message, signed as Standard Webhooks says.</summary>

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Mail.Smtp;
 /// </summary>
 internal sealed class MailTokens(SmtpOAuth settings, TimeProvider time) : IDisposable
 {
-    /// <summary>One that ends while it is being used is of no use.</summary>
+    /// <summary>A token is renewed this long before it expires, so that it does not expire while in use.</summary>
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(2);
 
     private readonly HttpClient http = new(new SocketsHttpHandler { AllowAutoRedirect = false })

@@ -6,7 +6,7 @@ using MimeKit;
 namespace Procedures.Api.Application.Mail.Smtp;
 
 /// <summary>
-/// Writes a mail as MIME. Its parts are ASCII on every way, so that no server between has to change a mail that another has signed. The same mail
+/// Writes a mail as MIME. Its parts are always ASCII, so that no relay has to change a mail that another server has signed. The same mail
 /// gives the same octets on every try.
 /// </summary>
 internal static class MimeMail
@@ -24,7 +24,7 @@ internal static class MimeMail
             mime.References.AddRange(mail.References);
         }
         mime.Headers.Add("Auto-Submitted", mail.AutoSubmitted);
-        // Exchange does not look at Auto-Submitted before it sends an absence notice
+        // Exchange ignores Auto-Submitted when it sends an out-of-office reply
         if (mail.AutoSubmitted != "no")
             mime.Headers.Add("X-Auto-Response-Suppress", "All");
         return mime;
@@ -57,7 +57,7 @@ internal static class MimeMail
 
     private static TextPart Text(string kind, string text)
     {
-        // what is English stays readable on its way; Vietnamese is shorter in base64
+        // quoted-printable keeps English readable in transit; Vietnamese is shorter in base64
         var part = new TextPart(kind)
         {
             ContentTransferEncoding = Ascii.IsValid(text) ? ContentEncoding.QuotedPrintable : ContentEncoding.Base64,
@@ -70,7 +70,7 @@ internal static class MimeMail
         return part;
     }
 
-    /// <summary>Control characters and all kinds of line ends become blanks: a subject or a name never begins a header of its own.</summary>
+    /// <summary>Replaces control characters and line ends with spaces, so that a subject or a name cannot start a new header.</summary>
     private static string OneLine(string text) =>
         new string([.. text.Select(c => char.IsControl(c) || c is '\u2028' or '\u2029' ? ' ' : c)]).Trim();
 }

@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Mail.Smtp;
 /// <summary>Whether a mail server is the one that the settings name.</summary>
 internal static class ServerCertificate
 {
-    /// <param name="file">a PEM file with the customer's own authorities: then only what these have issued is trusted. Null: those of this machine</param>
+    /// <param name="file">a PEM file with the customer's own authorities, which alone are trusted; null: trust those of this machine</param>
     public static RemoteCertificateValidationCallback TrustedBy(string? file)
     {
         if (file is null)

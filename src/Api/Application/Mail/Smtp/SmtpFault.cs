@@ -5,7 +5,7 @@ using MailKit.Security;
 
 namespace Procedures.Api.Application.Mail.Smtp;
 
-/// <summary>What went wrong between us and the mail server, in the words of its origin.</summary>
+/// <summary>A fault between us and the mail server, with its original message.</summary>
 /// <param name="Code">the server's reply code; 0 when no reply was read</param>
 internal sealed record SmtpFault(MailVerdict Verdict, MailStage Stage, int Code, string Text)
 {
@@ -13,7 +13,7 @@ internal sealed record SmtpFault(MailVerdict Verdict, MailStage Stage, int Code,
 
     public static SmtpFault Of(MailStage stage, SmtpResponse reply) => Of(stage, reply.StatusCode, reply.Response);
 
-    /// <summary>Null for what is no fault of the server or the net, but ours.</summary>
+    /// <summary>Returns null if the exception is our own fault, not one of the server or the network.</summary>
     public static SmtpFault? Of(Exception fault, MailStage stage, TimeSpan patience) =>
         fault switch
         {

@@ -36,7 +36,7 @@ public sealed record SmtpOptions
     /// <summary>For a mailbox that takes no password.</summary>
     public SmtpOAuth? OAuth { get; init; }
 
-    /// <summary>How long one reply may take; for the one to a whole mail it has ten minutes.</summary>
+    /// <summary>How long one reply may take. The reply to a complete mail may take ten minutes.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(60);
 
     /// <summary>The outbox sends at most so many mails in a minute, from all hosts together. Null: as many as the server takes.</summary>
@@ -47,7 +47,7 @@ public sealed record SmtpOptions
     /// <summary>The sender, when a server is configured.</summary>
     public Mailbox Sender => new(From!, FromName);
 
-    /// <summary>What is wrong, in one sentence each; empty when the settings hold together.</summary>
+    /// <summary>Returns one sentence for each problem, or nothing if the settings are consistent.</summary>
     public IEnumerable<string> Problems()
     {
         if (!IsConfigured)

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Procedures.Api.Application.Mail.Smtp;
 
 /// <summary>
-/// Many servers refuse the sender, or report a spent quota, only after they have heard the recipient or the content.
-/// The enhanced status code (RFC 3463) or the words tell such a reply from one about the mail itself.
+/// Many servers refuse the sender, or report a spent quota, only after they have received the recipient or the content. The enhanced status
+/// code (RFC 3463) or the text distinguishes such a reply from one about the mail itself.
 /// </summary>
 internal static partial class SmtpReplies
 {

@@ -12,9 +12,7 @@ namespace Procedures.Api.Application.Mail.Smtp;
 /// <summary>One signed-in connection to the mail server, for one mail after the other. It remembers what the server says of each recipient.</summary>
 internal sealed class SmtpSession : SmtpClient, ITransferProgress
 {
-    /// <summary>
-    /// RFC 5321 4.5.3.2.6: a server may take ten minutes over a mail that it has in full. Whoever hangs up before sends it twice.
-    /// </summary>
+    /// <summary>RFC 5321 4.5.3.2.6: a server may take ten minutes to confirm a complete mail. Hanging up earlier would send it twice.</summary>
     internal static readonly TimeSpan ForTheWholeMail = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(2);
 
@@ -28,7 +26,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     {
         (this.options, this.tokens) = (options, tokens);
         Wait(options.Timeout);
-        // a closed network reaches no list of revoked certificates
+        // a closed network cannot reach the lists of revoked certificates
         CheckCertificateRevocation = false;
         ServerCertificateValidationCallback = ServerCertificate.TrustedBy(options.TrustedCertificate);
     }
@@ -62,14 +60,14 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         }
         catch (Exception e) when (FaultOf(e, cancellation) is { } fault)
         {
-            // the server may have taken the token back before its time
+            // the server may have revoked the token before it expired
             if (fault.Stage == MailStage.SignIn)
                 tokens?.Forget();
             return fault;
         }
     }
 
-    /// <summary>Without the pause that collects small packets: a mail ends in one, and would wait 40 ms for it.</summary>
+    /// <summary>Connects without Nagle's algorithm. A mail ends with a small packet, which would otherwise wait 40 ms.</summary>
     private async Task<Socket> ReachAsync(CancellationToken cancellation)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
@@ -87,7 +85,10 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         }
     }
 
-    /// <summary>Hands one mail over. The server's and the net's faults are answers; after a broken connection <see cref="MailService.IsConnected"/> is false.</summary>
+    /// <summary>
+    /// Sends one mail. Server and network faults are returned as results. After a broken connection <see cref="MailService.IsConnected"/>
+    /// is false.
+    /// </summary>
     public async Task<ImmutableArray<RecipientResult>> SendAsync(MailMessage mail, CancellationToken cancellation)
     {
         if (
@@ -126,14 +127,14 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         return [.. settled.Select(result => result!)];
     }
 
-    /// <summary>Says good-bye, but does not wait for the answer of a server that has none.</summary>
+    /// <summary>Sends QUIT, but waits only briefly for the server's reply.</summary>
     public async Task CloseAsync()
     {
         Wait(Farewell);
         await DisconnectAsync(quit: true, CancellationToken.None);
     }
 
-    /// <summary>Not told beforehand: it would be written twice for that, and no server finds a reminder too large.</summary>
+    /// <summary>Announces no size. Measuring it would write the mail twice, and no server finds a reminder too large.</summary>
     protected override Task<long> GetSizeAsync(
         FormatOptions options,
         MimeMessage message,
@@ -145,12 +146,12 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
 
     protected override void OnSenderNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
     {
-        // what it says of the recipients after that is of no interest
+        // after the sender is refused, the replies about the recipients do not matter
         Settle(SmtpFault.Of(MailStage.Sender, response));
         base.OnSenderNotAccepted(message, mailbox, response);
     }
 
-    /// <summary>The others get the mail all the same.</summary>
+    /// <summary>Records the refusal. The other recipients still get the mail.</summary>
     protected override void OnRecipientNotAccepted(
         MimeMessage message,
         MailboxAddress mailbox,
@@ -161,7 +162,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
 
     void ITransferProgress.Report(long bytesTransferred, long totalSize) => Begun();
 
-    /// <summary>The content is on its way: from now on the server may have the mail, whatever comes.</summary>
+    /// <summary>Records that the content is being sent. From here on the server may have the mail, whatever happens.</summary>
     private void Begun()
     {
         if (stage == MailStage.Content)
@@ -175,7 +176,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     private SmtpFault? FaultOf(Exception fault, CancellationToken cancellation) =>
         cancellation.IsCancellationRequested ? null : SmtpFault.Of(fault, stage, TimeSpan.FromMilliseconds(Timeout));
 
-    /// <summary>The first word about a recipient is the one that counts.</summary>
+    /// <summary>Records the result for a recipient. Only the first result counts.</summary>
     private void Settle(SmtpFault fate, string? address = null)
     {
         for (var i = 0; i < to.Length; i++)

@@ -5,10 +5,10 @@ namespace Procedures.Api.Application.Mail.Smtp;
 /// <summary>Mail over SMTP submission (RFC 6409): one connection for a batch, opened anew when the server has closed it.</summary>
 internal sealed class SmtpTransport(SmtpOptions options, TimeProvider time) : IMailTransport, IDisposable
 {
-    /// <summary>Microsoft 365 allows a mailbox no more at once.</summary>
+    /// <summary>Microsoft 365 allows no more concurrent connections for one mailbox.</summary>
     public const int MostConnections = 3;
 
-    /// <summary>A mail that is on its way when the host stops is brought to its end, if the server is quick: else it would be sent twice.</summary>
+    /// <summary>When the host stops, the current mail gets this long to finish. Otherwise it would be sent twice.</summary>
     private static readonly TimeSpan LastMail = TimeSpan.FromSeconds(10);
 
     private readonly SemaphoreSlim connections = new(MostConnections);
