@@ -4,7 +4,7 @@ using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Portal;
 
-/// <summary>Every component of the officials' pages: it speaks the viewer's language and knows how dates and numbers are written.</summary>
+/// <summary>The base of every component of the officials' pages. It knows the viewer's language and formats dates and numbers.</summary>
 public abstract class PortalComponent : ComponentBase
 {
     [Inject]
@@ -13,7 +13,7 @@ public abstract class PortalComponent : ComponentBase
     protected Language Language => Current.Language;
     protected bool English => Language == Language.English;
 
-    /// <summary>Vietnamese first, its English twin beside it: both stand where the sentence is used.</summary>
+    /// <summary>Chooses the text in the viewer's language. Both texts are written at the place where they are used.</summary>
     protected string T(string vi, string en) => English ? en : vi;
 
     protected string T(Text text) => text.In(Language);

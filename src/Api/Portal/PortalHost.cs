@@ -20,7 +20,7 @@ namespace Procedures.Api.Portal;
 /// <summary>The officials' pages: rendered on the server, plain forms, no script needed.</summary>
 public static class PortalHost
 {
-    /// <summary>Of one form: 2,000 rows with what names them and a dozen answers each.</summary>
+    /// <summary>The most values in one form: 2,000 rows, each with its keys and a dozen answers.</summary>
     private const int MostValues = 32_768;
 
     public static IServiceCollection AddPortal(this IServiceCollection services)
@@ -38,11 +38,14 @@ public static class PortalHost
         return services;
     }
 
-    /// <summary>Empty answers become pages in words; the API has written its problem before this looks. Stands before everything that may answer with nothing.</summary>
+    /// <summary>
+    /// Turns empty error responses into pages. The API writes its problem details before this checks the response. Register it before
+    /// everything that may return an empty response.
+    /// </summary>
     public static void UsePortalStates(this WebApplication app)
     {
         app.UseStatusCodePagesWithReExecute("/status/{0}", createScopeForStatusCodePages: true);
-        // a page that does not know the form it was sent answers with nothing, but calls that a page
+        // a page that does not know the posted form returns an empty 400 with a content type; clear the type to get the status page
         app.Use(
             async (http, next) =>
             {
@@ -62,7 +65,7 @@ public static class PortalHost
         app.MapStaticAssets().AllowAnonymous();
         app.MapRazorComponents<Root>();
         var forms = app.MapGroup("").ExcludeFromDescription();
-        // whoever makes a browser post this has changed its language and nothing else: a page from before the sign-in may do it too
+        // a forged post can change only the language, and a page from before the sign-in must be able to post this too
         forms.MapPost("/language", ChooseLanguage).AllowAnonymous().DisableAntiforgery();
         forms.MapTyping();
         forms.MapRowFiles();
@@ -71,7 +74,7 @@ public static class PortalHost
         forms
             .MapGet("/rules/file/export", (OverrideExchange rules) => OverrideFiles.Download(rules))
             .RequireAuthorization(Policies.Rules);
-        // before the page of the same address, which would ask for the name of a form
+        // this route must win over the page with the same address, which would require a form name
         forms.MapPost("/search", Search).WithOrder(-1).RequireAuthorization(Policies.SignedIn);
         forms.MapGet("/sign-in/provider", ProviderSignIn.BeginAsync).AllowAnonymous();
     }

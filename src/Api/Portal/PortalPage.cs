@@ -6,7 +6,10 @@ using Procedures.Api.Portal.Shared.Lists;
 
 namespace Procedures.Api.Portal;
 
-/// <summary>A page of somebody signed in. It loads one view when it opens; its forms answer a post with a redirect, also to the same page with what is wrong.</summary>
+/// <summary>
+/// The base of pages for signed-in users. A page loads one view when it opens. It answers a post with a redirect, also when it shows the
+/// same page again with errors.
+/// </summary>
 public abstract class PortalPage : PortalComponent, IHandleEvent
 {
     [CascadingParameter]
@@ -29,7 +32,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     private bool begun,
         isThere = true;
 
-    /// <summary>Nothing is rendered before the page has loaded: a database that answers later would otherwise find a page without its view.</summary>
+    /// <summary>Loads the page before anything is rendered. Otherwise a slow database would let the page render without its view.</summary>
     public sealed override async Task SetParametersAsync(ParameterView parameters)
     {
         try
@@ -45,7 +48,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
             begun = true;
             await BeginAsync();
         }
-        // half a page that is taken away again would be an error of its own
+        // do not render a page that was not found: discarding a half-rendered page would cause another error
         if (isThere)
             await base.SetParametersAsync(ParameterView.Empty);
     }
@@ -89,8 +92,8 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
         Navigation.NavigateTo(address);
     }
 
-    /// <summary>Answers a post with the same page, everything typed and what is wrong.</summary>
-    /// <param name="form">what to show, where it is not what was posted</param>
+    /// <summary>Answers a post with the same page, showing everything typed and the errors.</summary>
+    /// <param name="form">the values to show, if they differ from the posted ones</param>
     private protected void Refuse(FormErrors errors, IFormCollection? form = null)
     {
         PostErrors = errors;
@@ -109,7 +112,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
 
     private protected bool IsPost => HttpMethods.IsPost(Http.Request.Method);
 
-    /// <summary>The same page for what is not there and for what the viewer may not know of.</summary>
+    /// <summary>Shows "not found". The page is the same for what does not exist and for what the viewer may not know of.</summary>
     protected void NotThere()
     {
         isThere = false;

@@ -2,7 +2,7 @@ using System.Security.Claims;
 
 namespace Procedures.Api.Portal.Access;
 
-/// <summary>The claims that every way of signing in ends with.</summary>
+/// <summary>The claims that every sign-in method produces.</summary>
 public static class AccountClaims
 {
     /// <summary>The account's id in this installation; from an identity provider, its subject until the account is found.</summary>

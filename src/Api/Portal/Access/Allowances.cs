@@ -7,8 +7,8 @@ using Procedures.Running;
 namespace Procedures.Api.Portal.Access;
 
 /// <summary>
-/// What one person may take of the machine, so that the others go on working: so many requests are answered at the same time, his further ones wait for these.
-/// Whoever is not signed in is known by his address.
+/// Limits one person's concurrent requests, so that the others can keep working. Further requests of that person wait. An anonymous caller
+/// is identified by IP address.
 /// </summary>
 /// <remarks>The framework's rate limiting middleware never stops its timer, which keeps an ended host in memory.</remarks>
 public sealed class Allowances : IMiddleware, IDisposable
@@ -50,7 +50,10 @@ public sealed class Allowances : IMiddleware, IDisposable
 
     public void Dispose() => people.Dispose();
 
-    /// <summary>A hub's connection stays open and costs nothing; whoever watches the host must not wait behind others; the page that says no is one.</summary>
+    /// <summary>
+    /// Checks for requests that are not limited: hub connections, which stay open and cost nothing; health checks, which must not wait
+    /// behind others; and status pages, such as the one for a refused request.
+    /// </summary>
     public static bool IsUncounted(HttpContext http) =>
         http.Features.Get<IStatusCodeReExecuteFeature>() is not null
         || http.GetEndpoint()?.Metadata.GetMetadata<HubMetadata>() is not null

@@ -22,7 +22,7 @@ public sealed class BrowserSessions(Sessions sessions)
         await WriteCookieAsync(http, account, session);
     }
 
-    /// <summary>Keeps this browser signed in after an act that has ended all sessions. Its earlier cookie opens nothing.</summary>
+    /// <summary>Keeps this browser signed in after an act that has ended all sessions. Its earlier cookie is no longer valid.</summary>
     public async Task KeepAsync(HttpContext http, Viewer viewer, Account account)
     {
         if (viewer.Session is not { } session)

@@ -6,7 +6,7 @@ using Procedures.Api.Portal.Shared.Http;
 
 namespace Procedures.Api.Portal.Access;
 
-/// <summary>Who is asking, found once a request: the account behind the sign-in with the posts of the case clock's day.</summary>
+/// <summary>Finds the viewer once per request: the signed-in account, with its posts on the current day of the case clock.</summary>
 public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
 {
     private (string Account, Viewer? Viewer)? found;
@@ -34,7 +34,7 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
     }
 }
 
-/// <summary>Lets an endpoint take the viewer as a parameter: policy <see cref="Policies.SignedIn"/> has found him.</summary>
+/// <summary>Lets an endpoint take the viewer as a parameter. The policy <see cref="Policies.SignedIn"/> has already found the viewer.</summary>
 public sealed record Asking(Viewer Viewer, Language Language)
 {
     public static async ValueTask<Asking?> BindAsync(HttpContext http, ParameterInfo parameter)

@@ -10,8 +10,8 @@ namespace Procedures.Api.Portal.Access;
 public readonly record struct SignInPlace(string Name, bool IsKnown);
 
 /// <summary>
-/// How often a password may be guessed. Whoever guesses locks the account for the place where he is, not for its owner, who has a count of his own in every
-/// browser that he used before. All other places together have a limit too, so that many addresses are no way round.
+/// Limits password guesses. Wrong guesses lock the account only for the place that they come from. The owner has a separate count in every
+/// browser used before. All other places also share one limit, so that many addresses do not help an attacker.
 /// </summary>
 public sealed class Guesses : IDisposable
 {
@@ -34,7 +34,7 @@ public sealed class Guesses : IDisposable
     public bool AreSpent(string account, SignInPlace place) =>
         IsSpent(places, (account, place.Name)) || !place.IsKnown && IsSpent(strangers, account);
 
-    /// <summary>One was wrong.</summary>
+    /// <summary>Counts a wrong password.</summary>
     public void Count(string account, SignInPlace place)
     {
         places.AttemptAcquire((account, place.Name)).Dispose();
@@ -118,7 +118,7 @@ public sealed class KnownBrowsers(IDataProtectionProvider protection)
         }
     }
 
-    /// <summary>Somebody at home has millions of addresses of IPv6, which begin alike.</summary>
+    /// <summary>Groups IPv6 addresses by prefix, because one home connection has millions of them.</summary>
     internal static string NetworkOf(IPAddress? address) =>
         address switch
         {

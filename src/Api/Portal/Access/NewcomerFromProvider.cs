@@ -3,9 +3,9 @@ using Microsoft.AspNetCore.Authentication;
 
 namespace Procedures.Api.Portal.Access;
 
-/// <summary>Who somebody is at the identity provider. Issuer and subject are his key.</summary>
-/// <param name="Name">for showing only</param>
-/// <param name="Session">keeps his id_token on the server</param>
+/// <summary>A person's identity at the identity provider. Issuer and subject are the key.</summary>
+/// <param name="Name">for display only</param>
+/// <param name="Session">the session that keeps the id_token on the server</param>
 public sealed record NewcomerFromProvider(string Issuer, string Subject, string? Name, string Session)
 {
     public ClaimsPrincipal Principal =>
@@ -21,7 +21,7 @@ public sealed record NewcomerFromProvider(string Issuer, string Subject, string?
             )
         );
 
-    /// <summary>Whom the provider has just vouched for in this browser; null: nobody.</summary>
+    /// <summary>Returns the person whom the provider has just authenticated in this browser, or null.</summary>
     public static async Task<NewcomerFromProvider?> OfAsync(HttpContext http)
     {
         var user = (await http.AuthenticateAsync(ProviderSignIn.Linking)).Principal;

@@ -6,7 +6,7 @@ namespace Procedures.Api.Portal.Access;
 /// <summary>Who may use an endpoint. Every endpoint names one of these or is open; a test lists those that do neither.</summary>
 public static class Policies
 {
-    /// <summary>An enabled account. What it shows follows posts and the tree.</summary>
+    /// <summary>Requires an enabled account. What it sees depends on its posts and the tree.</summary>
     public const string SignedIn = "signed-in";
 
     /// <summary>As <see cref="SignedIn"/>, also for somebody who must first choose a password or set up a second factor.</summary>

@@ -4,12 +4,12 @@ using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Portal.Access;
 
-/// <summary>The way over to the identity provider, and out of it. A provider that does not answer keeps nobody from a page of ours.</summary>
+/// <summary>Signs in and out at the identity provider. Our own pages still work when the provider does not answer.</summary>
 public static partial class ProviderSignIn
 {
     public const string Scheme = "OpenIdConnect";
 
-    /// <summary>Somebody whom the provider has vouched for and of whom it is not known yet who he is here.</summary>
+    /// <summary>The scheme for a person whom the provider has authenticated, but who is not yet linked to an account here.</summary>
     public const string Linking = "linking";
 
     /// <summary>The parameter of a sign-out that holds the id_token of its session.</summary>

@@ -16,8 +16,8 @@ public sealed record SignInResult(Account? Account, Refusal? Refusal = null)
 }
 
 /// <summary>
-/// Checks password and second factor of a local account. The same answer for a wrong name and a wrong password, after the same work. On the real clock: a demo's clock may
-/// be moved, a guesser's may not.
+/// Checks the password and second factor of a local account. A wrong name and a wrong password get the same answer after the same work. It
+/// uses the real clock, so that moving a demo's clock does not help somebody who guesses.
 /// </summary>
 public sealed class SignIns(
     Logins logins,
@@ -55,7 +55,7 @@ public sealed class SignIns(
         $"{Guesses.MostCodes} codes were wrong. Try again in an hour."
     );
 
-    /// <summary>Said only to who has the right password.</summary>
+    /// <summary>This refusal is shown only after a correct password.</summary>
     private static Refusal OneTimeOver(Instant until)
     {
         var last = Written.Date(until.Day.AddDays(-1));
@@ -74,7 +74,7 @@ public sealed class SignIns(
     }
 
     /// <summary>A browser posts <see cref="SignInFields"/>: first the password, and then the code if the account needs one.</summary>
-    /// <param name="password">in place of the form's</param>
+    /// <param name="password">used instead of the form's password</param>
     public async Task<SignInResult> CheckFormAsync(HttpContext http, string? password = null)
     {
         var form = http.Request.Form;
@@ -130,13 +130,13 @@ public sealed class SignIns(
         if (guesses.AreSpent(userName, place))
             return new(null, TooManyFailures);
         var account = await logins.FindAsync(userName, http.RequestAborted);
-        // a quick hash must not tell that there is such an account: the slow work is done for everybody
+        // a fast answer must not reveal whether the account exists, so the slow hash is computed for everybody
         if (account is not { Enabled: true, PasswordHash: not null } || OneTimePasswords.IsHash(account.PasswordHash))
             PasswordHashes.CheckAgainstNobody(password);
         var form = account is { Enabled: true, PasswordHash: { } hash }
             ? PasswordHashes.FormThatFits(hash, password)
             : null;
-        // looked at again: of many guesses at once no more are answered than of one after the other
+        // check again, so that parallel guesses get no more answers than sequential ones
         if (guesses.AreSpent(userName, place))
             return new(null, TooManyFailures);
         if (account is null || form is null)

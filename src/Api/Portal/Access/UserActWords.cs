@@ -1,9 +1,9 @@
 namespace Procedures.Api.Portal.Access;
 
-/// <summary>An act on a user as its page puts it: what it is called, what follows from it, the button.</summary>
+/// <summary>The texts for an act on a user: its title, its consequence and its button.</summary>
 public sealed record UserActWords(string Name, Text Title, Text Consequence, Text Button, Text Done)
 {
-    /// <summary>Shown once more before it is done: it cannot be taken back, or takes something away.</summary>
+    /// <summary>The act is shown for confirmation first, because it cannot be undone or takes something away.</summary>
     public bool Checked { get; init; } = true;
     public bool Grave { get; init; }
     public bool NeedsReason { get; init; }

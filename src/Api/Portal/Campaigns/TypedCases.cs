@@ -11,12 +11,12 @@ using Procedures.Running;
 namespace Procedures.Api.Portal.Campaigns;
 
 /// <summary>
-/// What somebody types in the table of his unit: it is the shared sheet on which the first step of these cases stands. Rows that were filled in are completed, each in its
-/// own case; the others stay as they are.
+/// Handles what a user types in the table of a unit's cases. The table is the shared sheet of the first step of these cases. Filled rows
+/// are completed, each in its own case. The other rows stay unchanged.
 /// </summary>
 internal static class TypedCases
 {
-    /// <summary>The sheet of most of these cases; null: nothing of them is typed by the viewer.</summary>
+    /// <summary>Returns the sheet that most of these cases are on, or null if the viewer has nothing to type for them.</summary>
     public static async Task<BulkCompletionView?> SheetAsync(
         IReadOnlyList<SubCaseView> cases,
         BulkCompletionQueries reads,
@@ -39,11 +39,11 @@ internal static class TypedCases
             [.. rows.Select(subCase => WorkItemKey.Parse(subCase.Work!, null))],
             language
         );
-        // what is typed once for a whole sheet stands in each form already, and has no place in the table
+        // the fields shared by a whole sheet are already in each form, and have no place in the table
         return sheet with { Shared = [], Lines = [.. sheet.Lines.Select(line => line with { More = [] })] };
     }
 
-    /// <summary>Keeps what was typed with what is kept of the sheet: fields that have no place in the table stay as they were.</summary>
+    /// <summary>Merges what was typed into the sheet's draft. Fields that are not in the table stay unchanged.</summary>
     public static async Task KeepAsync(
         BulkCompletionView sheet,
         IFormCollection form,
@@ -69,7 +69,7 @@ internal static class TypedCases
     {
         var (typed, saved, wrong) = (new SheetForm(sheet, form), 0, new Dictionary<int, Refusal>());
         var keys = sheet.Rows.Select(row => row.Key).ToList();
-        // a row that is marked (the pilot) goes first: the others are measured by it
+        // a marked row (the pilot) goes first, because the others are checked against it
         foreach (
             var line in sheet
                 .Lines.Where(line => line is { IsOpen: true, IsAlone: false } && typed.IsFilled(line))

@@ -2,7 +2,7 @@ using Procedures.Api.Application.Cases;
 
 namespace Procedures.Api.Portal.Cases;
 
-/// <summary>An act on a whole case as its page puts it: what it is called, what follows from it, what it asks for.</summary>
+/// <summary>Describes an act on a whole case for its page: its title, its consequence and the input that it needs.</summary>
 internal sealed record CaseAct(string Name, Text Title, Text Consequence, Text Button, Func<CaseActsView, bool> Allowed)
 {
     public bool NeedsReason { get; init; } = true;
@@ -10,10 +10,10 @@ internal sealed record CaseAct(string Name, Text Title, Text Consequence, Text B
     public bool NeedsDays { get; init; }
     public bool NeedsOrganisation { get; init; }
 
-    /// <summary>Ends or stops something: the note beside it is marked.</summary>
+    /// <summary>The act ends or stops something, so the note beside it is highlighted.</summary>
     public bool Grave { get; init; }
 
-    /// <summary>Cannot be undone: what was typed is shown once more before it is done.</summary>
+    /// <summary>The act cannot be undone, so the input is shown for confirmation first.</summary>
     public bool Final { get; init; }
 
     private static readonly CaseAct[] All =

@@ -1,6 +1,6 @@
 namespace Procedures.Api.Portal.Cases;
 
-/// <summary>What a page says after a redirect: the address carries the name of the act, never a sentence.</summary>
+/// <summary>The message that a page shows after a redirect. The address carries only the name of the act, never a sentence.</summary>
 internal static class DoneWords
 {
     public static Text? Of(string? act) =>

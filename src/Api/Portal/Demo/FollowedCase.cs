@@ -3,7 +3,7 @@ using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Portal.Demo;
 
-/// <summary>A cookie that names the case for which the demo has signed its visitor in. It holds only for that account.</summary>
+/// <summary>A cookie that names the case for which the demo has signed its visitor in. It is valid only for that account.</summary>
 internal static class FollowedCase
 {
     private const string Cookie = "demo-case";

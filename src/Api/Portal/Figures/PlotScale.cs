@@ -3,7 +3,7 @@ namespace Procedures.Api.Portal.Figures;
 /// <summary>The scales of small charts.</summary>
 internal static class PlotScale
 {
-    /// <summary>An even number that is easy to read and not less than another: 2, 4, 10, 20, 40, 100 …</summary>
+    /// <summary>Returns a round even number that is not less than the given one: 2, 4, 10, 20, 40, 100 …</summary>
     public static int Top(int most)
     {
         var top = 2;

@@ -9,14 +9,14 @@ namespace Procedures.Api.Portal.Figures;
 /// <summary>Reads the numbers that somebody wrote into the yellow cells of a form.</summary>
 internal static class TypedFigures
 {
-    /// <summary>No province has more of anything.</summary>
+    /// <summary>No figure of a province is larger than this.</summary>
     private const long Most = 100_000_000;
 
     private static readonly Text NoNumber =
             new("Đề nghị ghi số nguyên, ví dụ 1.250.", "Write a whole number, such as 1.250."),
         NoSource = new("Đề nghị ghi các số này lấy từ đâu.", "Say where these numbers come from.");
 
-    /// <summary>What differs from what stands there; an emptied cell takes the number back.</summary>
+    /// <summary>Returns the numbers that differ from the stored ones. An emptied cell withdraws its number.</summary>
     public static (ImmutableArray<FigureEntry> Typed, FormErrors Errors) Read(
         IFormCollection posted,
         ReportFormView form,

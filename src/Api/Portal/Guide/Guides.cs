@@ -52,7 +52,7 @@ internal static class Guides
         .. All.Select(guide => new GuidePart(guide.Name, $"/guide/{guide.Id}", "hướng dẫn guide")),
     ];
 
-    /// <summary>The guide of somebody's own post; who has none reads how a cell works.</summary>
+    /// <summary>Returns the guide for a person's own post. A person without one gets the guide to a cell.</summary>
     public static Guide For(IEnumerable<string> roles) =>
         All.LastOrDefault(guide => guide.Roles.Any(roles.Contains)) ?? All[0];
 

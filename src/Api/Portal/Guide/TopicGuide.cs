@@ -3,7 +3,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Portal.Guide;
 
-/// <summary>What to do in one situation. Words in quotation marks stand on the pages.</summary>
+/// <summary>What to do in one situation. Words in quotation marks are quoted from the pages.</summary>
 internal sealed record GuideSection(string Id, Text Title, Text[] Paragraphs);
 
 /// <summary>The guide to one topic, situation by situation. Its words are in situations.json.</summary>

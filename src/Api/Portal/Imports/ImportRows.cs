@@ -7,7 +7,7 @@ namespace Procedures.Api.Portal.Imports;
 
 /// <summary>The lines that a page of an import shows: the first of each kind that matters, or all of one state, page by page.</summary>
 /// <param name="Only">the state that was asked for</param>
-/// <param name="Chosen">for which somebody has chosen already</param>
+/// <param name="Chosen">the lines for which a choice has already been made</param>
 public sealed record ImportRows(
     string? Only,
     Page<ImportRowView> Conflicts,

@@ -8,7 +8,7 @@ namespace Procedures.Api.Portal.Register;
 /// <param name="Act">as <see cref="RegisterForm"/> names it</param>
 internal sealed record AmendmentChoice(string Act, Text Title, Text Help)
 {
-    /// <param name="days">of the person's last event of each kind</param>
+    /// <param name="days">the day of the person's last event of each kind</param>
     public static IEnumerable<AmendmentChoice> For(IReadOnlyDictionary<MemberEvent, DateOnly> days)
     {
         if (days.TryGetValue(MemberEvent.Removal, out var removed))

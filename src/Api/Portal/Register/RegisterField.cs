@@ -3,7 +3,7 @@ namespace Procedures.Api.Portal.Register;
 /// <summary>A field of a form on the register.</summary>
 public sealed record RegisterField(string Id, string Label, string? Value = null, string? Help = null)
 {
-    /// <summary>To choose one of; the first is shown when nothing is chosen.</summary>
+    /// <summary>The options to choose from. The first is shown when nothing is chosen.</summary>
     public IReadOnlyList<(string Id, string Name)>? Options { get; init; }
 
     /// <summary>An organisation that is found by its name.</summary>
@@ -13,7 +13,7 @@ public sealed record RegisterField(string Id, string Label, string? Value = null
     public bool IsLong { get; init; }
     public bool IsDay { get; init; }
 
-    /// <summary>The register says so now: left as it is, it is no change. Of other fields the value is only a suggestion.</summary>
+    /// <summary>The value is the register's current one, so leaving it is no change. In other fields the value is only a suggestion.</summary>
     public bool Stands { get; init; }
 
     /// <summary>Another entry of the register is chosen in it.</summary>

@@ -7,12 +7,13 @@ using Procedures.Api.Portal.Shared.Forms;
 namespace Procedures.Api.Portal.Rules;
 
 /// <summary>
-/// The form of something that an office writes. A kind for which the plain form does not do has a component of its own in this folder, called after the kind's id
-/// (<c>TemplateSheet</c> for a template) and inheriting from this; nothing else has to know of it. A button <c>name="act" value="try:…"</c> shows the page again with what was typed.
+/// The form of an override. If the plain form is not enough for a kind, add a subclass in this folder, named after the kind's id
+/// (<c>TemplateSheet</c> for a template). It needs no registration. A button <c>name="act" value="try:…"</c> shows the page again with what
+/// was typed.
 /// </summary>
 public abstract class OverrideSheet : PortalComponent
 {
-    /// <summary>In front of the fields of the thing; those of the page (its days, its document) stand beside them.</summary>
+    /// <summary>The prefix of the overridden item's fields. It separates them from the page's own fields (days, document).</summary>
     public const string Prefix = "typed";
 
     private const string Ending = "Sheet";
@@ -22,25 +23,25 @@ public abstract class OverrideSheet : PortalComponent
         .Where(type => type.IsSubclassOf(typeof(OverrideSheet)) && type.Name.EndsWith(Ending, StringComparison.Ordinal))
         .ToFrozenDictionary(type => JsonNamingPolicy.KebabCaseLower.ConvertName(type.Name[..^Ending.Length]));
 
-    /// <summary>Which thing; null: a new one.</summary>
+    /// <summary>The key of the item; null: a new item.</summary>
     [Parameter]
     public string? Key { get; set; }
 
     [Parameter, EditorRequired]
     public required IReadOnlyList<FieldView> Fields { get; set; }
 
-    /// <summary>What is in the form: typed, or what holds.</summary>
+    /// <summary>The content of the form: what was typed, or else what is in force.</summary>
     [Parameter]
     public JsonElement? Typed { get; set; }
 
-    /// <summary>What the button after "try:" said; null: none was pressed.</summary>
+    /// <summary>The value of the pressed button after "try:"; null: none was pressed.</summary>
     [Parameter]
     public string? Tried { get; set; }
 
     [Parameter, EditorRequired]
     public required FormErrors Errors { get; set; }
 
-    /// <summary>Where a field stands in the form and in its errors.</summary>
+    /// <summary>Returns the path of a field in the form and in its errors.</summary>
     private protected static string PathOf(string field) => FieldPath.Under(Prefix, field);
 
     /// <summary>The component that shows the form of a kind.</summary>

@@ -2,7 +2,7 @@ using Procedures.Api.Application.Search;
 
 namespace Procedures.Api.Portal.Search;
 
-/// <summary>How the page of the search calls a group of hits.</summary>
+/// <summary>The names that the search page gives to groups of hits.</summary>
 internal static class HitWords
 {
     public static string Id(this HitKind kind) => kind.ToString().ToLowerInvariant();

@@ -49,7 +49,9 @@ internal static class PostedItems
                 errors.With(PathOf(item), $"{new Text("Mục", "Item").In(language)} {item.Position}: {item.Note}")
             );
 
-    /// <summary>Of two items with the same number the lower one comes first, so an item moves to the number that is typed.</summary>
+    /// <summary>
+    /// Of two items with the same number, the one further down the page comes first. So an item moves to the number that is typed.
+    /// </summary>
     private static JsonArray Ticked(string body, IFormCollection form) =>
         new([
             .. form[TicksOf(body)]

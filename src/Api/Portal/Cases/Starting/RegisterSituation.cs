@@ -3,9 +3,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Portal.Cases.Starting;
 
-/// <summary>What happens to a member and needs no case: an officer writes it into the register.</summary>
+/// <summary>A situation of a member that needs no case. An officer writes it into the register.</summary>
 /// <param name="Editing">the officer's act</param>
-/// <param name="Proposing">the act by which a cell's secretary asks him for it</param>
+/// <param name="Proposing">the act by which a cell's secretary asks the officer for it</param>
 internal sealed record RegisterSituation(Situation Situation, string Editing, string Proposing)
 {
     private static readonly Situation Death = new("death", new("Từ trần", "Has died"))

@@ -27,7 +27,7 @@ public abstract class PaperPageBase : PortalPage
 
     private protected PaperQuery Query => new(Organisation, Series, Book);
 
-    /// <summary>The book, once it is known that he keeps it.</summary>
+    /// <summary>The book. It is set once the viewer is known to be its keeper.</summary>
     private protected PaperBookPage? Open { get; set; }
 
     private protected (string, string?)[] Place =>
@@ -51,8 +51,8 @@ public abstract class PaperPageBase : PortalPage
             NotThere();
     }
 
-    /// <summary>Back to the book, or the form again with what is wrong.</summary>
-    /// <param name="series">the one whose open book was written into; null: that of the page</param>
+    /// <summary>Redirects to the book, or shows the form again with its errors.</summary>
+    /// <param name="series">the series whose open book was written to; null: the series of the page</param>
     private protected void End((PaperActAnswer? Answer, Refusal? Refusal) done, string? series = null)
     {
         if (done.Refusal is { } refusal)

@@ -3,7 +3,7 @@ using Procedures.Api.Application.WorkItems;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
-/// <summary>What a page's script needs to say what a ballot comes to while its votes are typed.</summary>
+/// <summary>The data that the page's script needs to show the result of a ballot while its votes are typed.</summary>
 internal static class BallotWords
 {
     public static string Of(BallotView ballot, Language language)

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
-/// <summary>Where a value stands in a form: "sponsors[0].togetherSince", the same in errors, drafts and input names.</summary>
+/// <summary>The path of a value in a form, such as "sponsors[0].togetherSince". Errors, drafts and input names use the same path.</summary>
 public static partial class FieldPath
 {
     public static string Under(string? prefix, string field) =>

@@ -31,7 +31,7 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
             },
         };
 
-    /// <summary>As the page has them from top to bottom: the fields, row by row, then the dossier, the outcome and the comment.</summary>
+    /// <summary>Sorts the errors in the order of the page: the fields, row by row, then the dossier, the outcome and the comment.</summary>
     public FormErrors InOrderOf(IReadOnlyList<FieldView> fields) =>
         this with
         {

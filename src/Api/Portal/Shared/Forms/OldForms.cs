@@ -7,7 +7,10 @@ using Procedures.Api.Portal.Shared.Lists;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
-/// <summary>The form of a page from before somebody else signed in is refused, and leads over the sign-in back to its page. What was typed is kept by the page (typing.js).</summary>
+/// <summary>
+/// Refuses a form whose page was opened before somebody else signed in, and redirects through the sign-in back to that page. The page
+/// itself keeps what was typed (typing.js).
+/// </summary>
 public static class OldForms
 {
     public static void UseOldForms(this WebApplication app) =>
@@ -37,7 +40,10 @@ public static class OldForms
             }
         );
 
-    /// <summary>Where whoever sent an old form signs in, and from there back to its page. The search is posted from any page: back to where it was used.</summary>
+    /// <summary>
+    /// Returns the sign-in address for an old form, which leads back to the form's page. The search is posted from any page, so it leads
+    /// back to the referring page.
+    /// </summary>
     public static string SignInOf(HttpContext http)
     {
         var page =
@@ -49,8 +55,9 @@ public static class OldForms
     }
 
     /// <summary>
-    /// Sent by a page of ours, as the browser says in headers that no other site can write. Two tabs that open the sign-in page at once give each other old tokens;
-    /// whoever types a name and a password there means them, and whoever signs out means whoever is signed in.
+    /// Checks that one of our own pages sent the request, using headers that no other site can set. An old token is then accepted for
+    /// signing in and out. Two tabs that open the sign-in page at once invalidate each other's tokens, but the user still means to sign in.
+    /// A sign-out applies to whoever is signed in.
     /// </summary>
     private static bool IsOurs(HttpRequest request) =>
         request.Headers["Sec-Fetch-Site"] == "same-origin"

@@ -9,14 +9,14 @@ using Microsoft.Extensions.Primitives;
 namespace Procedures.Api.Portal.Shared.Forms;
 
 /// <summary>
-/// A refused form on its way over the redirect that answers every post: what was typed and what is wrong with it, in a cookie of that page alone, which only
-/// this installation can read. So Back and Reload show the form as it was refused and send nothing again.
+/// Carries a refused form through the redirect that answers every post. The input and its errors go into a cookie for that page only, which
+/// only this installation can read. So Back and Reload show the refused form and do not post it again.
 /// </summary>
 internal sealed class PostedBack(IDataProtectionProvider protection)
 {
     private const string Cookie = "typed";
 
-    /// <summary>Letters of a cookie that every proxy lets through; a longer form is answered without a redirect.</summary>
+    /// <summary>The cookie length that every proxy accepts. A longer form is answered without a redirect.</summary>
     private const int Most = 5000;
     private static readonly TimeSpan Kept = TimeSpan.FromHours(2);
 
@@ -44,7 +44,7 @@ internal sealed class PostedBack(IDataProtectionProvider protection)
         return true;
     }
 
-    /// <summary>What was refused on this page last, for who typed it.</summary>
+    /// <summary>Returns the form that was last refused on this page, only to the account that typed it.</summary>
     public (IFormCollection Form, FormErrors Errors)? Read(HttpContext http, string account)
     {
         if (cookies.GetRequestCookie(http, Cookie) is not { Length: > 0 } text)
@@ -74,7 +74,7 @@ internal sealed class PostedBack(IDataProtectionProvider protection)
             cookies.DeleteCookie(http, Cookie, Options(http));
     }
 
-    /// <summary>A cookie of a page above this one, or of who was signed in before, is not read.</summary>
+    /// <summary>Binds the cookie to account and path, so that a cookie of a parent page or of an earlier user cannot be read.</summary>
     private IDataProtector For(HttpContext http, string account) =>
         protector.CreateProtector(account, http.Request.Path.ToUriComponent());
 

@@ -8,15 +8,15 @@ using Procedures.Steps;
 namespace Procedures.Api.Portal.Shared.Forms;
 
 /// <summary>
-/// Brings a posted form into the shape that the API takes as JSON, field by field as the view describes them. Nothing is judged here: the engine's
-/// form reader takes text for every type, and what it refuses is shown again as it was typed.
+/// Converts a posted form into the JSON that the API takes, field by field as the view describes them. It validates nothing. The engine's
+/// form reader accepts text for every type, and a refused value is shown again as it was typed.
 /// </summary>
 public static class PostedForm
 {
     public static JsonElement Read(IEnumerable<FieldView> fields, IFormCollection form) =>
         JsonSerializer.SerializeToElement(ReadRow(fields, form, null));
 
-    /// <summary>As before, of fields whose names begin with a path: a row of a table.</summary>
+    /// <summary>Reads the fields whose names begin with a path, such as a row of a table.</summary>
     public static JsonElement ReadAt(IEnumerable<FieldView> fields, IFormCollection form, string path) =>
         JsonSerializer.SerializeToElement(ReadRow(fields, form, path));
 
@@ -47,7 +47,7 @@ public static class PostedForm
                 .ToArray();
             return chosen.Length > 0 ? new JsonArray(chosen) : null;
         }
-        // a tick box has its "no" as a hidden twin in front of it
+        // a checkbox is preceded by a hidden input with "no", so the last value counts
         var text = (field.Type == "yesNo" ? typed.LastOrDefault() ?? "" : typed.ToString()).Trim();
         if (text.Length == 0)
             return null;
@@ -66,7 +66,7 @@ public static class PostedForm
     {
         var read = new JsonObject();
         foreach (var part in parts)
-            // a tick box has its "no" as a hidden twin in front of it
+            // a checkbox is preceded by a hidden input with "no", so the last value counts
             if (
                 (form[FieldPath.Name(FieldPath.Under(path, part))].LastOrDefault() ?? "").Trim() is
                 { Length: > 0 } typed
@@ -96,7 +96,7 @@ public static class PostedForm
                 rows[shown] = ReadRow(columns, form, FieldPath.Row(path, shown));
             return rows;
         }
-        // one row more than the limit is refused with a sentence
+        // read one row more than the limit, so that the form is refused with a message
         for (var i = 0; i < Math.Min(count, FormReader.MostRows + 1); i++)
             rows.Add(ReadRow(columns, form, FieldPath.Row(path, i)));
         return rows;

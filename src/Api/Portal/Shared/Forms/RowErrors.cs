@@ -11,7 +11,7 @@ internal static class RowErrors
     public static int[] RowsOf(FormErrors errors, string list) =>
         [.. errors.ByPath.Keys.Select(path => RowAt(path, list)).OfType<int>().Distinct().Order()];
 
-    /// <summary>For the summary: each error names its row. Of a long list, only the rows on the page are told.</summary>
+    /// <summary>Adds its row to each error, for the summary. For a long list, only the rows on the page are reported.</summary>
     public static FormErrors Named(FormErrors errors, IEnumerable<FieldView> fields, Language language) =>
         fields
             .Where(field => RowUploads.Fits(field) || RowWindow.IsLong(field))

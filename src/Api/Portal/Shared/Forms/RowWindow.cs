@@ -23,7 +23,7 @@ public sealed record RowWindow(string? List, IReadOnlyList<int> Rows)
 
     public static RowWindow Of(IQueryCollection query) => new(query["list"], Numbers(query["rows"].ToString()));
 
-    /// <summary>The page on which a row stands.</summary>
+    /// <summary>Returns the page that contains a row.</summary>
     public static RowWindow Around(string list, int row) =>
         new(list, [.. Enumerable.Range(Math.Clamp(row, 0, FormReader.MostRows) / Size * Size, Size)]);
 

@@ -4,10 +4,10 @@ using Procedures.Api.Application.WorkItems;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
-/// <summary>Points in words, and what a page's script needs to say the same while they are typed.</summary>
+/// <summary>Describes points in words, and gives the page's script what it needs to do the same while they are typed.</summary>
 internal static class ScoreWords
 {
-    /// <summary>"89,9 điểm · cao nhất được xếp Hoàn thành tốt nhiệm vụ, vì tổng điểm là 89,9"; empty while something is missing. A single number is not said again.</summary>
+    /// <summary>"89,9 điểm · cao nhất được xếp Hoàn thành tốt nhiệm vụ, vì tổng điểm là 89,9"; empty while something is missing. If only a total is typed, it is not repeated.</summary>
     public static string Found(ScoresView scores, Language language)
     {
         if (scores.Sum is not { } sum || scores.Bands.FirstOrDefault(band => band.Id == scores.Ceiling) is not { } best)
@@ -59,7 +59,7 @@ internal static class ScoreWords
             (false, false) => "{sum} điểm · cao nhất được xếp {best}",
         };
 
-    /// <summary>What was typed for a line: as it was sent, or as it is kept.</summary>
+    /// <summary>Returns what was typed for a line, from either the posted or the stored form of the value.</summary>
     public static string Typed(JsonElement? value, ScoreLineView line)
     {
         if (value is not { } held)

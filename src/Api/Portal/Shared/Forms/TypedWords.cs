@@ -4,7 +4,7 @@ using Procedures.Api.Application.WorkItems;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
-/// <summary>What somebody typed into a form that is no longer open, in words: so that it can be copied to where it belongs.</summary>
+/// <summary>Turns what was typed into a form that is no longer open into text, so that the user can copy it elsewhere.</summary>
 internal static class TypedWords
 {
     public static IReadOnlyList<FieldView> Of(IReadOnlyList<FieldView> fields, JsonElement typed, Language language) =>

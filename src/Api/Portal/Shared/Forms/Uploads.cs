@@ -8,7 +8,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
-/// <summary>Files that come with a form: each is stored at once and its id stands in the field, so that a refused form keeps its files.</summary>
+/// <summary>
+/// Handles the files that come with a form. Each is stored at once and its id is put into the field, so that a refused form keeps its
+/// files.
+/// </summary>
 internal sealed class Uploads(FileCommands files)
 {
     /// <summary>Files of a form that asks for nothing else.</summary>

@@ -1,6 +1,6 @@
 namespace Procedures.Api.Portal.Shared.Frame;
 
-/// <summary>An entry of the menu; it stands there only when its page works for the viewer.</summary>
+/// <summary>An entry of the menu. It is shown only if the viewer can use its page.</summary>
 public sealed record MenuEntry(string Address, string Icon, string Vi, string En, bool Administration = false)
 {
     public string Words(bool english) => english ? En : Vi;

@@ -8,8 +8,8 @@ using Procedures.Organisations;
 namespace Procedures.Api.Portal.Shared.Frame;
 
 /// <summary>The menu of one viewer.</summary>
-/// <param name="Entries">the first is his first page</param>
-/// <param name="Bar">the four that he uses most; a phone shows them at the thumb</param>
+/// <param name="Entries">the first is the viewer's home page</param>
+/// <param name="Bar">the four most used entries; a phone shows them in the bottom bar</param>
 public sealed record ViewerMenu(IReadOnlyList<MenuEntry> Entries, IReadOnlyList<MenuEntry> Bar)
 {
     private static readonly MenuEntry Overview = new("/", "layout-dashboard", "Bảng tình hình", "Overview");

@@ -1,11 +1,11 @@
 namespace Procedures.Api.Portal.Shared.Http;
 
-/// <summary>Tells calls of programs from requests for pages.</summary>
+/// <summary>Distinguishes calls of programs from requests for pages.</summary>
 public static class ApiCalls
 {
     public static bool IsApi(this HttpContext http) => IsApi(http.Request.Path);
 
-    /// <summary>A call of a program, not the opening of a page: the API, the hubs beside it, the numbers for who watches the host.</summary>
+    /// <summary>Checks whether a program is calling: the API, the hubs beside it, or the metrics.</summary>
     public static bool IsCall(this HttpContext http) =>
         http.IsApi()
         || http.Request.Path.StartsWithSegments("/elsa", StringComparison.Ordinal)

@@ -2,7 +2,9 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Procedures.Api.Portal.Shared.Http;
 
-/// <summary>The most bytes that the address of a request takes. It is a feature of a request whose limit was lifted to throw the body away.</summary>
+/// <summary>
+/// The most bytes that the endpoint accepts. It is set as a feature on a request whose real limit was lifted to discard the body.
+/// </summary>
 public sealed record BodyLimit(long Bytes)
 {
     public static long? Of(HttpContext http) =>

@@ -6,7 +6,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Portal.Shared.Http;
 
-/// <summary>Every "no" of the API as problem+json with a stable code. Refusals do not know HTTP: their status is given here and nowhere else.</summary>
+/// <summary>
+/// Writes every refusal of the API as problem+json with a stable code. Refusals know nothing of HTTP, so only this class gives them a
+/// status.
+/// </summary>
 public static class Problems
 {
     public static readonly Refusal SignedOut = new(

@@ -3,10 +3,12 @@ using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Portal.Shared.Lists;
 
-/// <summary>A list is taken as its page is filtered: what stands in the address of the page stands in that of its workbook.</summary>
+/// <summary>
+/// Builds the addresses of exports. An export has the same filter as its page, so the page's query is copied to the workbook's address.
+/// </summary>
 public static class ListAddresses
 {
-    /// <summary>Where the list was shown; which refusal is to be told.</summary>
+    /// <summary>Query parameters: the page that showed the list, and the refusal to show.</summary>
     public const string From = "from",
         Wrong = "wrong";
 
@@ -26,7 +28,7 @@ public static class ListAddresses
         );
 
     /// <summary>The workbook of the list that this page shows.</summary>
-    /// <param name="beside">what the page does not say in its address</param>
+    /// <param name="beside">filters that are not in the page's address</param>
     public static string OfPage(HttpContext http, string list, IEnumerable<(string Name, string? Value)> beside) =>
         Addresses.With(
             $"/lists/{list}/excel/file",

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http.Extensions;
 
 namespace Procedures.Api.Portal.Shared.Lists;
 
-/// <summary>A list's state stands in its address: filter, tab and page survive Back, bookmarks and the language switch.</summary>
+/// <summary>A list keeps its state in its address, so filter, tab and page survive Back, bookmarks and the language switch.</summary>
 public static class PageAddresses
 {
     /// <summary>The page's own address with one parameter set, or left out.</summary>

@@ -4,8 +4,8 @@ using Microsoft.AspNetCore.DataProtection;
 namespace Procedures.Api.Portal.Shared.Lists;
 
 /// <summary>
-/// What somebody searched for may be a person's name, and addresses end up in logs and in the browser's history. A search is posted,
-/// and the page it leads to carries the words sealed: Back, paging and reloading work, and nobody reads a name in an address.
+/// Encrypts search words for use in addresses. They may be a person's name, and addresses end up in logs and browser history. A search is
+/// posted, and the result page carries the encrypted words. So Back, paging and reloading work without exposing a name.
 /// </summary>
 public sealed class SealedWords(IDataProtectionProvider protection)
 {
@@ -13,7 +13,7 @@ public sealed class SealedWords(IDataProtectionProvider protection)
 
     public string? Seal(string? words) => string.IsNullOrWhiteSpace(words) ? null : protector.Protect(words.Trim());
 
-    /// <summary>Null for nothing and for what this host did not seal.</summary>
+    /// <summary>Returns null for empty input, and for a value that this host did not seal.</summary>
     public string? Open(string? seal)
     {
         if (string.IsNullOrEmpty(seal))

@@ -2,7 +2,7 @@ using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Portal.Shared.Lists;
 
-/// <summary>The colour that goes with a state's words; never without the words.</summary>
+/// <summary>The colour for a state. It is always shown together with the state's text.</summary>
 public static class Tones
 {
     public static string Tone(this DeadlineView deadline) =>

@@ -3,7 +3,7 @@ using Procedures.Api.Portal.Shared.Forms;
 
 namespace Procedures.Api.Portal.Shared.Lists;
 
-/// <summary>The filter by unit and days as it stands in an address. <see cref="UnitAndDaysFields"/> shows it.</summary>
+/// <summary>The filter by unit and days, as query parameters. <see cref="UnitAndDaysFields"/> shows it.</summary>
 internal static class UnitAndDays
 {
     public const string Unit = "organisation";

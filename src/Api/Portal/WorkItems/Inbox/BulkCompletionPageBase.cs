@@ -10,15 +10,18 @@ using Procedures.Running;
 namespace Procedures.Api.Portal.WorkItems.Inbox;
 
 /// <summary>
-/// Completes steps of many cases: identical ones that were ticked, or those of a drawn sheet. Good rows are written, each in its own case; of the others what was typed is
-/// kept, and the page says what is wrong with them. It always shows how the cases stand, so that reloading it or sending it twice does no harm.
+/// Completes steps of many cases: identical steps that were ticked, or the steps of a shared sheet. Valid rows are written, each in its own
+/// case. For the other rows, the page keeps the input and shows the errors. It always shows the current state of the cases, so reloading it
+/// or sending it twice does no harm.
 /// </summary>
 public abstract class BulkCompletionPageBase : PortalPage
 {
-    /// <summary>In <see cref="Left"/>: every row that still waits and was to be written. An address has no room to name so many.</summary>
+    /// <summary>
+    /// A value of <see cref="Left"/>: every row that was to be written and still waits. An address is too short to name them all.
+    /// </summary>
     private const string All = "all";
 
-    /// <summary>So many rows are told what is wrong with them at once.</summary>
+    /// <summary>The most rows whose errors are shown at once.</summary>
     private const int MostRowsWithErrors = 50;
 
     /// <summary>The drawn sheet; null: the work was ticked.</summary>
@@ -35,7 +38,7 @@ public abstract class BulkCompletionPageBase : PortalPage
     [SupplyParameterFromQuery]
     private protected string? Left { get; set; }
 
-    /// <summary>Of a long list the rows that are shown: those with this mark, over the quota, or tied.</summary>
+    /// <summary>Filters a long list: only the rows with this mark, over the quota, or tied.</summary>
     [SupplyParameterFromQuery]
     private protected string? Only { get; set; }
 
@@ -70,22 +73,22 @@ public abstract class BulkCompletionPageBase : PortalPage
     private protected FormErrors Errors { get; private set; } = FormErrors.None;
     private protected Dictionary<int, Refusal> Wrong { get; } = [];
 
-    /// <summary>By line, what to know of it before it is recorded; none of it is refused.</summary>
+    /// <summary>The warnings to show before recording, by line. None of them blocks the line.</summary>
     private protected Dictionary<WorkItemKey, IReadOnlyList<string>> Warnings { get; private set; } = [];
     private protected SheetForm? Typed { get; private set; }
 
-    /// <summary>How the rows stand to the places that their groups have at a grade; null: nobody counts them.</summary>
+    /// <summary>Compares the rows with their groups' quota for a grade; null: there is no quota.</summary>
     private protected SheetQuota? Quota { get; private set; }
 
     /// <summary>Who else has typed into the same sheet; null: nobody has.</summary>
     private protected string? Others { get; private set; }
 
-    /// <summary>Where the sitting goes on when all is written.</summary>
+    /// <summary>The part with which the sitting continues when all rows are written.</summary>
     private protected SheetPartView? Next { get; private set; }
     private protected string Back => Addresses.Local(From);
     private protected int Open => Sheet!.Rows.Count(row => row.IsOpen);
 
-    /// <summary>Whether there is something to say of any row.</summary>
+    /// <summary>Whether any row has a result or an error to show.</summary>
     private protected bool HasResults => Sheet!.Rows.Any(row => State(row).Length > 0) || Wrong.Count > 0;
     private protected int Written => Sent ?? Sheet!.Rows.Count(row => row.DoneBy == Viewer.Person);
     private protected IReadOnlyList<FieldView> Own => Sheet!.Trouble is null ? Sheet.Own : [];
@@ -124,7 +127,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         Quota = await CountAsync(Sheet);
     }
 
-    /// <summary>The sheet as it is filled in, with what its points open now.</summary>
+    /// <summary>Returns the filled sheet, with the grades that its typed points allow.</summary>
     private async Task<BulkCompletionView> MeasuredAsync(BulkCompletionView sheet, SheetForm typed)
     {
         var filled = typed.Filled();
@@ -181,7 +184,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         };
     }
 
-    /// <summary>What the lines that would be recorded call for, as they are filled in.</summary>
+    /// <summary>Returns the warnings for the lines that would be recorded, based on what is typed.</summary>
     private async Task<Dictionary<WorkItemKey, IReadOnlyList<string>>> WarningsAsync(SheetForm? typed)
     {
         if (Sheet!.Sheet is not { } sheet)
@@ -228,7 +231,7 @@ public abstract class BulkCompletionPageBase : PortalPage
                     .Distinct(),
             ];
 
-    /// <summary>What stands in the way of what was typed for these rows, as things are now.</summary>
+    /// <summary>Checks what was typed for these rows against the current state, and collects the errors.</summary>
     private async Task CheckAsync(int[] rows)
     {
         if (Sheet!.Sheet is { } sheet && Typed is { } typed)
@@ -304,7 +307,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             Sheet = typed.Filled();
             return;
         }
-        // nobody is warned of what he has done already: the page comes back once, and what it says then is known
+        // a warning must come before recording: the page is shown once more, and its warnings then count as seen
         if ((await WarningsAsync(typed)).Keys.Any(line => PostedWord(SheetForm.Name("warned", line)) is null))
         {
             Go(Addresses.With(Here, ("from", From)));
@@ -331,7 +334,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         );
     }
 
-    /// <summary>What a button of a drawn sheet does beside sending it; the sheet is kept before anything else.</summary>
+    /// <summary>Handles the buttons of a shared sheet other than "send". The draft is saved first.</summary>
     private async Task<bool> ActAsync(SheetKey sheet, SheetForm typed, string[] act)
     {
         if (
@@ -376,7 +379,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         (int Index, BulkCompletionRowView Item)[] rows
     )
     {
-        // in the order of the lines: what stands higher up is written first
+        // write the rows in the order of the lines, from the top
         var places = Sheet!
             .Lines.SelectMany(line => line.Rows)
             .Select((row, at) => (row.Key, at))
@@ -391,14 +394,14 @@ public abstract class BulkCompletionPageBase : PortalPage
             if (refusal is null)
                 continue;
             left.Add(row.Index);
-            // a paper that was checked stays so: it belongs to the case
+            // a checked paper stays checked, because that belongs to the case
             if (request.Completion?.Dossier is { Count: > 0 } papers)
                 await Cases.TickAsync(Viewer, row.Item.Key.Case, papers);
         }
         return left;
     }
 
-    /// <summary>Writes ticked work one by one; what is refused keeps what was typed as its own draft.</summary>
+    /// <summary>Writes ticked work items one by one. A refused item keeps what was typed as its own draft.</summary>
     private async Task<List<int>> WriteEachAsync(SheetForm typed, (int Index, BulkCompletionRowView Item)[] rows)
     {
         var left = new List<int>();

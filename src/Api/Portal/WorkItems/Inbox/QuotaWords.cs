@@ -3,7 +3,7 @@ using Procedures.Api.Application.WorkItems;
 
 namespace Procedures.Api.Portal.WorkItems.Inbox;
 
-/// <summary>What a page's script needs to hold a sheet to its quota while votes are typed.</summary>
+/// <summary>The data that the page's script needs to check a sheet against its quota while votes are typed.</summary>
 internal static class QuotaWords
 {
     public static string Of(SheetQuota quota, Language language)

@@ -8,11 +8,11 @@ using Procedures.Running;
 
 namespace Procedures.Api.Portal.WorkItems.Inbox;
 
-/// <summary>A shared sheet saves itself while somebody types, as the form of a single step does. Nothing is completed or told to anybody here.</summary>
+/// <summary>Saves a shared sheet while somebody types, like the form of a single step. It completes nothing and notifies nobody.</summary>
 internal static class SheetEndpoints
 {
     public static void MapSheets(this IEndpointRouteBuilder routes) =>
-        // the token that a call signed in by cookie needs has been looked at before (CookieCalls)
+        // CookieCalls has already checked the token that a call with a cookie needs
         routes
             .MapPost("/api/work-items/sheets/{sheet}/draft", Save)
             .RequireAuthorization(Policies.SignedIn)

@@ -4,7 +4,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Portal.WorkItems.Inbox;
 
-/// <summary>Why rows of a sheet were not written. What is wrong with a shared field is said once, at the field; the rest with the name of its case.</summary>
+/// <summary>
+/// Explains why rows of a sheet were not written. An error in a shared field is shown once, at the field. Other errors are shown with the
+/// name of their case.
+/// </summary>
 internal static class SheetErrors
 {
     /// <param name="wrong">by the row's place in the sheet</param>

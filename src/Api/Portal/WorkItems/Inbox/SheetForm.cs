@@ -9,7 +9,8 @@ using Procedures.Steps;
 namespace Procedures.Api.Portal.WorkItems.Inbox;
 
 /// <summary>
-/// What stands in the form of a sheet. Its inputs are called by the work they belong to, so that a line that came or went meanwhile changes nothing for the others.
+/// The values in the form of a sheet. Inputs are named after their work item, so a line that was added or removed meanwhile does not affect
+/// the others.
 /// </summary>
 public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
 {
@@ -25,7 +26,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     public bool IsSent(BulkLineView line, BulkCompletionRowView row) =>
         Word(Name("version", row.Key)) is not null && (sheet.Sheet is null || IsTaken(line));
 
-    /// <summary>A line is written unless its tick was taken out. What has a page of its own can only be put off here.</summary>
+    /// <summary>A line is written unless it was unticked. A line that has a page of its own can only be put off here.</summary>
     public bool IsTaken(BulkLineView line) =>
         line.IsAlone
             ? IsPutOff(line)
@@ -34,7 +35,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     /// <summary>It is written, and not put off.</summary>
     public bool IsCompleted(BulkLineView line) => IsTaken(line) && !IsPutOff(line);
 
-    /// <summary>Something stands in the line's columns that was not there when it was shown.</summary>
+    /// <summary>Checks whether the line's columns differ from what the page showed.</summary>
     public bool IsFilled(BulkLineView line)
     {
         var typed = PostedForm.ReadAt(sheet.Own, form, line.Key.ToString());
@@ -47,7 +48,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
 
     public string? Of(string what, BulkLineView line) => Word(Name(what, line.Key));
 
-    /// <summary>What completing a row would send: what holds for all, and over it what it has for itself.</summary>
+    /// <summary>Builds the request that completes a row: the shared values, overridden by the row's own.</summary>
     public CompleteRequest Completion(BulkLineView line, BulkCompletionRowView row)
     {
         var item = row.Item!;
@@ -57,14 +58,14 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             Of("papers", line) == "true"
                 ? row.Papers.ToDictionary(paper => paper.Code, _ => new DossierTickRequest("checked"))
                 : [];
-        // where there is nothing to choose nobody is asked
+        // if there is only one possible outcome, the user is not asked
         var outcome = Of("outcome", line)
             ?? (
                 item.Outcomes.Any(otherOutcome => otherOutcome.Id == Outcome) ? Outcome
                 : item.Outcomes.Count == 1 && !item.FindsOutcome ? item.Outcomes[0].Id
                 : line.Straight?.Id
             );
-        // what its form brings along and has no place here (rows, files) is sent as it is
+        // values of the item's form that the sheet does not show (rows, files) are sent unchanged
         HashSet<string> here = line.IsAlone
             ? []
             : [.. sheet.Shared.Concat(sheet.Own).Concat(line.More).Select(field => field.Id)];
@@ -94,7 +95,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         );
     }
 
-    /// <summary>What is to become of a row: it waits for another day, or is completed.</summary>
+    /// <summary>Builds the request for a row: either put it off to another day, or complete it.</summary>
     public SheetRowRequest Request(BulkLineView line, BulkCompletionRowView row) =>
         !IsPutOff(line)
             ? new(row.Key, Completion(line, row))
@@ -108,8 +109,8 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
                 )
             );
 
-    /// <summary>The form with one answer given to all rows that have none: what somebody has typed stays.</summary>
-    /// <param name="same">what the sheet calls it</param>
+    /// <summary>Returns the form with one answer filled into all rows that have none. Typed values stay.</summary>
+    /// <param name="same">the label of that answer on the sheet</param>
     public SheetForm Answered(string same)
     {
         var typed = form.ToDictionary(pair => pair.Key, pair => pair.Value);
@@ -126,7 +127,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         return new(sheet, new FormCollection(typed));
     }
 
-    /// <summary>A value as somebody would type it: points stand in one input for each criterion.</summary>
+    /// <summary>Converts a value to form inputs. Points have one input for each criterion.</summary>
     private static IEnumerable<(string Path, StringValues Typed)> Typed(
         FieldView field,
         string path,
@@ -192,7 +193,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         };
     }
 
-    /// <summary>What a row of a list has for itself, and the page did not ask for: it stays as it is.</summary>
+    /// <summary>Checks for a list row's own field that the page did not ask for. Its value stays unchanged.</summary>
     private bool IsLeftOut(BulkLineView line, string field) =>
         line.Item?.Together is { List: true } row
         && (row.Own.Contains(field) || row.Columns.Contains(field))
@@ -201,7 +202,10 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     /// <summary>What was typed into a field of a row; null: nothing.</summary>
     public string? Given(BulkLineView line, string field) => Word(FieldPath.Name(Path(line, field)));
 
-    /// <summary>The form with rows moved to the next lower grade: by a vote that says so, or where the grade is chosen by choosing that one.</summary>
+    /// <summary>
+    /// Returns the form with rows moved to the next lower grade. It sets the "down" field of a vote, or selects the lower grade if grades
+    /// are chosen directly.
+    /// </summary>
     public SheetForm MovedDown(SheetQuota quota, IEnumerable<string> rows)
     {
         var typed = form.ToDictionary(pair => pair.Key, pair => pair.Value);

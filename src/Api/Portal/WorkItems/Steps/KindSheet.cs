@@ -7,8 +7,8 @@ using Procedures.Api.Portal.Shared.Forms;
 namespace Procedures.Api.Portal.WorkItems.Steps;
 
 /// <summary>
-/// The form of a step. A kind for which the plain form does not do has a component of its own in this folder, called after it (<c>VoteSheet</c> for a Vote) and
-/// inheriting from this; nothing else has to know of it.
+/// The form of a step. If the plain form is not enough for a kind, add a subclass in this folder, named after the kind (<c>VoteSheet</c>
+/// for a Vote). It needs no registration.
 /// </summary>
 public abstract class KindSheet : PortalComponent
 {

@@ -8,9 +8,9 @@ using Procedures.Api.Portal.Sittings;
 namespace Procedures.Api.Portal.WorkItems.Steps;
 
 /// <summary>What a step's form holds when it is posted, by one of its buttons or while somebody types.</summary>
-/// <param name="Dossier">lines in which something was changed; an untouched line is not ticked by whoever happens to save</param>
-/// <param name="ItemVersion">of the work item the form was shown with</param>
-/// <param name="DraftVersion">of the draft the form was shown with, 0 for none; null: not said</param>
+/// <param name="Dossier">only the changed lines, so that an untouched line is not ticked in the name of whoever saves</param>
+/// <param name="ItemVersion">the version of the work item that the form was shown with</param>
+/// <param name="DraftVersion">the version of the draft that the form was shown with, 0 for none; null: not given</param>
 internal sealed record PostedStep(
     JsonElement Data,
     IReadOnlyDictionary<string, TypedLine> Dossier,

@@ -6,7 +6,9 @@ using Procedures.Votes;
 
 namespace Procedures.Api.Portal.WorkItems.Steps;
 
-/// <summary>Says of a roll only who did not come, and of motions nobody spoke against that all were in favour: that is what one looks over before sending it.</summary>
+/// <summary>
+/// Summarises a meeting for the check before sending. A roll lists only the absent, and an unopposed motion says that all were in favour.
+/// </summary>
 internal static class RollWords
 {
     public static IReadOnlyList<FieldView> In(WorkItemView item, Language language) =>

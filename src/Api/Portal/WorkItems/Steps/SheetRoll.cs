@@ -4,7 +4,7 @@ using Procedures.Votes;
 
 namespace Procedures.Api.Portal.WorkItems.Steps;
 
-/// <summary>The roll of a meeting as its sheet offers it: who stands on it, and how each one counts.</summary>
+/// <summary>The roll of a meeting as its sheet offers it: who is on it, and how each person counts.</summary>
 public sealed class SheetRoll
 {
     private readonly SheetView sheet;
@@ -20,7 +20,7 @@ public sealed class SheetRoll
 
     public IReadOnlyList<SheetRowView> Rows { get; }
 
-    /// <summary>Whose state the register says: exempt, elsewhere, suspended.</summary>
+    /// <summary>The people whose state comes from the register: exempt, elsewhere, suspended.</summary>
     public Dictionary<int, (string State, string Label)> Known { get; } = [];
 
     /// <summary>Null: the sheet has no roll.</summary>

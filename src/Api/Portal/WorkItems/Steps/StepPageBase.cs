@@ -14,8 +14,8 @@ using Procedures.Steps;
 namespace Procedures.Api.Portal.WorkItems.Steps;
 
 /// <summary>
-/// The step page and its check-answers page. Every post is answered by a redirect, and what was typed is kept as a draft before: errors are read off the draft
-/// when the page opens again. The check-answers page posts only the version of that draft, so what is done is what was shown.
+/// The base of the step page and its check-answers page. Every post saves the input as a draft and then redirects. Errors are computed from
+/// the draft when the page opens again. The check-answers page posts only the version of that draft, so exactly what was shown is done.
 /// </summary>
 public abstract class StepPageBase : PortalPage
 {
@@ -25,7 +25,7 @@ public abstract class StepPageBase : PortalPage
     [Parameter]
     public string Id { get; set; } = "";
 
-    /// <summary>The draft was to be sent, and is looked at for what is wrong.</summary>
+    /// <summary>Set after an attempt to send the draft. The page then checks the draft for errors.</summary>
     [SupplyParameterFromQuery]
     private protected string? Checked { get; set; }
 
@@ -68,7 +68,7 @@ public abstract class StepPageBase : PortalPage
 
     private string Here => $"/work-items/{Key}";
 
-    /// <summary>Nobody goes through the roll of a meeting that did not take place: its outcomes come first.</summary>
+    /// <summary>With a roll, the outcomes come first, so that nobody fills in the roll of a meeting that did not take place.</summary>
     private protected bool HasRoll => View is { ToConfirm: null, Sheet: { } sheet } && SheetRoll.Of(sheet) is not null;
 
     private string EndOfForm => HasRoll ? $"{Here}#agenda" : $"{Here}#f-outcome";
@@ -113,7 +113,10 @@ public abstract class StepPageBase : PortalPage
         IReadOnlyDictionary<string, TypedLine> dossier
     ) => (ChosenOutcome, ChosenReturn, ChosenComment, TypedDossier) = (outcome, returnTo, comment, dossier);
 
-    /// <summary>What cannot be undone is shown once more before it is done: a vote, a paper that takes a number, an outcome drawn as final. So is what ends the open work of others.</summary>
+    /// <summary>
+    /// Checks whether the answers must be confirmed first. This applies to what cannot be undone (a vote, a paper that takes a number, an
+    /// outcome drawn as final) and to what ends other people's open work.
+    /// </summary>
     private protected bool NeedsCheck(string? outcome) =>
         View is { } item
         && (
@@ -237,7 +240,7 @@ public abstract class StepPageBase : PortalPage
     {
         var data = FormEdits.Pressed(typed.Data, act);
         var window = RowWindow.After(Posted, View!.Form.Fields, data);
-        // whoever takes a wrong row out of a long list goes on with the other wrong ones
+        // after removing a wrong row from a long list, the user continues with the other wrong rows
         var isCorrecting =
             Checked is not null && window.List is not null && act.StartsWith("leave-out", StringComparison.Ordinal);
         var page = isCorrecting ? $"{Here}?checked={OnlyRows}" : Here;
@@ -259,7 +262,7 @@ public abstract class StepPageBase : PortalPage
         );
     }
 
-    /// <summary>Why it could not be sent as it stands; null when it could.</summary>
+    /// <summary>Returns the errors that prevent sending, or null if there are none.</summary>
     private async Task<FormErrors?> WrongAsync(CompleteRequest request, IReadOnlyDictionary<string, TypedLine> dossier)
     {
         if (View is { Outcomes.Count: > 0, FindsOutcome: false } && request.Outcome is null)
@@ -284,7 +287,10 @@ public abstract class StepPageBase : PortalPage
         return errors.Any ? errors.InOrderOf(View!.Form.Fields) : null;
     }
 
-    /// <summary>Saves the draft after ticking its dossier lines: these belong to the case, and count as soon as somebody says so. A line that cannot be ticked stays in the draft.</summary>
+    /// <summary>
+    /// Ticks the dossier lines, then saves the draft. The lines belong to the case and count at once. A line that cannot be ticked stays in
+    /// the draft.
+    /// </summary>
     private protected async Task KeepAsync(PostedStep typed, string next)
     {
         if (!View!.Mine)
@@ -371,7 +377,7 @@ public abstract class StepPageBase : PortalPage
             ("unrecorded", PickedItems.Write(completion.Unrecorded.Select(line => line.Work)))
         );
 
-    /// <summary>What cannot be kept as a draft goes back to who typed it.</summary>
+    /// <summary>Shows the input to the user again when it cannot be saved as a draft.</summary>
     private async Task RefuseAsync(PostedStep typed, FormErrors errors)
     {
         Refuse(errors);

@@ -9,8 +9,8 @@ using Procedures.Running;
 namespace Procedures.Api.Portal.WorkItems.Steps;
 
 /// <summary>
-/// A step's form saves itself while somebody types: the page posts it as it stands, and it becomes the draft of who is signed in. Nothing is completed, ticked or
-/// told to anybody here. The same as JSON: PUT /api/work-items/{id}/draft.
+/// Saves a step's form while somebody types. The page posts its current values, and they become the signed-in user's draft. It completes
+/// nothing, ticks nothing and notifies nobody. The JSON equivalent is PUT /api/work-items/{id}/draft.
 /// </summary>
 internal static class TypingEndpoints
 {
@@ -20,7 +20,7 @@ internal static class TypingEndpoints
     public sealed record TypingAnswer(int Version, string Words);
 
     public static void MapTyping(this IEndpointRouteBuilder routes) =>
-        // the token that a call signed in by cookie needs has been looked at before (CookieCalls)
+        // CookieCalls has already checked the token that a call with a cookie needs
         routes
             .MapPost("/api/work-items/{id}/draft", Save)
             .RequireAuthorization(Policies.SignedIn)
