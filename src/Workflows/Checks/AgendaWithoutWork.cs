@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Checks;
 
-/// <summary>A meeting whose agenda is a shared sheet on which no step stands: it would stay empty for ever.</summary>
+/// <summary>Finds a meeting whose agenda is a shared sheet that no step uses. The agenda would always be empty.</summary>
 internal sealed class AgendaWithoutWork : DefinitionCheck
 {
     public override string Id => "agenda-without-work";
@@ -11,7 +11,7 @@ internal sealed class AgendaWithoutWork : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        // without the published procedures nobody can say what stands on a sheet
+        // without the published procedures we cannot know which steps use a sheet
         if (drawing.Facts.Sheets.Count == 0)
             yield break;
         var sheets = drawing

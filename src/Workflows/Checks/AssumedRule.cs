@@ -3,7 +3,7 @@ using Procedures.Rules;
 
 namespace Procedures.Checks;
 
-/// <summary>A rule value that is our own assumption today: nobody has confirmed it, and cases will be decided by it.</summary>
+/// <summary>Finds a rule whose current value is our own assumption. Nobody has confirmed it, but it will decide cases.</summary>
 internal sealed class AssumedRule : DefinitionCheck
 {
     public override string Id => "assumed-rule";

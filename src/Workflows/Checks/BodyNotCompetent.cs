@@ -5,8 +5,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// A committee that votes although the competence table gives it no part in the matter, a decision that is issued without a vote of the body which the
-/// table names, or a drawing that asks the table about a matter which it does not know.
+/// Finds conflicts with the competence table: a committee votes although it has no part in the matter, a decision is issued without a vote
+/// of the competent body, or the table does not know the drawing's matter.
 /// </summary>
 internal sealed class BodyNotCompetent : DefinitionCheck
 {
@@ -65,13 +65,13 @@ internal sealed class BodyNotCompetent : DefinitionCheck
             || parties.Any(row => row.Bodies.Contains((of, body.Kind)));
     }
 
-    /// <summary>Whether a case would ask the table: a post, a body, a place or the issuer of a paper by competence.</summary>
+    /// <summary>Checks whether a case would use the competence table to find a post, a body, a place or the issuer of a paper.</summary>
     private static bool Asks(Drawing drawing) =>
         drawing.Uses.Any(use => use.Use is MatterUse or PlaceUse { Word: Places.Proposer or Places.Decider })
         || UnknownRoleOrPlace.Named(drawing).Any(each => each.Who.Of is Places.Proposer or Places.Decider)
         || drawing.Papers.Any(each => each.Paper.Issuer is Places.Proposer or Places.Decider);
 
-    /// <summary>Whether every way from the beginning passes a vote of the decider that was reached.</summary>
+    /// <summary>Checks whether every path from the start to the paper passes a successful vote of the deciding body.</summary>
     private static bool IsDecided(Drawing drawing, string paper)
     {
         var seen = new HashSet<string>();

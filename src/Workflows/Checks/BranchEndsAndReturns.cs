@@ -4,8 +4,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// A branch of a fork that may end alone, and from which one may also return to before the fork: once the others have gone on without it, the return would
-/// start a second main road. See docs/developers/decisions/tokens.md.
+/// Finds a branch of a fork that can end alone and can also return to a step before the fork.
+/// After the other branches have continued, that return would start a second main path. See docs/developers/decisions/tokens.md.
 /// </summary>
 internal sealed class BranchEndsAndReturns : DefinitionCheck
 {

@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>What the checks may look at beside the drawing. What is missing is not asked about: checks that need it find nothing.</summary>
+/// <summary>The data that checks may read besides the drawing. A check finds nothing when the data that it needs is missing.</summary>
 /// <param name="Today">the day on which rule values, competence and posts are looked up</param>
 public sealed record CheckFacts(
     RuleBook? Rules = null,
@@ -14,13 +14,13 @@ public sealed record CheckFacts(
     DateOnly? Today = null
 )
 {
-    /// <summary>The posts and bodies that there are, also where nobody asks who holds them.</summary>
+    /// <summary>The known posts and bodies. They are available even when their holders are not loaded.</summary>
     public PostBook Known { get; init; } = PostBook.Shipped;
 
     /// <summary>The texts of printed papers by name.</summary>
     public IReadOnlyDictionary<string, PaperTemplate>? Templates { get; init; }
 
-    /// <summary>What a template is called; null: it has no name.</summary>
+    /// <summary>Returns the display name of a template, or null if it has none.</summary>
     public Func<string, Text?> TemplateName { get; init; } = _ => null;
 
     /// <summary>Steps of the published procedures that are done on shared sheets, by procedure.</summary>
@@ -34,7 +34,7 @@ public sealed record CheckFacts(
 
     public static readonly CheckFacts None = new();
 
-    /// <summary>The rule's value of today; the latest known when no day was given.</summary>
+    /// <summary>Returns today's value of the rule, or its latest value when no day was given.</summary>
     internal RuleValue? Rule(string? id) =>
         id is null || Rules is null ? null
         : Today is { } day && Rules.TryAt(id, day, out var value) ? value

@@ -3,7 +3,7 @@ using Procedures.Rules;
 
 namespace Procedures.Checks;
 
-/// <summary>An opening whose last day to enter something comes before the day on which it opens: its cases would end before anybody sees them.</summary>
+/// <summary>Finds an opening whose last day for entry is before its opening day. Its cases would end before anybody sees them.</summary>
 internal sealed class ClosesBeforeOpening : DefinitionCheck
 {
     public override string Id => "closes-before-opening";
@@ -27,7 +27,7 @@ internal sealed class ClosesBeforeOpening : DefinitionCheck
         }
     }
 
-    /// <summary>The running period and the rules of today; of the register nothing is known. Monday to Friday are working days.</summary>
+    /// <summary>Sample values: the current period and today's rules, but no register data. Monday to Friday are working days.</summary>
     private sealed class SampleValues(CheckFacts facts, DateOnly today, Period? period, DateOnly? planned) : IValues
     {
         public Period? Period => period;

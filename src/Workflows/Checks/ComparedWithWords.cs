@@ -6,8 +6,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// A question that can hold by chance alone, or never: what somebody types freely is compared with fixed words, a choice with an option that it does not have, an
-/// outcome with one that the step does not end with.
+/// Finds a condition that is never true, or true only by chance. It compares free text with fixed words, a choice with an option that the
+/// field lacks, or a step's outcome with an outcome that the step lacks.
 /// </summary>
 internal sealed class ComparedWithWords : DefinitionCheck
 {
@@ -67,7 +67,7 @@ internal sealed class ComparedWithWords : DefinitionCheck
             _ => [],
         };
 
-    /// <summary>With what a step may end, where the path is its outcome; null: it is another value.</summary>
+    /// <summary>Returns the step's possible outcomes if the path names its outcome. Returns null for any other path.</summary>
     private static ImmutableArray<string>? OutcomesOf(Definition definition, string? node, string path)
     {
         var step =

@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Checks;
 
-/// <summary>A step that may take for ever: it has no deadline of its own, and none over several steps runs while it waits. Nobody is reminded of it.</summary>
+/// <summary>Finds a step that has no deadline of its own and is in no span. It may take for ever, and nobody gets a reminder.</summary>
 internal sealed class DeadlineMissing : DefinitionCheck
 {
     public override string Id => "deadline-missing";

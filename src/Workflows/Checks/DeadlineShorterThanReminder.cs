@@ -6,7 +6,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A deadline so short that a reminder would have to go out before it has begun.</summary>
+/// <summary>Finds a deadline so short that a reminder would be due before the deadline starts.</summary>
 internal sealed class DeadlineShorterThanReminder : DefinitionCheck
 {
     public override string Id => "deadline-shorter-than-reminder";

@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>Somebody has to decide or to answer, and his page would show no facts.</summary>
+/// <summary>Finds a step at which somebody must decide or answer, but the page shows no facts.</summary>
 internal sealed class DecidesBlind : DefinitionCheck
 {
     public override string Id => "decides-blind";
@@ -38,7 +38,7 @@ internal sealed class DecidesBlind : DefinitionCheck
     private static bool ShowsFacts(IEnumerable<Field> fields) =>
         fields.Any(field => field is { ReadOnly: true, Prefill: not null });
 
-    /// <summary>An interrupt comes with its reason, in a case that has a past.</summary>
+    /// <summary>A step after an interrupt has facts to show: the interrupt's reason and the history of the case.</summary>
     private static bool FollowsAnInterrupt(HumanStep step, Drawing drawing) =>
         drawing.Definition.Interrupts.Any(interrupt => interrupt.GoTo == step.Id);
 

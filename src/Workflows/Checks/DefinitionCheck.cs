@@ -4,20 +4,20 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// One thing that can be wrong with a drawn procedure. One file each, held to the good and the bad example in tests/Examples/checks. What the hand that draws has
-/// just left open the designer finds by itself too (src/Designer/checks).
+/// Looks for one kind of mistake in a drawing. Each check has its own file, and is tested with a good and a bad example in
+/// tests/Examples/checks. The designer also finds unfinished edits by itself (src/Designer/checks).
 /// </summary>
 public abstract class DefinitionCheck
 {
     private protected DefinitionCheck() { }
 
-    /// <summary>ASCII kebab-case; stands in every problem it finds. Never changes.</summary>
+    /// <summary>The check's id, in ASCII kebab-case. Every problem that the check finds carries it. It never changes.</summary>
     public abstract string Id { get; }
 
-    /// <summary>It never finds an error.</summary>
+    /// <summary>True if the check reports only warnings, never errors.</summary>
     internal virtual bool OnlyWarns => false;
 
-    /// <summary>Everything of its kind that is wrong. Never throws for a definition that could be read, however broken.</summary>
+    /// <summary>Returns all problems of this kind. Never throws for a definition that could be read, however broken it is.</summary>
     public abstract IEnumerable<DefinitionProblem> Find(Drawing drawing);
 
     // A path names the items of a list by their id, "outcomes[back].returnsTo", or by their number, "who[#0].role"; see JsonPaths.
@@ -35,7 +35,7 @@ public abstract class DefinitionCheck
             Check = Id,
         };
 
-    /// <summary>Where a thing stands, to begin a sentence with: "Bước “Thẩm định”".</summary>
+    /// <summary>Names the location of a problem, for the start of a sentence: "Bước “Thẩm định”".</summary>
     private protected static Text At(Drawing drawing, string? node) =>
         node is not null && drawing.Definition.Nodes.TryGetValue(node, out var found)
             ? At(found)

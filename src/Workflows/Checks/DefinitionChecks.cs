@@ -63,7 +63,7 @@ public static class DefinitionChecks
         new MissingEnglish(),
     ];
 
-    /// <summary>What is wrong, errors first. Paths lead into the step's JSON, or into the procedure's own properties.</summary>
+    /// <summary>Returns the problems, errors first. Their paths point into the step's JSON or into the procedure's own properties.</summary>
     public static ImmutableArray<DefinitionProblem> Run(WorkflowDocument document, CheckFacts facts) =>
         Run(document, facts, All);
 
@@ -82,7 +82,7 @@ public static class DefinitionChecks
     {
         var drawing = new Drawing(document, facts);
         var paths = new JsonPaths(document);
-        // Other checks follow a term to what it stands on. They wait until every term has an end.
+        // Other checks follow the references of terms, so they run only when no term is endless.
         DefinitionProblem[] endless = [.. new EndlessTerm().Find(drawing)];
         var problems = endless.Length > 0 ? endless : checks.SelectMany(check => check.Find(drawing));
         return

@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A definition under check, with its file and the roads a token may take.</summary>
+/// <summary>A definition that is being checked, with its file and the paths that a token can take.</summary>
 public sealed class Drawing
 {
     private readonly ILookup<string, string> next;
@@ -57,13 +57,13 @@ public sealed class Drawing
                 .Select(indexed => ((string?)null, $"papers[#{indexed.Index}]", indexed.Item)),
         ];
 
-    /// <summary>Nodes to which a token can come: by lines, returns, expiry, votes that are rerouted, and interrupts.</summary>
+    /// <summary>The nodes that a token can reach by lines, returns, expiry, rerouted votes and interrupts.</summary>
     public ImmutableHashSet<string> Reachable { get; }
 
-    /// <summary>Where a token may be placed from outside: the first node, and where interrupts go to.</summary>
+    /// <summary>The nodes at which a token can be placed from outside: the first node and the targets of interrupts.</summary>
     internal ImmutableArray<string> Begins { get; }
 
-    /// <summary>What the properties of the kinds name.</summary>
+    /// <summary>Everything that the properties of the step kinds refer to.</summary>
     internal ImmutableArray<(Node Node, Use Use)> Uses { get; }
 
     internal ImmutableArray<Mention> Mentions { get; }
@@ -90,10 +90,10 @@ public sealed class Drawing
 
     internal IEnumerable<HumanStep> Steps => Definition.Nodes.Values.OfType<HumanStep>();
 
-    /// <summary>Where a token can be sent from a node in one go, interrupts aside.</summary>
+    /// <summary>Returns the nodes that a token can reach from a node in one move, without interrupts.</summary>
     internal IEnumerable<string> Next(string node) => next[node];
 
-    /// <summary>Whether a token that stood at the first node may later come to the second, by any road but an interrupt.</summary>
+    /// <summary>Checks whether a token at the first node can later reach the second node without an interrupt.</summary>
     internal bool CanReach(string from, string to) => reach.Leads(from, to);
 
     private IEnumerable<(string From, string To)> Roads() =>

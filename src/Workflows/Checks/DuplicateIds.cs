@@ -3,7 +3,10 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>Two things of one id: outcomes or fields of a step, dossier lines, spans, interrupts, cases of a switch, branches of a fork. (Two steps: see <see cref="Unreadable"/>.)</summary>
+/// <summary>
+/// Finds duplicate ids among a step's outcomes or fields, dossier lines, spans, interrupts, cases of a switch and branches of a fork.
+/// For duplicate step ids see <see cref="Unreadable"/>.
+/// </summary>
 internal sealed class DuplicateIds : DefinitionCheck
 {
     public override string Id => "duplicate-ids";
@@ -15,7 +18,7 @@ internal sealed class DuplicateIds : DefinitionCheck
         [
             .. Twice(null, "dossier", definition.Dossier.Select(line => line.Code)),
             .. Twice(null, "spans", definition.Spans.Select(span => span.Id)),
-            // A command may have several interrupts of one id: the first that fits is taken, and paths name them alike.
+            // Several interrupts of a command may share an id. The first one that fits is used, and paths use the same name for all.
             .. Twice(
                 null,
                 "interrupts",

@@ -5,8 +5,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// A value in a mail that is empty on some way through the drawing: the case may come there without the step that fills it, or that step may end without it. The
-/// reader then finds a hole in the sentence. (A paper has a dotted line there, to be filled in by hand.)
+/// Finds a value in a mail that is empty on some path: the case can skip the step that fills it, or that step can end without it.
+/// The mail's sentence would have a gap. (A paper prints a dotted line there, to be filled in by hand.)
 /// </summary>
 internal sealed class EmptyOnSomeWay : DefinitionCheck
 {
@@ -35,7 +35,7 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
                 );
     }
 
-    /// <summary>The step without which a value is empty somewhere; null: it is always there, or no step fills it.</summary>
+    /// <summary>Names the step that may leave the value empty. Returns null if the value is always set, or if no step fills it.</summary>
     private static Text? Missed(
         Drawing drawing,
         string node,
@@ -48,10 +48,13 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
             ? drawing.Definition[missed[0].Step].Label
             : null;
 
-    /// <summary>A field, or what a step finds. <c>Field</c> null: it is there whenever the step is done.</summary>
+    /// <summary>A field, or a result that a step computes. If <c>Field</c> is null, the value exists whenever the step is done.</summary>
     private readonly record struct Filled(string Step, Field? Field);
 
-    /// <summary>Paths of which one at least must be there: a term stands on all that it is computed from, but for the latest of several one is enough.</summary>
+    /// <summary>
+    /// Returns groups of paths. At least one path of each group must have a value.
+    /// A term needs all its inputs, except that the latest of several values needs only one.
+    /// </summary>
     private static IEnumerable<ImmutableArray<string>> Terms(
         Definition definition,
         string path,
@@ -76,7 +79,10 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
             };
     }
 
-    /// <summary>The steps that fill them. What nobody types (the register, the case) is left out: it says nothing about a way.</summary>
+    /// <summary>
+    /// Returns the steps that fill the paths.
+    /// Values that nobody types (the register, the case) are left out, because they do not depend on the route that the case took.
+    /// </summary>
     private static IEnumerable<ImmutableArray<Filled>> Sources(
         Definition definition,
         IEnumerable<ImmutableArray<string>> terms
@@ -126,7 +132,7 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
         return without.Contains(node);
     }
 
-    /// <summary>Whether who ends the step with this outcome has to give the field.</summary>
+    /// <summary>Checks whether the field must be filled when the step ends with this outcome.</summary>
     private static bool Fills(HumanStep step, Field? field, string outcome)
     {
         if (
@@ -138,7 +144,7 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
         return Holds(field.ShownWhen, otherwise: true)
             && (field.Required && !ends.Unfinished || Holds(field.RequiredWhen, otherwise: false));
 
-        // a question about the form says nothing for sure
+        // a condition on form values is unknown here, so only a condition on the outcome can count as true
         bool Holds(Condition? asked, bool otherwise) =>
             asked is null
                 ? otherwise

@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A paper without a template of its own prints the form of its step. This form asks for no content.</summary>
+/// <summary>Finds a paper that would be empty: it has no template, so it prints the form of its step, and that form asks for no content.</summary>
 internal sealed class EmptyPaper : DefinitionCheck
 {
     public override string Id => "empty-paper";

@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Checks;
 
-/// <summary>A named term that no case could compute: it names itself through other terms, or it stands on too many of them.</summary>
+/// <summary>Finds a named term that no case could compute. It refers to itself through other terms, or depends on too many of them.</summary>
 internal sealed class EndlessTerm : DefinitionCheck
 {
     /// <summary>The longest chain of terms that name each other. It stays below <see cref="Running.LookupBudget.MostDepth"/>.</summary>

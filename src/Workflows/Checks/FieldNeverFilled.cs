@@ -40,7 +40,7 @@ internal sealed class FieldNeverFilled : DefinitionCheck
             _ => new("để chọn nhưng chưa có lựa chọn nào", "is a choice and has no options"),
         };
 
-    /// <param name="filled">they are columns of rows that are filled in</param>
+    /// <param name="filled">true if the fields are columns of prefilled rows</param>
     private static IEnumerable<(string Path, Field Field)> Empty(
         string path,
         IEnumerable<Field> fields,

@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A join that needs a token on every line, while a branch before it may go elsewhere: the case would wait for ever.</summary>
+/// <summary>Finds a join that needs a token on every line although a branch before it can go elsewhere. The case would wait for ever.</summary>
 internal sealed class JoinOfDyingBranch : DefinitionCheck
 {
     public override string Id => "join-of-dying-branch";
@@ -24,7 +24,7 @@ internal sealed class JoinOfDyingBranch : DefinitionCheck
                 );
     }
 
-    /// <summary>The first node before the line, back to the fork, one of whose ways misses the line.</summary>
+    /// <summary>Searches back from the line to the fork. Returns the first node from which a token can miss the line.</summary>
     private static Node? Dies(Drawing drawing, Line line, ILookup<string, Line> lines)
     {
         var nodes = drawing.Definition.Nodes;

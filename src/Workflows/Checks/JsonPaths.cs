@@ -6,8 +6,8 @@ using Procedures.Definitions;
 namespace Procedures.Checks;
 
 /// <summary>
-/// Turns the paths of the checks, which name the items of a list by id, into JSON paths of the file, so that a click in the designer leads to the field. What
-/// the file does not have (a default outcome, a field of the vote's own sheet) is named by the list that would hold it.
+/// Converts the paths of checks, which name list items by id, into JSON paths of the file, so that a click in the designer opens the field.
+/// For an item that is not in the file (a default outcome, a field of the vote's own sheet), the path names its list.
 /// </summary>
 internal sealed class JsonPaths(WorkflowDocument document)
 {

@@ -4,7 +4,10 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>What would tell others of a need-to-know case: a ladder or a notice that goes to somebody who has no work in it, cases that ask about each other across a circle. Nothing of it is told; whoever drew it waits for nothing.</summary>
+/// <summary>
+/// Finds what would reveal a need-to-know case: a ladder or notice for somebody who has no work in the case, or cases that query each other
+/// across a circle. Nothing is revealed at run time, so that part of the drawing has no effect.
+/// </summary>
 internal sealed class LeavesCircle : DefinitionCheck
 {
     public override string Id => "leaves-circle";

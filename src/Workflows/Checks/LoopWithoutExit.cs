@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Checks;
 
-/// <summary>A loop that nothing leaves: whoever comes into it goes round for ever.</summary>
+/// <summary>Finds a loop without an exit. A case that enters it repeats it for ever.</summary>
 internal sealed class LoopWithoutExit : DefinitionCheck
 {
     public override string Id => "loop-without-exit";

@@ -6,7 +6,10 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A place of a definition where something of the case is looked at. <c>Fields</c>: those of the form being completed there, which may be named without their step.</summary>
+/// <summary>
+/// A place in a definition that reads data of the case. <c>Fields</c> are the fields of the form that is completed there.
+/// They may be named without their step.
+/// </summary>
 internal sealed record Mention(
     string? Node,
     string Path,
@@ -14,20 +17,20 @@ internal sealed record Mention(
     ImmutableArray<Field> Fields
 )
 {
-    /// <summary>The question that looks at it; null: a value or a sentence does.</summary>
+    /// <summary>The condition that reads the data. Null if a value or a sentence reads it.</summary>
     public Condition? Asks { get; init; }
 
-    /// <summary>The repeats whose rows it looks at first, outermost first.</summary>
+    /// <summary>The repeats in whose rows a name is looked up first, outermost first.</summary>
     public ImmutableArray<string> Rows { get; init; } = [];
 }
 
-/// <summary>Every place where a definition looks at the case.</summary>
+/// <summary>Finds every place where a definition reads data of the case.</summary>
 internal static class Mentions
 {
     public static IEnumerable<Mention> All(Drawing drawing)
     {
         var definition = drawing.Definition;
-        // A term is looked at from many steps: a field that one of them has may be named alone.
+        // Many steps can use a term, so it may name a field of any step without naming the step.
         ImmutableArray<Field> every = [.. drawing.Steps.SelectMany(step => step.Fields)];
         return
         [
@@ -73,7 +76,7 @@ internal static class Mentions
         ];
     }
 
-    /// <summary>All that one node looks at.</summary>
+    /// <summary>Returns everything that one node reads.</summary>
     public static IEnumerable<Mention> Of(Node node) =>
         OfNode(node).Concat(node.Uses.SelectMany(use => OfUse(node.Id, use)));
 
@@ -225,7 +228,7 @@ internal static class Mentions
             _ => [],
         };
 
-    /// <summary>What the kind's own properties look at.</summary>
+    /// <summary>Returns what the properties of the step's kind read.</summary>
     private static IEnumerable<Mention> OfUse(string node, Use use) =>
         use switch
         {
@@ -235,7 +238,7 @@ internal static class Mentions
             _ => [],
         };
 
-    /// <summary>A sentence about a row names the fields of the row alone.</summary>
+    /// <summary>Adds the fields of rows, because a sentence about a row names them without their repeat.</summary>
     private static ImmutableArray<Field> RowsToo(ImmutableArray<Field> fields) =>
         [.. fields, .. fields.SelectMany(field => field.Fields)];
 

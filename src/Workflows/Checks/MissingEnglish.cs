@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A text without its English twin; Vietnamese is shown in its place.</summary>
+/// <summary>Finds a text without an English translation. The Vietnamese text is shown instead.</summary>
 internal sealed class MissingEnglish : DefinitionCheck
 {
     public override string Id => "missing-english";

@@ -4,10 +4,10 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>Which field of which form a path names, where it names one.</summary>
+/// <summary>Finds the form field that a path names, if it names one.</summary>
 internal static class NamedField
 {
-    /// <param name="rows">the repeats whose rows are looked at there, outermost first</param>
+    /// <param name="rows">the repeats whose rows are in scope there, outermost first</param>
     /// <returns>null: it names something else, or a field that several forms have</returns>
     public static Field? Find(Definition definition, Mention mention, string path, ImmutableArray<string> rows) =>
         Find(definition, mention, path, rows, []);

@@ -41,7 +41,7 @@ internal sealed class NoWayToAnEnd : DefinitionCheck
         return found;
     }
 
-    /// <summary>A side road ends where it moves its host's deadline.</summary>
+    /// <summary>Checks whether the node is an end. A side path also ends at a step that extends its host's deadline.</summary>
     private static bool IsEnd(Node node) =>
         node is EndNode or FinishNode
         || node is HumanStep step && step.Outcomes.Any(outcome => outcome.ExtendsHost is not null);

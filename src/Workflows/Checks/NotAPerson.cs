@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A path that has to name somebody of the register and holds something else.</summary>
+/// <summary>Finds a path that must name a person of the register but holds another type.</summary>
 internal sealed class NotAPerson : DefinitionCheck
 {
     public override string Id => "not-a-person";
@@ -23,7 +23,7 @@ internal sealed class NotAPerson : DefinitionCheck
                 )
             );
 
-    /// <summary>What a path holds; null: nobody knows such a path, which is said elsewhere.</summary>
+    /// <summary>Returns the type of a path's value. Returns null for an unknown path, which another check reports.</summary>
     private static string? TypeOf(Drawing drawing, string path)
     {
         if (SystemPaths.Find(path, drawing.Facts.Known.Roles) is { } system)

@@ -6,7 +6,10 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A step, an outcome or an event that opens cases of a procedure which nobody has published, names fields or steps that it does not have, or waits for ever.</summary>
+/// <summary>
+/// Finds mistakes in a step, outcome or event that opens cases of a procedure: the procedure is not published, it lacks the named fields or
+/// steps, or the case would wait for ever.
+/// </summary>
 internal sealed class OpenedProcedure : DefinitionCheck
 {
     public override string Id => "opened-procedure";
@@ -39,7 +42,7 @@ internal sealed class OpenedProcedure : DefinitionCheck
             : opens
                 .Index()
                 .SelectMany(indexed =>
-                    // a case may call for the next one of its own procedure
+                    // a case may open the next case of its own procedure
                     (
                         indexed.Item.Procedure == drawing.Definition.Id
                             ? drawing.Definition
@@ -58,7 +61,7 @@ internal sealed class OpenedProcedure : DefinitionCheck
             $"{At(drawing, node).En}: the procedure “{procedure}” is not published."
         );
 
-    /// <summary>What is given to fields that the first form does not have.</summary>
+    /// <summary>Reports values that are passed to fields which the first form does not have.</summary>
     private IEnumerable<DefinitionProblem> Unasked(
         Drawing drawing,
         string? node,

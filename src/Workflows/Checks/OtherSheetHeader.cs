@@ -3,7 +3,10 @@ using Procedures.Definitions;
 
 namespace Procedures.Checks;
 
-/// <summary>Steps of one shared sheet that ask for different things once: whoever fills it in would answer for rows that were never asked.</summary>
+/// <summary>
+/// Finds steps of one shared sheet that have different header fields.
+/// The header is typed once for all rows, so it would give answers to rows that do not ask for them.
+/// </summary>
 internal sealed class OtherSheetHeader : DefinitionCheck
 {
     public override string Id => "other-sheet-header";

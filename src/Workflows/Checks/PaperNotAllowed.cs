@@ -4,7 +4,10 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A type of document that the issuing body may not issue: a cell issues no guidance. The types stand in the rules <c>papers.cell</c> and <c>papers.committee</c>.</summary>
+/// <summary>
+/// Finds a type of document that the issuing body may not issue. For example, a cell issues no guidance.
+/// The allowed types are in the rules <c>papers.cell</c> and <c>papers.committee</c>.
+/// </summary>
 internal sealed class PaperNotAllowed : DefinitionCheck
 {
     public override string Id => "paper-not-allowed";
@@ -27,14 +30,14 @@ internal sealed class PaperNotAllowed : DefinitionCheck
                 $"{At(step).Vi}: loại văn bản “{type}” không thuộc các loại mà nơi này được ban hành ({string.Join(", ", allowed)}) – {(rule.Basis is null ? "giả định, chờ xác nhận" : rule.Basis.ToString())}.";
             var en =
                 $"{At(step).En}: this body does not issue documents of the type “{type}” ({string.Join(", ", allowed)}) – {(rule.Basis is null ? "assumed, to be confirmed" : rule.Basis.ToString())}.";
-            // Nothing is blocked by a rule that nobody has confirmed.
+            // An unconfirmed rule gives only a warning, so it does not block publishing.
             yield return rule.State == Confidence.Confirmed
                 ? Error(step.Id, "document.series", vi, en)
                 : Warning(step.Id, "document.series", vi, en);
         }
     }
 
-    /// <summary>Of "handler" the first post that names a place decides.</summary>
+    /// <summary>Returns the issuer's place. For "handler" it is the place of the step's first post that names one.</summary>
     private static string? PlaceOf(HumanStep step, IssuedDocument paper) =>
         paper.Issuer switch
         {

@@ -4,7 +4,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Checks;
 
-/// <summary>A post of the drawing that in some of the units nobody holds today, nor stands in for.</summary>
+/// <summary>Finds a post of the drawing that has no holder and no stand-in today in some units.</summary>
 internal sealed class PostNobodyHolds : DefinitionCheck
 {
     public override string Id => "post-nobody-holds";

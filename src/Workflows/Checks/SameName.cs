@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Checks;
 
-/// <summary>An organisation may have several cases at once, and all are called by its name: nobody can tell them apart in a list.</summary>
+/// <summary>Finds a procedure in which an organisation can have several cases at once, all named after it. They look the same in a list.</summary>
 internal sealed class SameName : DefinitionCheck
 {
     public override string Id => "same-name";

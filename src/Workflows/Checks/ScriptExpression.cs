@@ -4,14 +4,14 @@ using Procedures.Definitions;
 
 namespace Procedures.Checks;
 
-/// <summary>An expression of a script language. None runs here: conditions are rows, everything else is a value.</summary>
+/// <summary>Finds an expression in a script language. Scripts never run here: conditions are rows, and everything else is a value.</summary>
 internal sealed class ScriptExpression : DefinitionCheck
 {
     private static readonly string[] Allowed = ["Literal", "Object", "Condition"];
 
     public override string Id => DefinitionProblem.Script;
 
-    /// <summary>Those in inputs that are read, and those that stand where nobody reads them.</summary>
+    /// <summary>Reports scripts both in inputs that are read and in properties that are ignored.</summary>
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         [
             .. drawing

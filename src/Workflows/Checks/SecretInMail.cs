@@ -4,7 +4,10 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A mail, or the title by which mails and lists name a case, that tells what only the circle of a step may know, or an identity number: mail leaves the house.</summary>
+/// <summary>
+/// Finds a mail or a case title that contains an identity number, or something that only the circle of a step may know.
+/// Mails leave the system, and mails and lists show the title.
+/// </summary>
 internal sealed class SecretInMail : DefinitionCheck
 {
     public override string Id => "secret-in-mail";
@@ -49,7 +52,7 @@ internal sealed class SecretInMail : DefinitionCheck
                 .Where(text => text.Item3 is not null),
         ];
 
-    /// <summary>Why a value is not for a mail; null when it may be told. A term is as secret as what it is made of.</summary>
+    /// <summary>Returns why a value must not be in a mail, or null if it may. A term is as secret as its inputs.</summary>
     private static Text? Secret(Definition definition, Node? at, string path, ImmutableHashSet<string> asked)
     {
         var names = path.Split('.');

@@ -4,12 +4,12 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// Tries out every way a case can go, with the engine's tokens, up to a bound: joins that wait for each other or for a branch that cannot come, steps that are
-/// drawn on but never opened, steps opened twice at once. Says when the bound was reached.
+/// Explores every path of a case with the engine's tokens, up to a limit. Finds joins that wait for each other or for a branch that cannot
+/// arrive, connected steps that never open, and steps that open twice at once. Reports when it reaches the limit.
 /// </summary>
 internal sealed class Soundness : DefinitionCheck
 {
-    /// <summary>States tried. A drawing of two hundred steps has a few hundred.</summary>
+    /// <summary>The limit on explored states. A drawing of two hundred steps has a few hundred states.</summary>
     internal const int MostStates = 20_000;
 
     public override string Id => "soundness";
@@ -51,7 +51,7 @@ internal sealed class Soundness : DefinitionCheck
             );
             yield break;
         }
-        // Behind a step that opens twice nothing was tried.
+        // The nodes after a step that opens twice were not explored.
         if (walk.Twice.Count > 0)
             yield break;
         foreach (
@@ -109,7 +109,7 @@ internal sealed class Soundness : DefinitionCheck
                     .Select(group => group.Key)
                     .ToArray();
                 twice.UnionWith(doubled);
-                // From here on everything would come twice, and more of it with every round.
+                // Stop here: every later step would also open twice, and the tokens would multiply with every round.
                 if (doubled.Length > 0)
                     continue;
                 foreach (var next in space.Next(state, acting, host))
@@ -119,7 +119,7 @@ internal sealed class Soundness : DefinitionCheck
         return new(space.Visited, starved, stuck, twice, !space.IsExhausted);
     }
 
-    /// <summary>The roads of deadlines that passed: each runs beside its step.</summary>
+    /// <summary>Returns the side paths that start when a deadline passes. Each runs in parallel with its step.</summary>
     private static IEnumerable<(string Node, string? Host)> SideRoads(Definition definition) =>
         definition.Lines.Where(line => line.Port == HumanStep.Overdue).Select(line => (line.To, (string?)line.From));
 }

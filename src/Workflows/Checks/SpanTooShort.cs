@@ -5,14 +5,14 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A deadline over several steps whose steps' own deadlines, one after the other on the straight way, come to more.</summary>
+/// <summary>Finds a span that is shorter than the sum of its steps' own deadlines along the main path.</summary>
 internal sealed class SpanTooShort : DefinitionCheck
 {
     public override string Id => "span-too-short";
 
     internal override bool OnlyWarns => true;
 
-    /// <summary>A drawing has more ways than anybody can walk: after so many steps the sum found so far must do.</summary>
+    /// <summary>A drawing can have too many paths to walk. After this many steps, the sum found so far is used.</summary>
     private const int MostSteps = 20_000;
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
@@ -36,10 +36,16 @@ internal sealed class SpanTooShort : DefinitionCheck
         }
     }
 
-    /// <summary>Steps and rules on the way so far. Steps that share a rule share its time: the later ones count from the opening of the first.</summary>
+    /// <summary>
+    /// The steps and rules on the path so far.
+    /// Steps with the same rule share its time: the later ones count from the day when the first one opened.
+    /// </summary>
     private sealed record Passed(ImmutableHashSet<string> Steps, ImmutableHashSet<string> Rules);
 
-    /// <summary>The longest sum over the straight way (first outcomes, every answer of a control node) to one of the last steps; null when none is reached.</summary>
+    /// <summary>
+    /// Returns the largest sum along the main path (first outcomes, every answer of a control node) to one of the span's last steps.
+    /// Returns null if none is reached.
+    /// </summary>
     private static decimal? Longest(Drawing drawing, Span span, string node, Passed passed, ref int left)
     {
         if (--left < 0)
@@ -71,7 +77,7 @@ internal sealed class SpanTooShort : DefinitionCheck
         return ports.SelectMany(port => definition.Map.From(node, port)).Select(line => line.To);
     }
 
-    /// <summary>Only internal deadlines divide a span. A statutory deadline inside it stands by itself.</summary>
+    /// <summary>Only internal deadlines use up the time of a span. A statutory deadline inside the span is independent.</summary>
     private static StepDeadline? InternalDeadline(Definition definition, Span span, string node) =>
         definition[node] is HumanStep { Deadline: { Statutory: false } deadline } && !span.Without.Contains(node)
             ? deadline

@@ -5,13 +5,13 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// Where the tokens of a case can stand: the engine's semantics (docs/developers/decisions/tokens.md) without people, forms and days. Whoever may choose chooses everything.
-/// A state is what holds after a step, when every token waits.
+/// The possible positions of a case's tokens. It follows the engine's semantics (docs/developers/decisions/tokens.md) without people, forms
+/// and days. At every choice it tries all options. A state is the situation after a step, when every token waits.
 /// </summary>
-/// <param name="stops">a step and an outcome that nobody may take here: what is found then is where a case comes without it</param>
+/// <param name="stops">true for a step and outcome that must not be taken, to find where a case can get without them</param>
 internal sealed class TokenSpace(Definition definition, Func<string, string, bool>? stops = null)
 {
-    /// <summary>A token: where it stands, in which scope, and by which node's line it came (asked by joins that wait for all).</summary>
+    /// <summary>A token: its node, its scope, and the node that it came from. Joins that wait for all lines need the last one.</summary>
     internal readonly record struct Token(string Node, Scope? Scope, string? Via);
 
     /// <summary>A fork that was opened, inside another one or in the case itself.</summary>
@@ -31,14 +31,14 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         }
     }
 
-    /// <summary>What may come of a step: tokens that wait; none: the case is over.</summary>
+    /// <summary>A possible result of a step: the tokens that wait. Without tokens, the case is over.</summary>
     /// <param name="Starved">the join that waited for a branch which can no longer come</param>
     /// <param name="IsParked">a port without a line: the token stays with an administrator</param>
     internal sealed record State(ImmutableArray<Token> Tokens, string? Starved = null, bool IsParked = false)
     {
         public static readonly State Over = new([]);
 
-        /// <summary>The same for states in which the same may happen.</summary>
+        /// <summary>A key that is equal for states with the same possible future.</summary>
         public string Key { get; } = string.Join('|', Tokens.Select(Name).Order(StringComparer.Ordinal));
 
         private static string Name(Token token)
@@ -53,18 +53,21 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
     /// <summary>Nodes to which some token came.</summary>
     public HashSet<string> Visited { get; } = [];
 
-    /// <summary>More tokens or moves than are tried: what was found is not all.</summary>
+    /// <summary>True if the limit on tokens or moves was reached, so the result is incomplete.</summary>
     public bool IsExhausted { get; private set; }
 
-    /// <summary>The states that a token placed at a node may settle in.</summary>
-    /// <param name="host">the step whose side road it is: coming back to it ends the road</param>
+    /// <summary>Returns the states that can result from placing a token at a node.</summary>
+    /// <param name="host">the step to which this side path belongs; a return to that step ends the path</param>
     public IEnumerable<State> Begin(string node, string? host = null) => Settle([], [new(node, null, null)], host);
 
-    /// <summary>The tokens at which somebody acts, or a day comes.</summary>
+    /// <summary>Returns the indexes of the tokens that wait for a person or a date.</summary>
     public int[] Acting(State state) =>
         [.. Enumerable.Range(0, state.Tokens.Length).Where(at => definition[state.Tokens[at].Node] is { Holds: true })];
 
-    /// <summary>Everything that may come next. Where a token moves alone the others wait for it: what can happen later is the same.</summary>
+    /// <summary>
+    /// Returns all possible next states. If a token can move without affecting the others, only that token moves.
+    /// This does not change what can happen later.
+    /// </summary>
     public IEnumerable<State> Next(State state, int[] acting, string? host = null)
     {
         var alone = Array.FindIndex(acting, at => IsQuiet(state.Tokens[at]) && !IsStopped(state.Tokens[at].Node));
@@ -78,7 +81,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         && definition[node] is HumanStep step
         && step.Outcomes.Any(outcome => stops(node, outcome.Id));
 
-    /// <summary>Everything that may come of completing what waits at a token: by outcome, "back" for returns.</summary>
+    /// <summary>Returns every possible result of completing the node at a token, by outcome. Returns use the port "back".</summary>
     public IEnumerable<(string Port, string? Target, State State)> After(State state, int at, string? host = null)
     {
         var token = state.Tokens[at];
@@ -115,7 +118,10 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
                 yield return ("rerouted", reroute, next);
     }
 
-    /// <summary>Whether completing it moves this token alone, inside its branch: then the others may as well wait, and what can happen later is the same.</summary>
+    /// <summary>
+    /// Checks whether completing the node moves only this token, inside its branch.
+    /// If so, the other tokens can wait without changing what can happen later.
+    /// </summary>
     private bool IsQuiet(Token token) => token.Scope is { } scope && quiet.GetOrAdd((scope.Fork, token.Node), IsQuiet);
 
     private readonly Memo<(string Fork, string Node), bool> quiet = [];
@@ -203,7 +209,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
             yield return scope;
     }
 
-    /// <summary>Runs what arrives until all wait, taking every way that a question may answer; then lets joins go on.</summary>
+    /// <summary>Moves the arriving tokens until all of them wait, trying every answer of each condition. Then lets the joins continue.</summary>
     private List<State> Settle(ImmutableArray<Token> waiting, ImmutableArray<Token> arriving, string? host)
     {
         var found = new Dictionary<string, State>();
@@ -260,12 +266,12 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         return [.. found.Values];
     }
 
-    /// <summary>More tokens than anybody draws: a fork inside a loop that makes ever more of them.</summary>
+    /// <summary>No sensible drawing has this many tokens. It happens when a fork inside a loop keeps creating them.</summary>
     private const int MostTokens = 40;
 
     private int left = 500_000;
 
-    /// <summary>One join that can go on does; else the tokens stay as they are.</summary>
+    /// <summary>Fires one join that is ready. If none is ready, the tokens stay unchanged.</summary>
     private (State? State, (ImmutableArray<Token>, ImmutableArray<Token>)? Onward) Join(ImmutableArray<Token> tokens)
     {
         var forks = definition.Forks;

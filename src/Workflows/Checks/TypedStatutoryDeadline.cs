@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Checks;
 
-/// <summary>A limit that a regulation sets, typed as a number: when the regulation changes nobody finds it here.</summary>
+/// <summary>Finds a statutory limit that is typed as a number. When the regulation changes, nobody would find it here.</summary>
 internal sealed class TypedStatutoryDeadline : DefinitionCheck
 {
     public override string Id => "typed-statutory-deadline";

@@ -5,7 +5,10 @@ using Procedures.Votes;
 
 namespace Procedures.Checks;
 
-/// <summary>A grade that is easier to propose than to decide, or that by the competence table nobody may decide; “none applies” drawn where no ballot leads to it, or left open where one does.</summary>
+/// <summary>
+/// Finds a grade that is easier to propose than to decide, or that no body may decide under the competence table.
+/// Also finds a “none applies” line that no ballot leads to, or a missing one that a ballot needs.
+/// </summary>
 internal sealed class UnfitGrades : DefinitionCheck
 {
     public override string Id => "unfit-grades";
@@ -75,7 +78,7 @@ internal sealed class UnfitGrades : DefinitionCheck
         }
     }
 
-    /// <summary>A smaller share; of equal ones "at least" is lower than "more than".</summary>
+    /// <summary>Checks whether the share is smaller. For equal shares, "at least" is lower than "more than".</summary>
     private static bool IsLower(Threshold threshold, Threshold other)
     {
         var beyond = (long)threshold.Part * other.Whole - (long)other.Part * threshold.Whole;

@@ -84,7 +84,7 @@ internal sealed class UnknownPath : DefinitionCheck
         if (path is "today" or "outcome" || path == "row" && !reference.Rows.IsEmpty)
             return true;
         var ofRow = path.StartsWith("row.", StringComparison.Ordinal) ? path[4..] : path;
-        // of a record's row
+        // a column of a record's row
         if (
             reference.Rows.Any(row =>
                 row.StartsWith("records.", StringComparison.Ordinal) && IsRecord(drawing, $"{row[8..]}.{ofRow}")
@@ -93,10 +93,10 @@ internal sealed class UnknownPath : DefinitionCheck
             return true;
         if (reference.Rows.Any(row => FieldsAt(definition, mention, row).Any(field => Has([field], ofRow))))
             return true;
-        // of a row that a term takes from the register
+        // a column of a row that a term takes from the register
         if (reference.Rows.Any(row => IsColumnOfTerm(drawing, row, ofRow)))
             return true;
-        // of a row that the step's kind finds
+        // a column of a row that the step's kind computes
         if (
             reference.Rows.Any(row =>
                 row.Split('.', 2) is [var step, var found] && IsFound(definition, step, $"{found}.{ofRow}")
@@ -136,7 +136,7 @@ internal sealed class UnknownPath : DefinitionCheck
             "dossier" => rest.LastIndexOf('.') is > 0 and var last
                 && rest[(last + 1)..] is "state" or "paperDate" or "validUntil",
             "document" => rest.LastIndexOf('.') is > 0 and var end && rest[(end + 1)..] is "number" or "date",
-            // the milestones are those of whoever launches it
+            // the campaign that launches the case defines the milestones, so any name is accepted
             "campaign" => !rest.Contains('.', StringComparison.Ordinal),
             "related" => rest.Split('.') is [var id, .. var asked]
                 && definition.Related.Any(related => related.Id == id)
@@ -163,7 +163,10 @@ internal sealed class UnknownPath : DefinitionCheck
             _ => false,
         };
 
-    /// <summary>Without the rules nobody knows the fields of an office's kind.</summary>
+    /// <summary>
+    /// Checks whether a record kind has the column.
+    /// Without the rules, the fields of an office's own kind are unknown, so any column is accepted.
+    /// </summary>
     private static bool HasColumn(Drawing drawing, string kind, string column) =>
         drawing.Facts.Rules is null || KeptRecord.Columns.Contains(column) || IsRecord(drawing, $"{kind}.{column}");
 
@@ -181,7 +184,7 @@ internal sealed class UnknownPath : DefinitionCheck
             || Has(FieldsOf(definition, step), $"{list}.{column}")
         );
 
-    /// <summary>What the step's kind finds, and the columns of its rows.</summary>
+    /// <summary>Checks whether the path names a result that the step's kind computes, or a column of that result's rows.</summary>
     private static bool IsFound(Definition definition, string step, string path) =>
         definition.Nodes.GetValueOrDefault(step) is HumanStep human
         && human.Paths.Any(found =>
@@ -216,7 +219,7 @@ internal sealed class UnknownPath : DefinitionCheck
                     .SelectMany(interrupt => Mentions.FieldsOf(interrupt)),
             ];
 
-    /// <summary>The fields of the rows of a repeat, wherever it stands.</summary>
+    /// <summary>Returns the fields of a repeat's rows, in whichever form the repeat is.</summary>
     private static ImmutableArray<Field> FieldsAt(Definition definition, Mention mention, string repeat)
     {
         var names = repeat.Split('.');

@@ -91,7 +91,7 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
         }
     }
 
-    /// <summary>Every post that a definition names, with those that step in.</summary>
+    /// <summary>Returns every post that a definition names, including the fallback posts.</summary>
     internal static IEnumerable<(string? Node, string Path, Who Who)> Named(Drawing drawing)
     {
         var definition = drawing.Definition;

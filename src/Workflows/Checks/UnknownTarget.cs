@@ -4,7 +4,10 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A return, reroute, span or interrupt that names a step which does not exist, or one of another kind than it needs; an outcome or field that the step does not have. (Lines: see <see cref="Unreadable"/>.)</summary>
+/// <summary>
+/// Finds a return, reroute, span or interrupt that names a missing step or a step of the wrong kind.
+/// Also finds references to an outcome or field that the step lacks. For lines see <see cref="Unreadable"/>.
+/// </summary>
 internal sealed class UnknownTarget : DefinitionCheck
 {
     public override string Id => "unknown-target";
@@ -132,7 +135,7 @@ internal sealed class UnknownTarget : DefinitionCheck
         }
     }
 
-    /// <summary>What the designer calls a kind: "sub-cases" is Procedures.SubCases.</summary>
+    /// <summary>Returns the designer's name for a step kind. The kind "sub-cases" is Procedures.SubCases.</summary>
     private static Text? NameOf(string kind) =>
         StepKinds
             .All.FirstOrDefault(stepKind =>

@@ -5,8 +5,8 @@ using Procedures.Steps;
 namespace Procedures.Checks;
 
 /// <summary>
-/// A printed paper whose template does not exist, cannot be read, or names what is never filled; a paper printed from a step that does not exist; and
-/// a letter that an outcome or an interrupt sends, but that nobody drew.
+/// Finds a paper whose template is missing, is unreadable or names a value that is never filled.
+/// Also finds a paper printed from a missing step, and a letter that an outcome or interrupt sends but the drawing does not define.
 /// </summary>
 internal sealed class UnknownTemplate : DefinitionCheck
 {

@@ -18,7 +18,7 @@ internal sealed partial class Unreadable : DefinitionCheck
             )
             .Select(problem => Inside(problem) with { Check = Id });
 
-    /// <summary>The place inside its step, or inside the procedure's own part.</summary>
+    /// <summary>Makes the problem's path relative to its step, or to the procedure's own properties.</summary>
     internal static DefinitionProblem Inside(DefinitionProblem problem)
     {
         var path = Numbered().Replace(problem.Path, "[#$1]");
@@ -27,7 +27,7 @@ internal sealed partial class Unreadable : DefinitionCheck
         const string own = "$.customProperties.procedure.";
         if (path.StartsWith(own, StringComparison.Ordinal))
             return problem with { Path = path[own.Length..], Node = null };
-        // A line has no place inside the step that it leaves.
+        // A line is not stored inside its source step, so it has no path there.
         return problem with { Path = "" };
     }
 

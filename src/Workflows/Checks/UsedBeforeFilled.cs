@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>A step that looks at the form of another which can never have been completed before it.</summary>
+/// <summary>Finds a step that reads the form of another step which can never be completed before it.</summary>
 internal sealed class UsedBeforeFilled : DefinitionCheck
 {
     public override string Id => "used-before-filled";

@@ -3,13 +3,13 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>Where a case can come while something has not been done yet: by lines, returns, side roads and interrupts.</summary>
+/// <summary>Finds the nodes that a case can reach before something is done. It follows lines, returns, side paths and interrupts.</summary>
 internal static class WaysWithout
 {
-    /// <summary>More is not tried: what was not found then is not told.</summary>
+    /// <summary>The limit on explored states. Anything beyond it is not reported.</summary>
     private const int MostStates = 5_000;
 
-    /// <param name="done">the steps and outcomes with which it is done</param>
+    /// <param name="done">true for the steps and outcomes that count as done</param>
     public static IReadOnlySet<string> Of(Drawing drawing, Func<string, string, bool> done)
     {
         var definition = drawing.Definition;
@@ -18,7 +18,7 @@ internal static class WaysWithout
         var space = new TokenSpace(definition, done);
         var left = MostStates;
         Follow(definition.First, null);
-        // what begins beside a step, or in place of all of them, begins where the case has come without it
+        // a side path or an interrupt is followed only if the case can reach its starting point while the thing is not done
         var later = definition
             .Lines.Where(line => line.Port == HumanStep.Overdue)
             .Select(line =>

@@ -2,13 +2,15 @@ using System.Collections.Immutable;
 
 namespace Procedures.Digests;
 
-/// <summary>Decides what a morning's digest says: the order, what has changed since it was last told, and when what is still late comes again.</summary>
+/// <summary>
+/// Decides the content of a morning's digest: the order, what changed since it was last reported, and when late items are repeated.
+/// </summary>
 public static class Digest
 {
     /// <summary>
-    /// All that could be told, the gravest consequence first, within it the longest late or the nearest due. A line is news when it was never told,
-    /// when its consequence or its due day has changed, or when it is late (or parked) and was last told <see cref="DigestItem.RepeatEvery"/> working
-    /// days ago or longer. What is due soon is told once.
+    /// Returns all lines, the most serious consequence first, then the most overdue or the nearest due. A line is news if it was never
+    /// reported, or if its consequence or due day has changed. A late or parked line is news again <see cref="DigestItem.RepeatEvery"/>
+    /// working days after its last report. A line that is due soon is reported once.
     /// </summary>
     public static ImmutableArray<DigestLine> Lines(
         IEnumerable<DigestItem> items,

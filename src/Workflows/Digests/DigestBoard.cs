@@ -3,8 +3,8 @@ using Procedures.Organisations;
 namespace Procedures.Digests;
 
 /// <summary>
-/// A morning's items, arranged by whom they concern: who has the work and the leaders where it lies are told of everything, the leaders of the level
-/// above of what is late. A need-to-know item concerns its handlers alone; an item of a case that somebody may not see never reaches him.
+/// A morning's items, indexed by reader. The handlers and the leaders of their organisations get every item. The leaders one level above
+/// get the late items. A need-to-know item goes only to its handlers. Nobody gets an item of a case that they may not see.
 /// </summary>
 public sealed class DigestBoard
 {

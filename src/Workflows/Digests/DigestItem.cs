@@ -5,7 +5,7 @@ using Procedures.Rules;
 
 namespace Procedures.Digests;
 
-/// <summary>What comes of something that is left undone, the gravest first: the order of a digest.</summary>
+/// <summary>The consequence of leaving work undone. The most serious comes first, which is the order of a digest.</summary>
 [JsonConverter(typeof(NamesOnly<Consequence>))]
 public enum Consequence
 {
@@ -22,14 +22,14 @@ public enum Consequence
     Parked,
 }
 
-/// <summary>A running deadline, or a case with a parked token, as it stands on a morning.</summary>
+/// <summary>A running deadline, or a case with a parked token, on one morning.</summary>
 /// <param name="Deadline">the deadline's id in its case; 0 for a parked case</param>
-/// <param name="Secret">need-to-know: its handlers alone are told, and of the case its number only</param>
-/// <param name="UnitPath">the way from the province to the case's organisation</param>
-/// <param name="Places">where those who have the work hold their posts</param>
-/// <param name="Handlers">who has the work</param>
+/// <param name="Secret">need-to-know: only its handlers are notified, and they get only the case number</param>
+/// <param name="UnitPath">the path from the province to the case's organisation</param>
+/// <param name="Places">the organisations in which the handlers hold their posts</param>
+/// <param name="Handlers">the people who have the work</param>
 /// <param name="Calendar">the working days of the case's organisation</param>
-/// <param name="RepeatEvery">working days after which it is told again while it is late</param>
+/// <param name="RepeatEvery">the working days after which a late item is reported again</param>
 public sealed record DigestItem(
     CaseId Case,
     string CaseNumber,
@@ -45,11 +45,14 @@ public sealed record DigestItem(
     int RepeatEvery
 )
 {
-    /// <summary>The step of a case that came by itself with its month or quarter, by a day of the house: its own ladder says who hears of it, and others are told beside other news.</summary>
+    /// <summary>
+    /// True for an internal deadline of a case that opened automatically for a month or quarter. Its own ladder decides who is reminded.
+    /// Other people see it only in a mail that has other news.
+    /// </summary>
     public bool ComesRound { get; init; }
 
-    /// <summary>Null when there is nothing to tell yet.</summary>
-    /// <param name="soon">so many working days ahead something is due soon</param>
+    /// <summary>Returns the item's consequence, or null if there is nothing to report yet.</summary>
+    /// <param name="soon">an item counts as due soon this many working days before its due day</param>
     public Consequence? ConsequenceOn(DateOnly today, int soon) =>
         IsParked ? Consequence.Parked
         : today > Due
@@ -58,7 +61,7 @@ public sealed record DigestItem(
         : Calendar.WorkingDaysBetween(today, Due) <= soon ? Consequence.DueSoon
         : null;
 
-    /// <summary>Working days late; late over days off alone is one day late. 0 when it is not late.</summary>
+    /// <summary>Returns the working days late, or 0 if the item is not late. If only days off have passed, it is one day late.</summary>
     public int DaysLate(DateOnly today) =>
         !IsParked && today > Due ? Math.Max(1, Calendar.WorkingDaysBetween(Due, today)) : 0;
 
@@ -66,10 +69,10 @@ public sealed record DigestItem(
     public int DaysLeft(DateOnly today) => IsParked || today >= Due ? 0 : Calendar.WorkingDaysBetween(today, Due);
 }
 
-/// <summary>What somebody was last told of a deadline.</summary>
+/// <summary>What was last reported to a person about a deadline.</summary>
 public sealed record ToldLine(CaseId Case, int Deadline, Consequence Consequence, DateOnly Due, DateOnly On);
 
 /// <summary>A line of somebody's digest.</summary>
-/// <param name="Told">what he was told last; null: nothing yet</param>
-/// <param name="IsNews">worth telling this morning</param>
+/// <param name="Told">what was last reported to the reader; null if nothing</param>
+/// <param name="IsNews">true if the line is worth reporting this morning</param>
 public sealed record DigestLine(DigestItem Item, Consequence Consequence, ToldLine? Told, bool IsNews);

@@ -4,9 +4,9 @@ using Procedures.Organisations;
 namespace Procedures.Digests;
 
 /// <summary>Somebody who gets a digest on a day.</summary>
-/// <param name="Leads">the organisations for whose work he answers that day, by his post or in the place of its absent holder</param>
-/// <param name="Paths">their ways from the province: what he may see lies below one of them</param>
-/// <param name="Administrator">is told of parked cases</param>
+/// <param name="Leads">the organisations that the person leads that day, by their own post or for an absent holder</param>
+/// <param name="Paths">the paths of those organisations from the province; the person may see what is below them</param>
+/// <param name="Administrator">true if the person is notified of parked cases</param>
 public sealed record Leader(
     PersonId Person,
     string Name,
@@ -15,7 +15,7 @@ public sealed record Leader(
     bool Administrator
 )
 {
-    /// <summary>All leaders of a day, by person. Who is absent gets none; his substitute or deputy does.</summary>
+    /// <summary>Returns all leaders of a day, by person. The digest of an absent leader goes to the substitute or deputy.</summary>
     public static ImmutableArray<Leader> Of(OrganisationDirectory tree, DateOnly day)
     {
         var leading =

@@ -4,10 +4,10 @@ using Procedures.Organisations;
 namespace Procedures.Digests;
 
 /// <summary>Open work of a person on a morning.</summary>
-/// <param name="Returned">it came back</param>
-/// <param name="Restricted">need-to-know: its mail says that there is something and nothing else</param>
-/// <param name="Told">a mail has told him of it</param>
-/// <param name="Came">when it came to him; null for what others had before him</param>
+/// <param name="Returned">true if the work was returned</param>
+/// <param name="Restricted">need-to-know: the mail says only that there is work</param>
+/// <param name="Told">true if a mail has already reported it to the person</param>
+/// <param name="Came">when the person received it; null if others had it first</param>
 public sealed record OwnWork(
     CaseId Case,
     int Item,
@@ -19,21 +19,21 @@ public sealed record OwnWork(
     Instant? Came = null
 )
 {
-    /// <summary>It came by itself with its month or quarter: told beside other news, never alone.</summary>
+    /// <summary>True if it opened automatically for a month or quarter. It appears beside other news, but never causes a mail.</summary>
     public bool ComesRound { get; init; }
 
-    /// <summary>Whether it calls for a mail.</summary>
+    /// <summary>True if this work is a reason to send a mail.</summary>
     public bool IsNews => !Told && !ComesRound;
 }
 
 /// <summary>What is late in a unit below a leader.</summary>
-/// <param name="Days">working days that the latest is late</param>
-/// <param name="Holders">who has the latest</param>
+/// <param name="Days">the working days by which the most overdue item is late</param>
+/// <param name="Holders">the people who have the most overdue item</param>
 public sealed record LateUnit(OrganisationId Unit, int Late, int Days, ImmutableArray<PersonId> Holders);
 
-/// <summary>What somebody is written on a morning.</summary>
-/// <param name="IsNews">false: he knows all of it, and gets no mail</param>
-/// <param name="Tells">the deadlines of which the mail tells, to be remembered</param>
+/// <summary>The content of one person's morning mail.</summary>
+/// <param name="IsNews">false if nothing is new to the reader, so no mail is sent</param>
+/// <param name="Tells">the deadlines that the mail reports, to be stored as reported</param>
 public sealed record MorningPlan(
     bool IsNews,
     ImmutableArray<OwnWork> Tasks,
@@ -45,18 +45,18 @@ public sealed record MorningPlan(
 );
 
 /// <summary>
-/// One mail a person and a working morning, and only when something in it is news: work that he was not told of, a deadline that is near, late, or late
-/// again for so many days, a reminder. When there is news the mail tells the whole: his own work first, then who holds up what below him.
+/// Plans at most one mail per person and working morning, and only if there is news: unreported work, a reminder, or a deadline that is
+/// near, late, or due to be repeated. The mail then lists everything: the reader's own work first, then who has late work below the reader.
 /// </summary>
 public static class Morning
 {
-    /// <summary>More is not read; the rest is one click away.</summary>
+    /// <summary>People do not read longer lists in a mail. The rest is one click away.</summary>
     public const int MostTasks = 10,
         MostUnits = 10,
         MostParked = 5;
 
-    /// <param name="lines">the deadlines that concern him, from his <see cref="DigestBoard"/></param>
-    /// <param name="reminded">a reminder or a notice waits for him</param>
+    /// <param name="lines">the deadlines that concern the reader, from the <see cref="DigestBoard"/></param>
+    /// <param name="reminded">true if a reminder or a notice waits for the reader</param>
     public static MorningPlan Of(
         Leader reader,
         IReadOnlyCollection<OwnWork> own,
@@ -122,7 +122,9 @@ public static class Morning
         );
     }
 
-    /// <summary>Directly below what he leads, or that itself: the level that he speaks to.</summary>
+    /// <summary>
+    /// Returns the unit that the reader deals with: the one directly below the reader's organisation, or that organisation itself.
+    /// </summary>
     private static OrganisationId UnitOf(DigestItem item, Leader reader, OrganisationDirectory tree, DateOnly today)
     {
         var place = item.Places.IsEmpty ? tree.Root : item.Places[0];

@@ -9,14 +9,14 @@ using Procedures.Steps;
 namespace Procedures.Mails;
 
 /// <summary>
-/// The texts of the system's own mails. Content: those that the office says in another way, by their ids, each <c>{ "vi", "en"? }</c>; the others stay as they come, also when a
-/// later release words them anew.
+/// The texts of the system's own mails. An override holds the texts that the office changed, by id, each as <c>{ "vi", "en"? }</c>.
+/// The other texts stay as shipped, and follow the wording of later releases.
 /// </summary>
 public sealed class MailKind : OwnKind
 {
     public const string Kind = "mail";
 
-    /// <summary>Ends the id of the field with a text's English.</summary>
+    /// <summary>The suffix of the id of the field that holds a text's English version.</summary>
     public const string English = "En";
     private const int Longest = 1000;
 
@@ -40,7 +40,7 @@ public sealed class MailKind : OwnKind
     public override Text NameOf(string key, JsonElement content) =>
         MailTemplate.Words(content) is { Vi.Length: > 0 } name ? name : new(key);
 
-    /// <summary>Its first sentences, with the fields in words.</summary>
+    /// <summary>Returns the mail's first sentences, with the merge fields written as words.</summary>
     public override Text Words(string key, JsonElement content, OwnLook look)
     {
         if (!look.Shipped.Mails.TryGetValue(key, out var mail))
@@ -127,7 +127,7 @@ public sealed class MailKind : OwnKind
         return null;
     }
 
-    /// <summary>No drawing uses them.</summary>
+    /// <summary>Returns nothing, because drawings do not use the system's mails.</summary>
     public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) => [];
 
     private static Text? Fault(MailTemplate mail, MailText text, string words) =>
@@ -143,7 +143,7 @@ public sealed class MailKind : OwnKind
             )
         : null;
 
-    /// <summary>What may be merged, as the form says it: "Trường dùng được: {count} số đếm được."</summary>
+    /// <summary>Returns the form's hint about the allowed merge fields: "Trường dùng được: {count} số đếm được."</summary>
     private static Text Offered(MailTemplate mail, MailText text)
     {
         var fields = mail.Fields.Where(field => text.Fields.Contains(field.Id)).ToArray();

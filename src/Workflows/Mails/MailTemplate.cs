@@ -4,18 +4,18 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Mails;
 
-/// <summary>Something that the texts of a mail may merge: <c>{step}</c>.</summary>
+/// <summary>A merge field that the texts of a mail may use: <c>{step}</c>.</summary>
 public sealed record MailField(string Id, Text Name, Text Example);
 
 /// <summary>One text of a mail as it comes with the program.</summary>
-/// <param name="Label">what it is for, in the list</param>
-/// <param name="One">its English where the counted number is 1; null: the same</param>
-/// <param name="Fields">what it may merge</param>
+/// <param name="Label">the text's purpose, as shown in the list</param>
+/// <param name="One">the English text for a count of 1; null if it is the same</param>
+/// <param name="Fields">the merge fields that it may use</param>
 public sealed record MailText(string Id, Text Label, Text Says, string? One, ImmutableArray<string> Fields);
 
 /// <summary>
-/// A mail of the system itself as a file of <c>workflows/mails</c> has it: its texts, each with merge fields in braces. What is merged is never read again for merge
-/// fields. Mails about what only a circle may know are none of these: nobody can make them say more.
+/// One of the system's own mails, read from a file in <c>workflows/mails</c>. Its texts have merge fields in braces.
+/// Merged values are never scanned for more merge fields. Need-to-know mails have no such template, so nobody can make them reveal more.
 /// </summary>
 /// <param name="When">when it is sent</param>
 public sealed partial record MailTemplate(
@@ -61,7 +61,7 @@ public sealed partial record MailTemplate(
 
     public MailText? Find(string id) => Texts.FirstOrDefault(text => text.Id == id);
 
-    /// <summary>What a text merges that it may not; null: nothing.</summary>
+    /// <summary>Returns the first merge field that the text may not use, or null if there is none.</summary>
     internal static string? Foreign(MailText text, string words) =>
         Place()
             .Matches(words)
@@ -72,7 +72,7 @@ public sealed partial record MailTemplate(
     public string Example(string words, Language language) =>
         Merge(words, name => Fields.FirstOrDefault(field => field.Id == name)?.Example.In(language) ?? $"{{{name}}}");
 
-    /// <summary>Puts the values in. They are text, whatever stands in them.</summary>
+    /// <summary>Replaces the merge fields with their values. A value is always treated as plain text.</summary>
     internal static string Merge(string words, Func<string, string> value) =>
         Place().Replace(words, place => value(place.Groups["name"].Value));
 

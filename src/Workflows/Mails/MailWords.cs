@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace Procedures.Mails;
 
-/// <summary>The texts of one mail in one language, as they stand on a day: the office's own in place of those that it has changed.</summary>
+/// <summary>The texts of one mail in one language on one day. The office's overrides replace the shipped texts.</summary>
 /// <param name="own">by the ids of texts; null: nothing was changed</param>
 public sealed class MailWords(MailTemplate template, JsonElement? own, Language language)
 {
@@ -31,7 +31,7 @@ public sealed class MailWords(MailTemplate template, JsonElement? own, Language 
         return language switch
         {
             Language.Vietnamese => changed is { Vi.Length: > 0 } vietnamese ? vietnamese.Vi : text.Says.Vi,
-            // who wrote Vietnamese alone has said nothing about the English
+            // an override that has only Vietnamese leaves the English text unchanged
             Language.English => changed is { English.Length: > 0 } english ? english.En
             : isOne && text.One is { } singular ? singular
             : text.Says.En,

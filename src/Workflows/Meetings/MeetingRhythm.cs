@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace Procedures.Meetings;
 
-/// <summary>What came of the meeting that a cell owed for a month or a quarter.</summary>
+/// <summary>The result of the meeting that a cell had to hold in a month or a quarter.</summary>
 /// <param name="Period">2027-01, 2027-Q1</param>
 /// <param name="Outcome">held, not-held, no-entry …; null: it may still be entered</param>
-/// <param name="Attended">who came, of those who were expected: <paramref name="Expected"/></param>
+/// <param name="Attended">how many of the <paramref name="Expected"/> members came</param>
 public sealed record PeriodMeeting(
     OrganisationId Cell,
     string Period,
@@ -21,17 +21,18 @@ public sealed record PeriodMeeting(
 /// <summary>A cell with its meetings of some periods.</summary>
 public sealed record CellRhythm(OrganisationId Cell, ImmutableSortedDictionary<string, PeriodMeeting> Meetings)
 {
-    /// <summary>It existed, and owed a meeting, in all of the periods.</summary>
+    /// <summary>Checks whether the cell existed and had to hold a meeting in all of the periods.</summary>
     public bool OwedAll(IReadOnlyCollection<string> periods) => periods.All(Meetings.ContainsKey);
 
-    /// <summary>It met in all of them.</summary>
+    /// <summary>Checks whether the cell met in all of the periods.</summary>
     public bool MetInAll(IReadOnlyCollection<string> periods) =>
         periods.All(period => Meetings.GetValueOrDefault(period)?.IsHeld == true);
 }
 
 /// <summary>
-/// Whether cells keep their meetings: the regular one in every month and a thematic one in every quarter. It falls out of what they have entered; nobody reports
-/// it. Zero, missing and not concerned are three things: a cell that did not owe every meeting is not counted.
+/// Shows whether cells hold their meetings: a regular one every month and a thematic one every quarter.
+/// It is derived from what the cells entered, so nobody has to report it.
+/// Zero, missing and not applicable are different: a cell is counted only if it had to meet in every period.
 /// </summary>
 /// <param name="Periods">months and quarters that are over, and can no longer be entered</param>
 public sealed record MeetingRhythm(ImmutableArray<CellRhythm> Cells, ImmutableArray<string> Periods)
@@ -56,13 +57,13 @@ public sealed record MeetingRhythm(ImmutableArray<CellRhythm> Cells, ImmutableAr
             [.. periods.Order(StringComparer.Ordinal)]
         );
 
-    /// <summary>Cells that owed a meeting in every period; of none while no period is over.</summary>
+    /// <summary>The cells that had to meet in every period. Empty while no period is over.</summary>
     public IEnumerable<CellRhythm> Owing => Periods.IsEmpty ? [] : Cells.Where(cell => cell.OwedAll(Periods));
 
-    /// <summary>Those of them that met in every period.</summary>
+    /// <summary>The cells that had to meet in every period, and did.</summary>
     public IEnumerable<CellRhythm> Keeping => Owing.Where(cell => cell.MetInAll(Periods));
 
-    /// <summary>The meetings owed for one period.</summary>
+    /// <summary>Returns the meetings that were required in one period.</summary>
     public IEnumerable<PeriodMeeting> In(string period) =>
         Cells.Select(cell => cell.Meetings.GetValueOrDefault(period)).OfType<PeriodMeeting>();
 }

@@ -3,10 +3,10 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Papers;
 
-/// <summary>A number of a book: 29, or 28a, which an office puts between two that are given.</summary>
+/// <summary>A number in a book: 29, or 28a, which an office inserts between two existing numbers.</summary>
 public readonly partial record struct BookNumber(int Serial, string Letter = "")
 {
-    /// <summary>More than any office writes down at once.</summary>
+    /// <summary>The limit on numbers typed at once. No office needs more.</summary>
     public const int MostTyped = 500;
 
     /// <summary>As it is printed: "05-QĐ/ĐU".</summary>
@@ -15,7 +15,7 @@ public readonly partial record struct BookNumber(int Serial, string Letter = "")
             ? written
             : written.Insert(written.TakeWhile(char.IsAsciiDigit).Count(), Letter);
 
-    /// <summary>Numbers as a clerk types them: "29", "28a", "29-QĐ/ĐU", "14, 19–21". Empty: they cannot be read, or are too many.</summary>
+    /// <summary>Parses numbers as a clerk types them: "29", "28a", "29-QĐ/ĐU", "14, 19–21". Empty if they are unreadable or too many.</summary>
     public static ImmutableArray<BookNumber> Read(string typed, string series)
     {
         var numbers = ImmutableArray.CreateBuilder<BookNumber>();

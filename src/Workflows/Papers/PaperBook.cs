@@ -9,14 +9,14 @@ public readonly record struct PaperBook(OrganisationId Issuer, string Series, in
     private const int FirstTerm = 10_000_000;
 
     /// <summary>The book that is open on a day.</summary>
-    /// <param name="begun">the newest book that already holds numbers, on that day or before; null: none</param>
+    /// <param name="begun">the newest book that holds numbers on or before that day; null if there is none</param>
     /// <param name="term">first day of the committee's term, as far as the register knows it</param>
     public static int On(DateOnly day, int? begun, DateOnly? term)
     {
         var now = term is { } first && first <= day ? Of(first) : 0;
         if (begun >= FirstTerm)
             return Math.Max(begun.Value, now);
-        // an office that counts by the year goes on so until it says with which number its term's book goes on
+        // an office that numbers by year continues so until it enters the next number of its term's book
         return begun is null && now > 0 ? now : day.Year;
     }
 

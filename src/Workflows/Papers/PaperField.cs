@@ -2,15 +2,15 @@ using System.Collections.Immutable;
 
 namespace Procedures.Papers;
 
-/// <summary>Something of a case that a template may put into a paper, as whoever writes the template chooses it from a list.</summary>
+/// <summary>A merge field that the author of a template can choose from a list.</summary>
 /// <param name="Path">"cell-resolution.paper.number"; within rows the name of the column</param>
-/// <param name="Group">the step that it comes from, or what else it belongs to</param>
+/// <param name="Group">the step that it comes from, or another heading</param>
 public sealed record PaperField(string Path, Text Label, Text Group)
 {
-    /// <summary>True or nothing: it is asked about and never printed.</summary>
+    /// <summary>True for a flag. A template uses it in conditions and never prints it.</summary>
     public bool IsAsked { get; init; }
 
-    /// <summary>Of rows: what each of them has; a row without names of its own is <c>this</c>.</summary>
+    /// <summary>The columns, if the field is a list of rows. A row without named columns is <c>this</c>.</summary>
     public ImmutableArray<PaperField> Columns { get; init; } = [];
 
     /// <summary>What is put into the text when it is chosen.</summary>
@@ -20,7 +20,7 @@ public sealed record PaperField(string Path, Text Label, Text Group)
         : $"{{{{#each {Path}}}}}<p>- {string.Join(", ", Columns.Where(column => column is { IsAsked: false, Columns.IsEmpty: true }).Select(column => column.Mark))}</p>{{{{/each}}}}";
 }
 
-/// <summary>What every paper may say, whatever is drawn.</summary>
+/// <summary>The merge fields that every paper has, whatever the drawing contains.</summary>
 internal static class CommonFields
 {
     private static readonly Text Paper = new("Văn bản này", "This paper"),
@@ -70,7 +70,7 @@ internal static class CommonFields
         },
     ];
 
-    /// <summary>Of a paper that has a row for every case of the same sitting or report.</summary>
+    /// <summary>The merge fields of a paper that has a row for every case of the same sitting or report.</summary>
     public static readonly ImmutableArray<PaperField> OfList =
     [
         new("list", new("Các hồ sơ trong danh sách", "The cases on the list"), Rows)

@@ -5,7 +5,10 @@ using Procedures.Steps;
 
 namespace Procedures.Papers;
 
-/// <summary>The list from which whoever writes a template chooses: all that its papers may say, in the words of their drawings. What it offers <see cref="PaperWords"/> knows.</summary>
+/// <summary>
+/// Lists the merge fields that the author of a template can choose, with the labels from the drawings. <see cref="PaperWords"/> accepts
+/// every field in this list.
+/// </summary>
 public sealed class PaperFields
 {
     private readonly Definition definition;
@@ -13,8 +16,8 @@ public sealed class PaperFields
 
     private PaperFields(Definition definition, RuleBook? rules) => (this.definition, this.rules) = (definition, rules);
 
-    /// <param name="uses">the papers that are printed by the template; what one of them does not know is left out. None: what every paper knows</param>
-    /// <param name="rules">say what choices and points consist of</param>
+    /// <param name="uses">the papers that use the template; only fields that all of them have are listed. If empty, the common fields are listed</param>
+    /// <param name="rules">define what choices and points consist of</param>
     public static ImmutableArray<PaperField> Of(
         IReadOnlyCollection<(Definition Definition, PrintedPaper Paper)> uses,
         RuleBook? rules
@@ -74,7 +77,7 @@ public sealed class PaperFields
         ];
     }
 
-    /// <summary>With the step where it can happen, when another one has the same name.</summary>
+    /// <summary>Returns the interrupt's name. If another interrupt has the same name, adds the step at which it can happen.</summary>
     private Text NameOf(Interrupt interrupt) =>
         definition.Interrupts.Any(other => other.Id != interrupt.Id && other.Name.Vi == interrupt.Name.Vi)
         && interrupt.At is [var first, ..]
@@ -91,7 +94,7 @@ public sealed class PaperFields
             ? Checks.Mentions.FieldsOf(interrupt)
         : [];
 
-    /// <summary>The form of a step and its result. What both call the same is told apart by the part in which it is typed.</summary>
+    /// <summary>Lists the fields of a step's form and result. Fields with the same label are distinguished by the part they are typed in.</summary>
     private IEnumerable<PaperField> All(string at, ImmutableArray<Field> form, HumanStep? step, Text group)
     {
         PaperField[] all = [.. OfForm(at, form, group), .. OfStep(at, step, group)];
@@ -116,7 +119,7 @@ public sealed class PaperFields
     private IEnumerable<PaperField> OfForm(string at, ImmutableArray<Field> fields, Text group) =>
         fields.Where(field => field.Type != FieldType.File).SelectMany(field => OfField(at + field.Id, field, group));
 
-    /// <summary>What a field holds; a choice and a yes or no also as something to ask about.</summary>
+    /// <summary>Lists the merge fields of a form field. A choice or a yes/no field also gives flags for conditions.</summary>
     private IEnumerable<PaperField> OfField(string path, Field field, Text group)
     {
         switch (field.Type)
@@ -214,7 +217,7 @@ public sealed class PaperFields
         ];
     }
 
-    /// <summary>How the step ended, and what its kind says of the result.</summary>
+    /// <summary>Lists the merge fields for the step's outcome and for the results of its kind.</summary>
     private static IEnumerable<PaperField> OfStep(string at, HumanStep? step, Text group) =>
         step is null
             ? []

@@ -4,9 +4,9 @@ using Procedures.Running;
 
 namespace Procedures.Papers;
 
-/// <summary>A number as its book has it.</summary>
+/// <summary>One line of a book: a number and its state.</summary>
 /// <param name="State">one of <see cref="PaperStates"/></param>
-/// <param name="Of">the paper in words; null: only a circle may know what it is, and its date</param>
+/// <param name="Of">the description of the paper; null if only a circle may know the paper and its date</param>
 public sealed record BookedNumber(
     string Number,
     int Serial,
@@ -16,19 +16,19 @@ public sealed record BookedNumber(
     DateOnly? HeldUntil = null
 )
 {
-    /// <summary>Whether a paper stands there that was written on its day.</summary>
+    /// <summary>True if the number belongs to a paper that was written on the line's date.</summary>
     internal bool IsDated => State is PaperStates.Issued or PaperStates.Outside or PaperStates.Lapsed;
 }
 
 /// <summary>
-/// A book with all its numbers: which comes next, which are missing, and what may be written into it. Numbers run from the first to the last without a gap; where no
-/// paper stands the office has said why.
+/// A book with all its numbers. It computes the next number and the missing ones, and checks new entries.
+/// Numbers run from the first to the last without a gap. For a number without a paper, the office records a reason.
 /// </summary>
-/// <param name="before">the last number that was used before the program numbered in it; 0: none</param>
-/// <param name="closedOn">nothing is written into it any more</param>
+/// <param name="before">the last number that was used before this program took over the book; 0 if none</param>
+/// <param name="closedOn">the day on which the book was closed to new entries</param>
 public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, ImmutableArray<BookedNumber> numbers)
 {
-    /// <summary>Whoever writes down a number so far ahead has mistyped it, as a rule.</summary>
+    /// <summary>A number that is more than this far ahead is usually a typing mistake.</summary>
     private const int FarAhead = 20;
 
     private readonly ImmutableArray<BookedNumber> ordered =
@@ -40,7 +40,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     public int Before => before;
     public DateOnly? ClosedOn => closedOn;
 
-    /// <summary>Why nothing can be written into it; null: it can.</summary>
+    /// <summary>The refusal for a closed book. Null if the book is open.</summary>
     public Refusal? Shut =>
         closedOn is null
             ? null
@@ -52,7 +52,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     public int Last => Math.Max(before, ordered is [.., var last] ? last.Serial : 0);
     public int Next => Last + 1;
 
-    /// <summary>Numbers of which nobody knows what became of them: never written down, or held longer than they may be.</summary>
+    /// <summary>Returns the numbers that nobody has accounted for: those never recorded, and those held for too long.</summary>
     public ImmutableArray<NumberRange> Gaps(DateOnly today)
     {
         var known = ordered
@@ -65,12 +65,12 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     public BookedNumber? Find(BookNumber number) =>
         ordered.FirstOrDefault(booked => PaperNumbers.AreSame(booked.Number, number.In(book.Series), book.Series));
 
-    /// <summary>The line that has a number as it stands in the book.</summary>
+    /// <summary>Returns the line with this number, which must be spelled as in the book.</summary>
     public BookedNumber? Line(string number) => ordered.FirstOrDefault(booked => booked.Number == number);
 
-    /// <summary>Whether numbers may be written down with what became of them; null: they may. A number that is held is free for whoever says what it was for.</summary>
+    /// <summary>Checks whether the numbers may be recorded with this state. Returns null if they may. A held number may be recorded too.</summary>
     /// <param name="state">outside, cancelled or unused</param>
-    /// <param name="isSure">a number far ahead is meant as it was typed</param>
+    /// <param name="isSure">true if the user has confirmed a number that is far ahead</param>
     public Refusal? Notes(ImmutableArray<BookNumber> wanted, string state, bool isSure)
     {
         const string Path = "numbers";
@@ -122,7 +122,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             : null;
     }
 
-    /// <summary>Whether numbers can be said to be of before the program: the first ones of the book, without any that is known.</summary>
+    /// <summary>Checks whether the book's first numbers can be marked as used before this program. None of them may be recorded already.</summary>
     public Refusal? BeginsAfter(int last) =>
         Shut is { } shut ? shut
         : last <= before || ordered.FirstOrDefault(booked => booked.Serial <= last) is not null
@@ -136,8 +136,8 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             )
         : null;
 
-    /// <summary>Whether it may be closed.</summary>
-    /// <param name="isOpen">papers of today go into it</param>
+    /// <summary>Checks whether the book may be closed. Returns null if it may.</summary>
+    /// <param name="isOpen">true if today's papers are numbered in this book</param>
     public Refusal? Closes(DateOnly today, bool isOpen)
     {
         if (Shut is { } shut)
@@ -165,7 +165,7 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             : null;
     }
 
-    /// <summary>What its last page says: "Sổ này có 37 số, từ 01 đến 37; hủy 2 số: 14, 19".</summary>
+    /// <summary>Returns the summary for the book's last page: "Sổ này có 37 số, từ 01 đến 37; hủy 2 số: 14, 19".</summary>
     public Text InAll()
     {
         if (Last == before)
@@ -193,7 +193,9 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
         return new(vi + ".", en + ".");
     }
 
-    /// <summary>What is odd about the day of a number and is refused to nobody; null: nothing.</summary>
+    /// <summary>
+    /// Returns a warning if the number's date is earlier than the previous number's date, or else null. It never blocks an entry.
+    /// </summary>
     public Text? OutOfOrder(BookedNumber one)
     {
         var earlier = ordered.LastOrDefault(other =>

@@ -17,13 +17,13 @@ public static class PaperNumbers
     public static string Written(int serial, string series) =>
         series.Length > 0 ? $"{serial:00}-{series}" : $"{serial:00}";
 
-    /// <summary>The same with its series, where only the figures were typed.</summary>
+    /// <summary>Adds the series to a number that was typed as digits only.</summary>
     public static string InFull(string number, string series) =>
         number.Trim() is var typed && typed.Length > 0 && typed.All(char.IsAsciiDigit)
             ? Written(SerialOf(typed), series)
             : typed;
 
-    /// <summary>Letters and figures in capitals, without the series and noughts before it.</summary>
+    /// <summary>Returns the letters and digits in upper case, without the series and without leading zeros.</summary>
     internal static string Plain(string number, string series)
     {
         var plain = Letters(number);

@@ -5,21 +5,21 @@ public enum NumberStanding
 {
     Free,
 
-    /// <summary>Kept for a paper that is to come: this one, where somebody types the number.</summary>
+    /// <summary>Reserved for a future paper. The paper being issued gets the number if the user types it.</summary>
     Held,
     Taken,
 }
 
-/// <summary>How a number of a register of papers stands.</summary>
+/// <summary>The states of a number in a register of papers.</summary>
 public static class PaperStates
 {
     /// <summary>A case has issued the paper.</summary>
     public const string Issued = "issued";
 
-    /// <summary>Issued without this program, and noted.</summary>
+    /// <summary>Issued outside this program, and then recorded here.</summary>
     public const string Outside = "outside";
 
-    /// <summary>Kept for a paper that is to come.</summary>
+    /// <summary>Reserved for a future paper.</summary>
     public const string Held = "held";
 
     /// <summary>Given, and taken back before the paper went out. Never given again.</summary>

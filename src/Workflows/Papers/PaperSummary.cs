@@ -4,8 +4,11 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Papers;
 
-/// <summary>What a register says of a paper, read from the paper itself: its templates mark the name of its type, what it is about, who gets it and who signs.</summary>
-/// <param name="KeptAt">where the signed one stays: the last line of those who get it</param>
+/// <summary>
+/// The summary of a paper in a register, read from the paper's own text.
+/// Templates mark the paper's type, its subject, its recipients and its signer.
+/// </summary>
+/// <param name="KeptAt">where the signed original is kept: the last line of the recipients</param>
 public sealed partial record PaperSummary(
     string? Kind,
     string? About,

@@ -3,14 +3,14 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Papers;
 
-/// <summary>A place of a template where something of the case is put or asked about.</summary>
+/// <summary>A place in a template that prints or tests a value of the case.</summary>
 /// <param name="Path">"cell-vote.meetingDate"</param>
 /// <param name="Rows">the repeats around it, outermost first</param>
-/// <param name="Each">its rows are gone through</param>
-/// <param name="Line">of the template's text, from 1</param>
+/// <param name="Each">true if the template loops over the value's rows</param>
+/// <param name="Line">the line in the template's text, from 1</param>
 public sealed record TemplatePlace(string Path, ImmutableArray<string> Rows, bool Each = false, int Line = 1);
 
-/// <summary>A part that a template takes in: "_head".</summary>
+/// <summary>A shared part that a template includes: "_head".</summary>
 public readonly record struct TemplatePart(string Name, int Line);
 
 /// <summary>Something wrong with a template's text, with what to do about it.</summary>
@@ -21,12 +21,12 @@ public sealed record TemplateFault(int Line, string Vi, string En)
 }
 
 /// <summary>
-/// A printed paper's text: HTML with the logic-less marks of Handlebars. The host prints it; here is read only what it names, so that a template is
-/// checked with the procedure that uses it. Marks: <c>{{path}}</c>, <c>{{#if}}</c>, <c>{{#unless}}</c>, <c>{{#each}}</c>, <c>{{else}}</c>, <c>{{> part}}</c>,
-/// <c>{{! note}}</c>. What is put is always escaped; marks that would not escape it are a fault.
+/// The text of a printed paper: HTML with logic-less Handlebars marks. The host prints it. This type only reads the names that it uses, so
+/// that it can be checked with its procedure. Marks: <c>{{path}}</c>, <c>{{#if}}</c>, <c>{{#unless}}</c>, <c>{{#each}}</c>,
+/// <c>{{else}}</c>, <c>{{> part}}</c>, <c>{{! note}}</c>. Values are always escaped. A mark that would not escape its value is a fault.
 /// </summary>
 /// <param name="Places">every path it names, in order</param>
-/// <param name="Parts">templates that it takes in</param>
+/// <param name="Parts">the templates that it includes</param>
 /// <param name="Faults">what cannot be read in it</param>
 public sealed partial record PaperTemplate(
     ImmutableArray<TemplatePlace> Places,
@@ -127,7 +127,7 @@ public sealed partial record PaperTemplate(
                 new TemplatePlace(path, [.. open.Select(block => block.Rows).OfType<string>().Reverse()], each, line)
             );
 
-        // braces that are no mark: one of them was forgotten
+        // braces outside a mark mean that a brace is missing
         void Between(int from, int to)
         {
             var at = text.AsSpan(from, to - from).IndexOf("{{");
@@ -155,7 +155,7 @@ public sealed partial record PaperTemplate(
     internal static partial Regex Mark();
 }
 
-/// <summary>On which line a place of a text stands. Asked in order, it goes through the text once.</summary>
+/// <summary>Finds the line number of a position in a text. If positions are asked for in order, it reads the text only once.</summary>
 internal sealed class LineCount(string text)
 {
     private int line = 1,

@@ -7,18 +7,20 @@ using Procedures.Steps;
 namespace Procedures.Papers;
 
 /// <summary>
-/// What a template may name: <c>paper.*</c>, <c>case.*</c>, <c>subject.*</c>, <c>grounds</c>, <c>fields</c>
-/// (label and words of everything entered), <c>from.&lt;step&gt;</c> (true when the case came from there),
-/// <c>list</c> and <c>totals</c> (of a paper with a row for each case: <c>no</c>, <c>name</c>, <c>cell</c>, <c>grade</c> and all that may be named of the case; how many have each grade; <c>missing</c>: who gets no case of the campaign, and why; <c>quotas</c>: a sentence for each group),
-/// <c>step.*</c> (what the paper is printed from), <c>row.*</c> (its row, of a paper for each row) and <c>&lt;step&gt;.*</c>. Of a step: its fields,
-/// <c>&lt;choice&gt;-&lt;option&gt;</c> and <c>&lt;yesNo&gt;-yes</c> (true when so chosen), <c>&lt;repeat&gt;-byName</c>, <c>outcome</c>, <c>outcome-&lt;id&gt;</c>, <c>eventDate</c>, <c>comment</c>,
-/// <c>times</c>, and what its kind says of the result (<see cref="HumanStep.PaperWords"/>); of an interrupt <c>reason</c>, <c>on</c>, <c>organisation</c> and its fields.
+/// The paths that a template may use: <c>paper.*</c>, <c>case.*</c>, <c>subject.*</c>, <c>grounds</c>, <c>fields</c> (the label and text of
+/// everything entered), <c>from.&lt;step&gt;</c> (true if the case came from that step), <c>step.*</c> (the step that the paper is printed
+/// from), <c>row.*</c> (if one paper is printed per row) and <c>&lt;step&gt;.*</c>. A paper with a row for each case also has <c>list</c>
+/// (<c>no</c>, <c>name</c>, <c>cell</c>, <c>grade</c> and every path of the case), <c>totals</c> (the count of each grade), <c>missing</c>
+/// (who gets no case in the campaign, and why) and <c>quotas</c> (a sentence for each group). A step has its fields,
+/// <c>&lt;choice&gt;-&lt;option&gt;</c> and <c>&lt;yesNo&gt;-yes</c> (true if so chosen), <c>&lt;repeat&gt;-byName</c>, <c>outcome</c>,
+/// <c>outcome-&lt;id&gt;</c>, <c>eventDate</c>, <c>comment</c>, <c>times</c> and the results of its kind
+/// (<see cref="HumanStep.PaperWords"/>). An interrupt has <c>reason</c>, <c>on</c>, <c>organisation</c> and its fields.
 /// </summary>
 public static class PaperWords
 {
     private static readonly FrozenSet<string> Common = CommonFields.All.Select(field => field.Path).ToFrozenSet();
 
-    /// <summary>Behind a repeat that names members: its rows in the order of their names, as lists and ballots have them.</summary>
+    /// <summary>A suffix for a repeat that names members. It sorts the rows by name, as in lists and ballots.</summary>
     public const string ByName = "-byName";
 
     private static readonly ImmutableArray<Field> Barred =
@@ -104,7 +106,7 @@ public static class PaperWords
     private static bool Of(Definition definition, PrintedPaper paper, string step, string rest)
     {
         var node = definition.Nodes.GetValueOrDefault(step) as HumanStep;
-        // what only its circle may see is printed on papers of that circle alone
+        // data of a need-to-know step may be printed only on need-to-know papers
         if (
             node?.Class.IsNeedToKnow() == true
             && !definition.Class.IsNeedToKnow()
@@ -117,7 +119,7 @@ public static class PaperWords
             return true;
         if (node is null)
             return definition.Interrupts.Any(interrupt => interrupt.Id == step) && rest is "eventDate" or "times";
-        // beneath the rows of a form nothing else can stand
+        // a path below a repeat of the form can name only the repeat's own fields
         return node.PaperWords.Any(word => word.Path == rest && node.Field(Cut(rest).Head)?.Type != FieldType.Repeat)
             || OfStep.Contains(rest)
             || node.Outcomes.Any(outcome => rest == $"outcome-{outcome.Id}");
@@ -133,7 +135,7 @@ public static class PaperWords
                     .SelectMany(interrupt => Mentions.FieldsOf(interrupt)),
             ];
 
-    /// <summary>The fields of the rows in which a place stands; empty where there are none.</summary>
+    /// <summary>Returns the fields of the rows that enclose a place in the template. Empty if there are none.</summary>
     private static ImmutableArray<Field> RowsAt(
         Definition definition,
         PrintedPaper paper,
@@ -148,7 +150,7 @@ public static class PaperWords
         if (fields.FirstOrDefault(field => field.Id == rows[^1]) is { Type: FieldType.Repeat } nested)
             return nested.Fields;
         var step = head == "step" ? of : head;
-        // the grades that points leave out, each with its reason
+        // the grades that the points rule out, each with its reason
         if (
             Cut(rest) is var (points, held)
             && held == Scores.Blocked

@@ -10,7 +10,7 @@ namespace Procedures.Papers;
 /// <param name="Template">name of the file in <c>workflows/templates</c>, without its ending; null: none is drawn</param>
 public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string> Of, string? Template)
 {
-    /// <summary>Printed with these outcomes alone; empty: with any.</summary>
+    /// <summary>The paper is printed only for these outcomes. Empty means all outcomes.</summary>
     public ImmutableArray<string> Outcomes { get; init; } = [];
 
     /// <summary>A place word, "handler", or "body": the organisation whose body voted.</summary>
@@ -25,7 +25,9 @@ public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string>
     /// <summary>A repeat: one paper for each row.</summary>
     public string? Rows { get; init; }
 
-    /// <summary>It has a row for every case of the same sitting or report: minutes, a summary table, a decision with its list.</summary>
+    /// <summary>
+    /// True if the paper has a row for every case of the same sitting or report: minutes, a summary table, a decision with its list.
+    /// </summary>
     public bool List { get; init; }
 
     /// <summary>The post that signs by order (T/L); null: the secretary, for the body (T/M).</summary>

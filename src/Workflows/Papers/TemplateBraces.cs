@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Procedures.Papers;
 
 /// <summary>
-/// Finds braces that Handlebars reads otherwise than <see cref="PaperTemplate"/> does. It looks into notes too,
-/// so that nothing can hide a mark that prints without escaping.
+/// Finds braces that Handlebars and <see cref="PaperTemplate"/> would read differently.
+/// It also checks notes, so that nothing can hide a mark that prints without escaping.
 /// </summary>
 internal static partial class TemplateBraces
 {

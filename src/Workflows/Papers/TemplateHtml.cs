@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 namespace Procedures.Papers;
 
 /// <summary>
-/// The marks-up of a template that an office writes: what lays out a paper and nothing else. No script, picture, link or style can come into a page by it, and a
-/// forgotten end is told with its line.
+/// Checks the HTML of a template that an office writes. Only layout tags are allowed, so a template cannot add a script, picture, link or
+/// style to a page. A missing end tag is reported with its line.
 /// </summary>
 internal static partial class TemplateHtml
 {
@@ -58,7 +58,7 @@ internal static partial class TemplateHtml
             }
             if (!Known.Contains(name))
             {
-                // the end of what was told is not told again
+                // do not report the end tag of a tag that was already reported
                 if (tag.Groups["end"].Length == 0)
                     foreign.Add(name);
                 else if (foreign.Contains(name))
@@ -97,7 +97,7 @@ internal static partial class TemplateHtml
                         )
                         : new(line, $"</{name}> không đóng thẻ nào. Bỏ đi.", $"</{name}> closes nothing. Take it out.")
                 );
-                // what is told once is not told again of everything around it
+                // close the tags up to the matching one, so that the enclosing tags do not report the same fault again
                 while (open.Any(entry => entry.Name == name) && open.Pop().Name != name) { }
             }
         }

@@ -10,13 +10,16 @@ using Procedures.Steps;
 
 namespace Procedures.Papers;
 
-/// <summary>The templates of printed papers and the parts that they share: <c>{ "html": text, "vi": name, "en"? }</c>. A paper is printed by the template of its own day.</summary>
+/// <summary>
+/// The templates of printed papers and their shared parts: <c>{ "html": text, "vi": name, "en"? }</c>.
+/// A paper uses the template that is valid on the paper's date.
+/// </summary>
 public sealed partial class TemplateKind : OwnKind
 {
     public const string Kind = "template",
         Html = "html";
 
-    /// <summary>Parts that several templates take in are called so.</summary>
+    /// <summary>The first character of a shared part's name.</summary>
     public const char Part = '_';
 
     public override string Id => Kind;
@@ -40,7 +43,7 @@ public sealed partial class TemplateKind : OwnKind
         );
     }
 
-    /// <summary>What the delivered templates are called, in one file beside them.</summary>
+    /// <summary>Reads the names of the shipped templates from the file beside them.</summary>
     private static Dictionary<string, Text> NamesIn(Shipped files)
     {
         var names = new Dictionary<string, Text>();
@@ -53,7 +56,7 @@ public sealed partial class TemplateKind : OwnKind
 
     public override Text NameOf(string key, JsonElement content) => Named(content) ?? new(key);
 
-    /// <summary>How the paper begins, without its fields.</summary>
+    /// <summary>Returns the beginning of the paper's text, without its merge fields.</summary>
     public override Text Words(string key, JsonElement content, OwnLook look)
     {
         var words = Spaces().Replace(Marks().Replace(TextOf(content), " "), " ").Trim();
@@ -82,7 +85,7 @@ public sealed partial class TemplateKind : OwnKind
 
     public override JsonObject Fill(string key, JsonElement now, OwnLook look) => new() { [Html] = TextOf(now) };
 
-    /// <summary>What begins as a shared part does is one: other templates can take it in.</summary>
+    /// <summary>Makes the key from the name. A name with the prefix of shared parts creates a part that other templates can include.</summary>
     public override string KeyOf(JsonElement typed) =>
         Slug.Of(Value.At(typed, "vi").Print(), []) is var id && id.StartsWith(SharedPart, StringComparison.Ordinal)
             ? Part + id[SharedPart.Length..]
@@ -104,13 +107,16 @@ public sealed partial class TemplateKind : OwnKind
         );
     }
 
-    /// <summary>More than these are told when they are mended.</summary>
+    /// <summary>Further faults are shown after these are fixed.</summary>
     private const int MostFaultsShown = 10;
 
     public override Text? Fault(string key, JsonElement content, OwnLook look) =>
         Faults(key, TextOf(content), look) is [var first, ..] ? first.Sentence : null;
 
-    /// <summary>Everything wrong with a text that shall stand for the template: its marks, its parts, what its papers do not know, and what belongs in no paper.</summary>
+    /// <summary>
+    /// Returns all faults of a proposed template text: bad marks, bad parts, fields that its papers lack, and content that no paper may
+    /// have.
+    /// </summary>
     public static ImmutableArray<TemplateFault> Faults(string key, string text, OwnLook look)
     {
         if (string.IsNullOrWhiteSpace(text))
@@ -131,7 +137,7 @@ public sealed partial class TemplateKind : OwnKind
         return faults.IsEmpty && look.CompileTemplate(texts, key) is { } uncompiled ? [uncompiled] : faults;
     }
 
-    /// <summary>Fields that a paper printed by it does not have.</summary>
+    /// <summary>Reports merge fields that a paper which uses the template does not have.</summary>
     private static IEnumerable<TemplateFault> Unknown(
         string key,
         PaperTemplate template,
@@ -147,7 +153,7 @@ public sealed partial class TemplateKind : OwnKind
             $"the paper “{use.Paper.Name.En}” ({use.Definition.Name.En}) has no field {{{{{place.Path}}}}}. Choose another from the list."
         );
 
-    /// <summary>The papers of drawings that are printed by a template, or take it in.</summary>
+    /// <summary>Returns the papers of the drawings that use a template, directly or as an included part.</summary>
     public static IEnumerable<(Definition Definition, PrintedPaper Paper)> UsesOf(
         string key,
         TemplateTexts texts,
@@ -204,7 +210,7 @@ public sealed partial class TemplateKind : OwnKind
         return JsonSerializer.SerializeToElement(content);
     }
 
-    /// <summary>Browsers send line ends of their own.</summary>
+    /// <summary>Normalises line endings, because browsers send their own.</summary>
     private static string Lines(string text) => text.ReplaceLineEndings("\n").TrimEnd() + "\n";
 
     [GeneratedRegex(@"<[^<>]*>|\{\{[^{}]*\}\}|&nbsp;", RegexOptions.CultureInvariant)]

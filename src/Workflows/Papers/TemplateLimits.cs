@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Procedures.Papers;
 
 /// <summary>
-/// Goes through a template and its parts as printing would, and stops at the first limit that is passed.
-/// The checks of drawings do not ask it: a template that an earlier release has stored must not block a procedure.
+/// Walks a template and its parts as printing would, and stops at the first limit that is exceeded.
+/// The checks of drawings do not call it, because a template stored by an earlier release must not block a procedure.
 /// </summary>
 internal sealed class TemplateLimits
 {
@@ -20,12 +20,12 @@ internal sealed class TemplateLimits
 
     private TemplateLimits(TemplateTexts texts) => this.texts = texts;
 
-    /// <summary>Null: it keeps all limits. A fault within a part has the line that takes the part in.</summary>
+    /// <summary>Returns null if the template is within all limits. A fault in a part is reported at the line that includes the part.</summary>
     public static TemplateFault? Fault(TemplateTexts texts, string name) => new TemplateLimits(texts).Walk(name);
 
     private TemplateFault? Walk(string name)
     {
-        // TemplateTexts tells of a part that is missing or stands within itself
+        // TemplateTexts reports a part that is missing or includes itself
         if (texts[name] is not { } text || !openParts.Add(name))
             return null;
         var fault = FaultOfLength(text) ?? FaultOfMarks(text);

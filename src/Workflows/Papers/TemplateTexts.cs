@@ -4,13 +4,13 @@ using Procedures.Own;
 
 namespace Procedures.Papers;
 
-/// <summary>The templates of printed papers as they stand together on one day: what comes with the program, and the office's own over it. Immutable.</summary>
+/// <summary>The templates of printed papers that are valid on one day: the shipped ones with the office's overrides. Immutable.</summary>
 public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, ImmutableDictionary<string, string> own)
 {
     /// <summary>The template of a paper that has none of its own.</summary>
     public const string Plain = "paper";
 
-    /// <summary>What was read of a text, for as long as the text is held.</summary>
+    /// <summary>Caches the parsed form of a text for as long as the text is in memory.</summary>
     private static readonly ConditionalWeakTable<string, PaperTemplate> Known = [];
 
     public static TemplateTexts On(Shipped shipped, OwnLayer layer, DateOnly day) =>
@@ -30,14 +30,17 @@ public sealed class TemplateTexts(IReadOnlyDictionary<string, string> shipped, I
 
     public PaperTemplate? Read(string name) => this[name] is { } text ? Known.GetValue(text, PaperTemplate.Read) : null;
 
-    /// <summary>All of them, as the checks of a drawing look at them.</summary>
+    /// <summary>Parses all templates, for the checks of a drawing.</summary>
     public IReadOnlyDictionary<string, PaperTemplate> ReadAll() =>
         Names.ToDictionary(name => name, name => Read(name)!);
 
-    /// <summary>The same with one text in place of the one that stands there.</summary>
+    /// <summary>Returns a copy in which one template's text is replaced.</summary>
     public TemplateTexts With(string name, string text) => new(shipped, own.SetItem(name, text));
 
-    /// <summary>What keeps a template from being printed: a limit that it passes, marks that cannot be read in it or in what it takes in, a part that does not exist, a part within itself. Null: nothing.</summary>
+    /// <summary>
+    /// Returns why a template cannot be printed, or null.
+    /// The reasons are an exceeded limit, unreadable marks in it or in its parts, a missing part, and a part that includes itself.
+    /// </summary>
     public TemplateFault? Fault(string name) => TemplateLimits.Fault(this, name) ?? Fault(name, []);
 
     private TemplateFault? Fault(string name, ImmutableHashSet<string> around)

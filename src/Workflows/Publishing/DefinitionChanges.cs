@@ -12,13 +12,13 @@ namespace Procedures.Publishing;
 public sealed record DefinitionChange(string? Node, Text Sentence);
 
 /// <summary>
-/// What a new version changes, in words: "Bước 3 “Thẩm định hồ sơ”: hạn 10 thay vì 15 ngày làm việc". Where a step stands on the canvas, and in which order things are
-/// stored, is no difference.
+/// Describes the changes of a new version in words: "Bước 3 “Thẩm định hồ sơ”: hạn 10 thay vì 15 ngày làm việc".
+/// The position of a step on the canvas and the order in which things are stored do not count as changes.
 /// </summary>
 public static class DefinitionChanges
 {
     /// <param name="on">the day whose rule values the sentences name</param>
-    /// <param name="roles">the posts that they name; null: those that the program ships with</param>
+    /// <param name="roles">the posts that the sentences name; null for the shipped posts</param>
     public static ImmutableArray<DefinitionChange> Between(
         WorkflowDocument before,
         WorkflowDocument after,
@@ -37,7 +37,7 @@ public static class DefinitionChanges
         Roles roles
     )
     {
-        /// <summary>Shown by sentences of their own, or no matter of the procedure.</summary>
+        /// <summary>Properties that have their own sentences, or that do not affect the procedure.</summary>
         private static readonly HashSet<string> Ignored =
         [
             "who",
@@ -255,7 +255,7 @@ public static class DefinitionChanges
                 }
         }
 
-        /// <summary>"thêm “Dự toán năm”, bỏ “Tham luận”"; null: only their order is another.</summary>
+        /// <summary>Describes added and removed items: "thêm “Dự toán năm”, bỏ “Tham luận”". Null if only the order changed.</summary>
         private static Text? Items(JsonNode? was, JsonNode? now)
         {
             var (old, next) = (List(was, "id"), List(now, "id"));
@@ -461,7 +461,7 @@ public static class DefinitionChanges
                 About(node, "điều kiện của các nhánh thay đổi", "the conditions of its branches changed");
         }
 
-        /// <summary>Parts of the procedure itself that have an id and a label.</summary>
+        /// <summary>Compares one of the procedure's own lists, whose items have an id and a label.</summary>
         private void Members(string list, string key, string vi, string en)
         {
             var (was, now) = (List(Procedure(beforeFile)[list], key), List(Procedure(afterFile)[list], key));
@@ -497,7 +497,7 @@ public static class DefinitionChanges
                     ? $"“{node.Label.En}”"
                     : $"“{node.Label.Vi}”";
 
-        /// <summary>"10 thay vì 15 ngày làm việc"; both whole where the units differ.</summary>
+        /// <summary>Returns "10 thay vì 15 ngày làm việc". If the units differ, both durations are written in full.</summary>
         private Text? Instead(string? was, string? now)
         {
             var (old, next) = (Duration(was), Duration(now));
@@ -519,7 +519,7 @@ public static class DefinitionChanges
                 ? new Text($"{Math.Abs(now.Amount)} thay vì {was.Vi}", $"{Math.Abs(now.Amount)} instead of {was.En}")
                 : new Text($"{now.Vi} thay vì {was.Vi}", $"{now.En} instead of {was.En}");
 
-        /// <summary>What a step usually has: by its rule, or what the drawing says where no condition asks for another length.</summary>
+        /// <summary>Returns the step's usual duration: that of its rule, or else the drawing's length that has no condition.</summary>
         private Deadlines.Duration? DurationOf(StepDeadline deadline) =>
             Duration(deadline.Rule) ?? deadline.Lasts.FirstOrDefault(length => length.When is null)?.Length;
 
@@ -636,7 +636,7 @@ public static class DefinitionChanges
             return rest;
         }
 
-        /// <summary>What is empty is the same as what is missing.</summary>
+        /// <summary>Compares two values. An empty value equals a missing one.</summary>
         private static bool Same(JsonNode? a, JsonNode? b) => JsonNode.DeepEquals(Filled(a), Filled(b));
 
         private static JsonNode? Filled(JsonNode? node) =>

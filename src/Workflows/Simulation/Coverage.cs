@@ -5,7 +5,9 @@ using Procedures.Steps;
 
 namespace Procedures.Simulation;
 
-/// <summary>How often cases came to each node and left by each port ("cell-vote:reached"). What a drawing has and nobody went is missing.</summary>
+/// <summary>
+/// Counts how often cases reached each node and left by each port ("cell-vote:reached"). Unvisited nodes and ports have no entry.
+/// </summary>
 public sealed record Coverage(
     ImmutableSortedDictionary<string, int> Nodes,
     ImmutableSortedDictionary<string, int> Ports
@@ -23,7 +25,7 @@ public sealed record Coverage(
             new SortedDictionary<string, int>(StringComparer.Ordinal),
             new SortedDictionary<string, int>(StringComparer.Ordinal)
         );
-        // Tokens that come to the same node by one step are one coming for each; joins place theirs anew where they stand.
+        // Each token that arrives at a node counts once. A join places its tokens again at the same node, which does not count.
         var places = new Dictionary<int, string>();
         foreach (var @event in events)
             switch (@event)
@@ -50,7 +52,9 @@ public sealed record Coverage(
 
     public Coverage With(Coverage other) => new(Sum(Nodes, other.Nodes), Sum(Ports, other.Ports));
 
-    /// <summary>The port by which a token left a node that has no outcome of its own; of steps and questions their events tell it.</summary>
+    /// <summary>
+    /// Returns the port by which a token left a node that has no outcomes. For steps and conditions, the port comes from their events.
+    /// </summary>
     private static string? Port(Definition definition, string via, Token token) =>
         definition.Nodes.GetValueOrDefault(via) switch
         {

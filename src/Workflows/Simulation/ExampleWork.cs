@@ -7,15 +7,15 @@ using Procedures.Steps;
 
 namespace Procedures.Simulation;
 
-/// <summary>What somebody enters who follows the examples, with a few values of his own: how scenarios and the simulator complete a step.</summary>
+/// <summary>The input with which scenarios and the simulator complete a step: the example values, plus a few explicit values.</summary>
 public sealed record ExampleWork
 {
     public string? Outcome { get; init; }
 
-    /// <summary>Over the examples, property by property; null removes one.</summary>
+    /// <summary>Overrides the examples, property by property. A null value removes the property.</summary>
     public JsonObject? Data { get; init; }
 
-    /// <summary>What the step's kind tells in short: of a vote <c>for</c>, <c>of</c> and what else differs.</summary>
+    /// <summary>The short form of the input for the step's kind. For a vote: <c>for</c>, <c>of</c> and any other values that differ.</summary>
     public JsonObject? Told { get; init; }
 
     /// <summary>Dossier lines that are not simply checked.</summary>
@@ -67,7 +67,7 @@ public sealed record ExampleWork
                 data[name] = value.DeepClone();
     }
 
-    /// <summary>Nobody fills in what is not asked of him: fields that are optional, or demanded only of another outcome.</summary>
+    /// <summary>Removes the fields that a person would leave empty: optional fields, and fields that only another outcome requires.</summary>
     private void Drop(
         SimulatedProvince province,
         SimulatedCase @case,
@@ -130,13 +130,13 @@ public sealed record ExampleWork
 
 public sealed partial class SimulatedProvince
 {
-    /// <summary>A look at the values that a form's conditions see.</summary>
+    /// <summary>Runs a function on the values that a form's conditions see.</summary>
     internal T See<T>(SimulatedCase @case, HumanStep step, JsonElement data, string? outcome, Func<IValues, T> look) =>
         Ask(@case, facts =>
             look(new Run(@case.State, @case.Definition, facts, Actor.Clock, Now).Values(step, data, outcome))
         );
 
-    /// <summary>A look at what the engine itself sees of a case.</summary>
+    /// <summary>Runs a function on the engine's own view of a case.</summary>
     internal T See<T>(SimulatedCase @case, Func<Run, T> look) =>
         Ask(@case, facts => look(new Run(@case.State, @case.Definition, facts, Actor.Clock, Now)));
 
@@ -146,7 +146,10 @@ public sealed partial class SimulatedProvince
             ? []
             : Ask(@case, facts => OfferWork.Interrupts(@case.State, @case.Definition, facts, Actor.Clock, Now));
 
-    /// <summary>Completes a step by example; a second person who has to confirm does. Refused as already done when there is no such work.</summary>
+    /// <summary>
+    /// Completes a step with example values, and confirms it as the second person if that is required.
+    /// If the step has no open work item, it is refused as already done.
+    /// </summary>
     public Decision Complete(SimulatedCase @case, string step, ExampleWork? work = null, Actor? by = null)
     {
         if (@case.WorkItemOf(step) is not { } item)
@@ -178,7 +181,10 @@ public sealed partial class SimulatedProvince
         );
     }
 
-    /// <summary>Whether the system ends this work by itself: completed without a word it ends here as if all that it waits for were done.</summary>
+    /// <summary>
+    /// Checks whether the system ends this work automatically.
+    /// In a simulation, completing it without input ends it as if everything that it waits for were done.
+    /// </summary>
     public static bool EndsByItself(SimulatedCase @case, WorkItem item) =>
         @case.Definition.Step(item.Step).Automatic(item, null) is not null;
 

@@ -6,7 +6,7 @@ using Procedures.Steps;
 namespace Procedures.Simulation;
 
 /// <summary>A story of a procedure with its dates: run as a test, read as documentation, opened in the simulator. See docs/reference/scenario-format.md.</summary>
-/// <param name="Specification">The row of the specification's table it tells.</param>
+/// <param name="Specification">The row of the specification's table that it covers.</param>
 public sealed record Scenario(
     int Specification,
     string Name,
@@ -67,7 +67,7 @@ public sealed record ScenarioCase(
 
 /// <param name="Clock">The day on which it begins, 08:00.</param>
 /// <param name="Unit">A real cell, by its id, in place of the built-in scene; only a host knows it.</param>
-/// <param name="Records">What the register notes already: ratings of earlier years, sanctions.</param>
+/// <param name="Records">What the register already contains: ratings of earlier years, sanctions.</param>
 public sealed record ScenarioGiven(
     DateOnly Clock,
     ScenarioScene? Scene = null,
@@ -76,7 +76,7 @@ public sealed record ScenarioGiven(
     ImmutableArray<ScenarioRecord>? Records = null
 );
 
-/// <summary>Something that the register notes of somebody ("@official-5", null: the subject) or of an organisation ("@cell").</summary>
+/// <summary>A record in the register about a person ("@official-5", or null for the subject) or an organisation ("@cell").</summary>
 public sealed record ScenarioRecord(
     string Record,
     DateOnly From,
@@ -88,8 +88,8 @@ public sealed record ScenarioRecord(
 /// <summary>The organisations around the cell, and how many people sit where.</summary>
 /// <param name="Kind">cell, or grassroots-cell.</param>
 /// <param name="TermUntil">The last day of the cell's term.</param>
-/// <param name="Elsewhere">So many of the cell's official members, from the last, are in temporary activity elsewhere.</param>
-/// <param name="CellCommittee">So many of the cell's official members, from the first, are its committee.</param>
+/// <param name="Elsewhere">How many of the cell's last official members are in temporary activity elsewhere.</param>
+/// <param name="CellCommittee">How many of the cell's first official members form its committee.</param>
 /// <param name="FormedAt">What kind of place the cell is at, one of <see cref="Organisations.OrganisationKinds"/>.</param>
 public sealed record ScenarioScene(
     string Kind = "cell",
@@ -112,11 +112,11 @@ public sealed record ScenarioScene(
     public ImmutableSortedDictionary<int, DateOnly>? Born { get; init; }
 }
 
-/// <summary>The applicant, or the probationary member with his dates; in a real cell a member by his id.</summary>
+/// <summary>The applicant, or the probationary member with their dates. In a real cell, a member given by id.</summary>
 /// <param name="Official">The number of an official member of the cell.</param>
-/// <param name="Post">A post that he holds too, or a body in which he sits, as role@place: "organisation-head@commune", "full-committee@commune".</param>
-/// <param name="Organisation">Of a procedure about organisations the place whose case it is; null: the cell.</param>
-/// <param name="Expelled">The day from which he is no member any more.</param>
+/// <param name="Post">A post or seat that the subject also holds, as role@place: "organisation-head@commune", "full-committee@commune".</param>
+/// <param name="Organisation">For a procedure about organisations, the place that the case is about. Null means the cell.</param>
+/// <param name="Expelled">The day from which the subject is no longer a member.</param>
 public sealed record ScenarioSubject(
     string? Name = null,
     DateOnly? BirthDate = null,
@@ -156,14 +156,14 @@ public sealed record ScenarioStep
     public string? Do { get; init; }
     public string? Case { get; init; }
 
-    /// <summary>Of the cases that recur, the one of this period; of a case that is opened its period, without one the running one.</summary>
+    /// <summary>Selects the recurring case of this period. When a case is opened, sets its period; the default is the current period.</summary>
     public string? Period { get; init; }
     public string? Step { get; init; }
     public string? Outcome { get; init; }
     public JsonElement? Data { get; init; }
     public JsonElement? Vote { get; init; }
 
-    /// <summary>What is told in short of any other kind, under its own word (<see cref="StepKind.ToldAs"/>).</summary>
+    /// <summary>The short form of the input for any other step kind, under that kind's own key (<see cref="StepKind.ToldAs"/>).</summary>
     [JsonExtensionData]
     public IDictionary<string, JsonElement>? OfKind { get; init; }
 
@@ -267,7 +267,7 @@ public sealed record ExpectedDeadline(
 
 public sealed record ExpectedDocument(string Code, string? Number = null, DateOnly? Date = null, bool Lapsed = false);
 
-/// <summary>The latest row of a kind that the register has of whom the story is about.</summary>
+/// <summary>The latest record of a kind that the register is expected to have about the subject.</summary>
 /// <param name="None">there is no such row</param>
 public sealed record ExpectedRecord(
     string Record,

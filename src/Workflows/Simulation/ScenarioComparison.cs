@@ -6,7 +6,7 @@ using Procedures.Organisations;
 namespace Procedures.Simulation;
 
 /// <summary>One thing that a scenario expects.</summary>
-/// <param name="Path">where it stands inside <c>expect</c></param>
+/// <param name="Path">its location inside <c>expect</c></param>
 internal sealed record Topic(ImmutableArray<object> Path, string English, string Vietnamese)
 {
     /// <summary>The file has another notation, so the value that was found cannot be written there.</summary>

@@ -6,7 +6,7 @@ namespace Procedures.Simulation;
 
 /// <summary>What a scenario found wrong.</summary>
 /// <param name="Step">the number of the scenario's step, from 1</param>
-/// <param name="Sentence">in English, with the ids that stand in the file</param>
+/// <param name="Sentence">in English, with the ids that the file uses</param>
 public sealed record ScenarioFailure(int Step, string Sentence)
 {
     /// <summary>The same for an administrator. The Vietnamese text uses the names of the drawing.</summary>

@@ -2,16 +2,16 @@ using System.Collections.Immutable;
 
 namespace Procedures.Simulation;
 
-/// <summary>Where a story is told: the tree with its people, the cell it is about, and what the story's own words mean there.</summary>
+/// <summary>The setting of a scenario: the tree with its people, the cell, and the people and places that the scenario's names refer to.</summary>
 public sealed record ScenarioGround(SimulatedScene Scene, OrganisationId Cell)
 {
     /// <summary>The member the case is about; null: an applicant, who becomes a person when the case is opened.</summary>
     public PersonId? Subject { get; init; }
 
-    /// <summary>Whose help the scene's recognition has.</summary>
+    /// <summary>The member who helps the probationary member in the scene's recognition case.</summary>
     public PersonId? Helper { get; init; }
 
-    /// <summary>Places beside those of a procedure: commune, other-cell, other-commune.</summary>
+    /// <summary>Places in addition to those of a procedure: commune, other-cell, other-commune.</summary>
     public ImmutableSortedDictionary<string, OrganisationId> Places { get; init; } =
         ImmutableSortedDictionary<string, OrganisationId>.Empty;
 

@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Simulation;
 
-/// <summary>How the case of a story stood after a step: what two runs of one story are compared by.</summary>
+/// <summary>The state of a scenario's case after a step. Two runs of a scenario are compared by these states.</summary>
 /// <param name="Step">the step's number, from 1</param>
 /// <param name="Waiting">steps with open work, and waits</param>
 /// <param name="Deadlines">due days of open deadlines</param>
@@ -63,7 +63,7 @@ public sealed record ScenarioMoment(
         );
     }
 
-    /// <summary>What is not the same, as words of a list: "waiting", "deadline review", "mails" …; empty when all is.</summary>
+    /// <summary>Lists what differs: "waiting", "deadline review", "mails" … Empty if nothing differs.</summary>
     public ImmutableArray<string> DiffersFrom(ScenarioMoment other) =>
         [
             .. Today != other.Today ? ["day"] : Array.Empty<string>(),

@@ -9,7 +9,7 @@ using Procedures.Steps;
 
 namespace Procedures.Simulation;
 
-/// <summary>Compares what is with what a scenario expects.</summary>
+/// <summary>Compares the actual state with what a scenario expects.</summary>
 public sealed partial class ScenarioRun
 {
     private const string NoForm = "no form";

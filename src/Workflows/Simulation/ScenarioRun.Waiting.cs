@@ -5,7 +5,7 @@ namespace Procedures.Simulation;
 /// <summary>Letting the clock of a story go on.</summary>
 public sealed partial class ScenarioRun
 {
-    /// <summary>Nobody looks further ahead for what might come.</summary>
+    /// <summary>A scenario waits at most this many years for something to happen.</summary>
     private const int MostYears = 2;
 
     private bool waitedInVain;
@@ -28,7 +28,7 @@ public sealed partial class ScenarioRun
             current = called;
     }
 
-    /// <summary>The clock has run through years to find nothing: the story stands where it stood before, and says so.</summary>
+    /// <summary>After years of waiting in vain, returns the run as it was before the wait, with the failure added.</summary>
     private ScenarioRun BeforeWaiting(ScenarioRun stood)
     {
         (stood.number, stood.decision) = (number, decision);

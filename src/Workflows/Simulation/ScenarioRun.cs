@@ -23,7 +23,7 @@ public sealed partial class ScenarioRun
     private readonly bool isAboutOrganisation;
     private readonly string opener;
 
-    /// <summary>Whose case it is, where it is about an organisation.</summary>
+    /// <summary>The organisation that the case is about, if its subject is an organisation.</summary>
     private readonly OrganisationId about;
     private int number;
     private SimulatedCase? current;
@@ -69,20 +69,20 @@ public sealed partial class ScenarioRun
     public SimulatedProvince Province { get; }
     public IReadOnlyList<ScenarioFailure> Failures => failures;
 
-    /// <summary>The first failure. Within its step, a refused command counts before the expectations that it spoilt.</summary>
+    /// <summary>The first failure. Within one step, a refused command comes before the expectations that failed because of it.</summary>
     public ScenarioFailure? Cause => failures.MinBy(failure => (failure.Step, failure.Change is not null));
 
     /// <summary>The case that the last step was about; null before one is opened.</summary>
     public SimulatedCase? Case => current;
 
-    /// <summary>How the case stood after each step.</summary>
+    /// <summary>The state of the case after each step.</summary>
     public IReadOnlyList<ScenarioMoment> Moments => moments;
 
-    /// <summary>The step that was refused, whether the story expected it or not: the last one only.</summary>
+    /// <summary>The refusal of the last step, whether the scenario expected it or not. Null if that step was not refused.</summary>
     public Refusal? Refusal => decision is Refused refused ? refused.Refusal : null;
 
-    /// <summary>Tells the story to its end, or to the first step that could not be done, in the built-in scene.</summary>
-    /// <exception cref="FormatException">The story is told in a real cell, which only a host knows.</exception>
+    /// <summary>Runs the scenario in the built-in scene, to its end or to the first step that cannot be done.</summary>
+    /// <exception cref="FormatException">The scenario uses a real cell, which only a host knows.</exception>
     public static ScenarioRun Of(
         Scenario scenario,
         ScenarioCase variant,
@@ -98,9 +98,9 @@ public sealed partial class ScenarioRun
                 definitions
             );
 
-    /// <summary>The same on any ground.</summary>
+    /// <summary>Runs the scenario in the given setting.</summary>
     /// <param name="checksReplay">compares the replay of every entry with the state: for tests of the engine</param>
-    /// <exception cref="MissingPeopleException">The ground does not have somebody whom the story needs.</exception>
+    /// <exception cref="MissingPeopleException">The setting lacks a person whom the scenario needs.</exception>
     public static ScenarioRun Of(
         Scenario scenario,
         ScenarioCase variant,
@@ -158,7 +158,7 @@ public sealed partial class ScenarioRun
             if (step.Expect is { } expected)
                 Check(expected, step.Step);
         }
-        // A story is somebody's typing: whatever it names that is not there is said, not thrown.
+        // A scenario is user input. If it names something that does not exist, report a failure instead of throwing.
         catch (Exception wrong)
             when (wrong
                     is InvalidOperationException
@@ -171,7 +171,7 @@ public sealed partial class ScenarioRun
             Fail($"{step.Do} {step.Step ?? step.To}: {wrong.Message}", WhyNotDone(step, wrong.Message));
             return false;
         }
-        // What could not be done as told leaves the rest of the story without ground.
+        // After an unexpected refusal, the rest of the scenario cannot run.
         if (decision is Refused refused && step.Expect?.Refused is null)
         {
             Fail(
@@ -383,7 +383,9 @@ public sealed partial class ScenarioRun
 
     private Actor? By(ScenarioStep step) => step.By is { } post ? Post(post) : null;
 
-    /// <summary>Whom a story means that does not say who opens the case: the cell's secretary, or where he may not, whoever the drawing names first.</summary>
+    /// <summary>
+    /// Returns the default opener of a case: the cell's secretary or, if that post may not open it, the first post that the drawing names.
+    /// </summary>
     private static string OpenerOf(Definition? procedure) =>
         procedure?.Start.Who is { IsDefaultOrEmpty: false } may
         && may.All(who => who.Role != Roles.CellSecretary)
@@ -391,7 +393,7 @@ public sealed partial class ScenarioRun
             ? $"{first.Role}@{first.Of ?? Places.Cell}"
             : $"{Roles.CellSecretary}@{Places.Cell}";
 
-    /// <summary>Who holds a post today, as role@place.</summary>
+    /// <summary>Returns today's holder of a post, which is given as role@place.</summary>
     private Actor Post(string post)
     {
         if (post.StartsWith("@person-", StringComparison.Ordinal))
@@ -446,7 +448,7 @@ public sealed partial class ScenarioRun
 
     private OrganisationId Home => current?.State.Organisation ?? (about == default ? ground.Cell : about);
 
-    /// <summary>Data with "@helper", "@official-5" and "@cell" as ids.</summary>
+    /// <summary>Replaces "@helper", "@official-5" and "@cell" in the data with ids.</summary>
     private JsonNode Named(JsonElement data) =>
         data.ValueKind switch
         {

@@ -6,7 +6,7 @@ using Procedures.Steps;
 namespace Procedures.Simulation;
 
 /// <summary>Fits a scenario to a drawing that was changed on purpose, one difference at a time.</summary>
-/// <param name="steps">the steps of one variant, as they stand in its file; they are changed in place</param>
+/// <param name="steps">the steps of one variant, as they are in its file; they are changed in place</param>
 /// <param name="before">the drawing for which the scenario was written</param>
 public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definition after)
 {
@@ -53,7 +53,7 @@ public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definitio
         return new($"Không làm bước “{removed.Label.Vi}” nữa.", $"The step “{removed.Label.En}” is no longer done.");
     }
 
-    /// <summary>The new step is done as soon as it opens. What was expected of the case then is expected after it.</summary>
+    /// <summary>Completes the new step as soon as it opens. The expectations about the case at that point move to after the new step.</summary>
     private Text? PassNewStep(ScenarioRun run, int failedAt)
     {
         var moments = run.Moments.Take(failedAt).ToArray();
@@ -101,7 +101,7 @@ public sealed class ScenarioUpdate(JsonArray steps, Definition before, Definitio
             {
                 (JsonArray list, int position) => list[position],
                 (JsonObject properties, string name) => properties[name],
-                // a single value may stand in the place of a list
+                // the file may have a single value instead of a list
                 _ => parent,
             });
 

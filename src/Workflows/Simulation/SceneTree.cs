@@ -16,8 +16,8 @@ public sealed record SimulationTables(
 );
 
 /// <summary>
-/// A scene from its description: province, commune committee, grassroots organisation, cell, with the types each has on each day, every post held by a
-/// person of its own with an account, bodies of the asked size. Ids are the same in every scene.
+/// Builds a scene from its description: province, commune committee, grassroots organisation and cell, with their types on each day.
+/// Every post has a different holder with an account, and bodies have the requested size. Ids are the same in every scene.
 /// </summary>
 public sealed class SceneTree
 {
@@ -105,7 +105,7 @@ public sealed class SceneTree
             [.. tree.members.Select(row => row.Person).Where(person => person != Subject)]
         )
         {
-            // whose year it is opens by itself, and nobody else's
+            // the daily job opens cases only for the scenario's subject
             Daily = subject?.Official is { } about ? [Official(about)] : null,
             Records = scene.TermUntil is { } until
                 ?
@@ -231,7 +231,7 @@ public sealed class SceneTree
             AddOfficial(Official(number), Cell, elsewhere: number > scene.Officials - scene.Elsewhere);
         for (var number = 1; number <= scene.Probationers; number++)
         {
-            // Long-standing probationers of the scene wait for their own cases, far from the days of the story.
+            // The scene's other probationers have dates far from the scenario's days, so that their own cases do not open during it.
             var person = new PersonId(800 + number);
             members.Add(
                 new MemberRow(
@@ -319,7 +319,7 @@ public sealed class SceneTree
         }
     }
 
-    /// <summary>A commission of nine at every committee from the grass roots up: its head, an officer, and seven others.</summary>
+    /// <summary>Adds a commission of nine to every committee from the grassroots level up: its head, an officer and seven others.</summary>
     private void AddInspection()
     {
         foreach (

@@ -34,8 +34,8 @@ public sealed class SimulatedCase
     }
 
     /// <summary>
-    /// What is wrong with the history: a fold of the entries, as they are written and read again, must give the state to the letter, and the state must
-    /// survive being written. Null when all is well.
+    /// Checks the history. Serialising, reading and folding the entries must give exactly the state, and the state must survive
+    /// serialisation. Returns the difference, or null if there is none.
     /// </summary>
     public string? Replay()
     {

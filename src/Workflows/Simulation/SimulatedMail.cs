@@ -5,7 +5,7 @@ namespace Procedures.Simulation;
 
 /// <summary>A mail that a case would have sent.</summary>
 /// <param name="On">The day it left.</param>
-/// <param name="Of">The step or span it speaks of, or the step of a notice.</param>
+/// <param name="Of">The step or span that it is about, or the step of a notice.</param>
 /// <param name="Rung">The rung of the ladder as its distance from the due day (−10, 0, 1); null for a notice.</param>
 /// <param name="Due">The due day of a reminder.</param>
 public sealed record SimulatedMail(
@@ -18,16 +18,16 @@ public sealed record SimulatedMail(
     Text? Subject
 )
 {
-    /// <summary>What called for it.</summary>
+    /// <summary>The event that caused the mail.</summary>
     public required CaseEvent Event { get; init; }
 
-    /// <summary>The case as it stood then.</summary>
+    /// <summary>The state of the case when the mail was sent.</summary>
     public required CaseState State { get; init; }
 }
 
 /// <summary>What happened while the clock moved.</summary>
 /// <param name="Deadlines">Deadlines, reminders and waits that came up.</param>
-/// <param name="Opened">Cases that the register called for.</param>
+/// <param name="Opened">Cases that were opened automatically because of the register.</param>
 public sealed record SimulatedRun(
     int Deadlines,
     ImmutableArray<SimulatedCase> Opened,

@@ -9,7 +9,7 @@ using Procedures.Steps;
 
 namespace Procedures.Simulation;
 
-/// <summary>Answers what the engine has to know.</summary>
+/// <summary>Supplies the facts that the engine asks for.</summary>
 public sealed partial class SimulatedProvince
 {
     /// <summary>Asks the engine, loading the facts it needs until it answers.</summary>
@@ -52,7 +52,7 @@ public sealed partial class SimulatedProvince
             CellFact cell => Register.In(cell.Cell, cell.On, Now),
             AccountFact account => accounts.Contains(account.Person),
             CaseNumberFact number => NextCaseNumber(number.Prefix, number.Year),
-            // what an office has numbered before is no part of a story: its books begin with the year
+            // a simulation ignores the office's earlier numbers, so its books begin with the year
             PaperBookFact book => book.On.Year,
             PaperNumberFact paper => paperNumbers.Any(taken =>
                 taken.Book == paper.Book && PaperNumbers.AreSame(taken.Number, paper.Number, paper.Book.Series)
@@ -114,7 +114,7 @@ public sealed partial class SimulatedProvince
                 ),
             RecordsFact records => Register.Records(records.Kind, records.Person, records.Organisation),
             KeptRecordsFact kept => Register.Kept(kept, Now),
-            // a story is one case: whom it launches for is not told
+            // a scenario simulates one case, so a campaign has no scope here
             ScopeFact => null,
             LaunchedFact launched => @case!
                 .Events.Select(@event =>
@@ -137,7 +137,7 @@ public sealed partial class SimulatedProvince
     private static bool IsSince(CaseState state, DateOnly since) =>
         state.Occasion?.Period is { } period ? period.End >= since : state.OpenedAt.Day >= since;
 
-    /// <summary>What a store keeps of the case's last meeting.</summary>
+    /// <summary>Returns the data that a store would keep about the case's last meeting.</summary>
     private static JsonElement? MeetingOf(SimulatedCase @case) =>
         @case.Events.OfType<WorkItemCompleted>().LastOrDefault(done => done is { Body: not null, Next: null })
             is { } done

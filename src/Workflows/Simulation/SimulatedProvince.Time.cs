@@ -7,10 +7,10 @@ namespace Procedures.Simulation;
 /// <summary>The clock, and what falls due on the way.</summary>
 public sealed partial class SimulatedProvince
 {
-    /// <summary>When the daily job looks which cases the register calls for: before the mails of the day.</summary>
+    /// <summary>The hour at which the daily job opens the cases that are due. It runs before the day's mails.</summary>
     private static readonly TimeSpan OpeningHour = TimeSpan.FromHours(6);
 
-    /// <summary>A clock that is sent into the next century would run through every day of it.</summary>
+    /// <summary>The limit on simulated time. A clock that is moved to the next century would have to run through every day.</summary>
     private const int MostYears = 30;
 
     private DateOnly lastOpening;
@@ -52,8 +52,8 @@ public sealed partial class SimulatedProvince
     }
 
     /// <summary>
-    /// To 08:00 of the next day on which something happens, and not further than a day: new work ("task"), a mail ("mail"), or an open deadline's due day
-    /// ("deadline"). Answers what happened; null when nothing of the kind comes until then.
+    /// Moves the clock to 08:00 of the next day with new work ("task"), a mail ("mail") or an open deadline that is due ("deadline").
+    /// Returns what happened, or null if nothing of that kind happens by the given last day.
     /// </summary>
     public SimulatedRun? AdvanceUntil(string what, DateOnly atMost)
     {
@@ -105,7 +105,7 @@ public sealed partial class SimulatedProvince
     private void Pass(SimulatedCase @case, Deadline deadline)
     {
         Handle(@case, new TimePassed(deadline.Id) { By = Actor.Clock });
-        // A deadline that came up and wants the same instant again would hold the clock for ever.
+        // A deadline that fires and schedules the same instant again would block the clock for ever.
         if (@case.State.Deadlines.GetValueOrDefault(deadline.Id) is { Next: { } again } && again == deadline.Next)
             throw new InvalidOperationException(
                 $"The deadline of {deadline.Of} in {@case.State.Number} does not move on from {again}."

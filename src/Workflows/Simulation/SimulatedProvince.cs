@@ -20,13 +20,13 @@ public sealed record SimulatedScene(
     ImmutableHashSet<PersonId> Accounts
 )
 {
-    /// <summary>Null: everybody is here.</summary>
+    /// <summary>The people who are loaded. Null if everybody is loaded.</summary>
     public KnownPeople? Known { get; init; }
 
-    /// <summary>Whose rule values beat the country's.</summary>
+    /// <summary>The province whose rule values override the national ones.</summary>
     public string? Province { get; init; }
 
-    /// <summary>What the register notes of organisations.</summary>
+    /// <summary>The register's records about organisations.</summary>
     public ImmutableArray<(OrganisationId Organisation, RegisterRecord Record)> Records { get; init; } = [];
 
     /// <summary>For whom the daily job opens cases; null: for everybody.</summary>
@@ -34,9 +34,9 @@ public sealed record SimulatedScene(
 }
 
 /// <summary>
-/// A province in memory on a virtual clock: the real engine, rules, calendar and competence, a register with its history, numbers, mails. It does what the
-/// host does in a step's transaction, in the same order, without storing anything: scenarios run in it, and drafts of a procedure are tried out in it.
-/// Not for several threads.
+/// A province in memory on a virtual clock. It has the real engine, rules, calendar and competence, a register with history, numbers and
+/// mails. It does what the host does in a step's transaction, in the same order, but stores nothing. Scenarios and trials of drafts run in
+/// it. It is not thread-safe.
 /// </summary>
 public sealed partial class SimulatedProvince
 {
@@ -53,7 +53,7 @@ public sealed partial class SimulatedProvince
     private readonly HashSet<string> openedOnce = [];
     private readonly HashSet<PersonId> accounts;
 
-    /// <param name="cancel">ends a story that takes too long, between two things that fall due</param>
+    /// <param name="cancel">stops a scenario that takes too long; it is checked between two due events</param>
     public SimulatedProvince(
         SimulatedScene scene,
         IEnumerable<Definition> definitions,
@@ -91,7 +91,7 @@ public sealed partial class SimulatedProvince
     /// <summary>Checks after every step that the history replays to the state; a difference is a bug and throws.</summary>
     public bool ChecksReplay { get; init; } = true;
 
-    /// <summary>A story is about one procedure at one place: only its periods are opened by themselves. Null: all of them, everywhere.</summary>
+    /// <summary>Limits automatic opening by period to the scenario's procedure and place. Null means all procedures in all places.</summary>
     public (string Procedure, OrganisationId Place)? Recurring { get; set; }
 
     public bool HasAccount(PersonId person) => accounts.Contains(person);
@@ -101,7 +101,7 @@ public sealed partial class SimulatedProvince
     public Competence CompetentIn(string procedure, OrganisationId cell, DateOnly on) =>
         Competence.For(definitions[procedure].Matter, cell, on, Organisations);
 
-    /// <summary>Opens a case. An applicant without a person becomes a new person of the register, a sympathiser until a step says more.</summary>
+    /// <summary>Opens a case. An applicant who is not in the register is added as a sympathiser, until a step changes that state.</summary>
     /// <returns>The case, null when it was refused; and the decision.</returns>
     public (SimulatedCase? Case, Decision Decision) Open(
         string procedure,
@@ -208,7 +208,7 @@ public sealed partial class SimulatedProvince
             ? offered.Offer
             : throw new InvalidOperationException("An offer was not answered.");
 
-    /// <param name="then">the case as it stood when the paper was made</param>
+    /// <param name="then">the state of the case when the paper was made</param>
     public Competence? CompetenceOfPaper(SimulatedCase @case, CaseState then, DateOnly on) =>
         (
             (OfferedCompetence)Ask(@case, facts => OfferWork.LookAtCompetence(then, @case.Definition, facts, on, Now))
@@ -231,7 +231,7 @@ public sealed partial class SimulatedProvince
             accounts.Remove(person);
     }
 
-    /// <summary>Posts, seats or the tree changed: open work finds its people again.</summary>
+    /// <summary>Re-routes open work after posts, seats or the tree have changed.</summary>
     public void Reorganise(OrganisationDirectory organisations, string reason)
     {
         Organisations = organisations;
@@ -262,7 +262,7 @@ public sealed partial class SimulatedProvince
             select new MovedDeadline(@case, before.Of, before.Due, changed.Deadline.Due),
         ];
 
-    /// <summary>Another calendar: every open deadline is counted again, with a line in its case.</summary>
+    /// <summary>Replaces the calendar and recounts every open deadline. Each recount is recorded in its case.</summary>
     public void Recount(WorkingCalendar calendar, string reason)
     {
         Calendar = calendar;
@@ -296,7 +296,7 @@ public sealed partial class SimulatedProvince
         Follow(@case, accepted.Events.OfType<RegisterChanged>().SelectMany(changed => changed.Effects));
     }
 
-    /// <summary>Other open cases go with their member, and with the members of a cell that has ended.</summary>
+    /// <summary>Moves other open cases along when their member moves or their cell is dissolved.</summary>
     private void Follow(SimulatedCase @case, IEnumerable<RegisterEffect> effects)
     {
         var done = effects.ToArray();
@@ -326,7 +326,7 @@ public sealed partial class SimulatedProvince
             );
     }
 
-    /// <summary>What an event does outside its case.</summary>
+    /// <summary>Applies the effects that an event has outside its case.</summary>
     private void Carry(SimulatedCase @case, CaseState before, CaseEntry entry, CaseEvent @event)
     {
         switch (@event)
@@ -424,7 +424,7 @@ public sealed partial class SimulatedProvince
             : null;
     }
 
-    /// <summary>Another open case in which the same identity number stands.</summary>
+    /// <summary>Returns another open case that contains the same identity number.</summary>
     private SimulatedCase? Taken(SimulatedCase @case, Accepted accepted) =>
         accepted
             .Events.OfType<WorkItemCompleted>()

@@ -7,8 +7,8 @@ using Procedures.Votes;
 namespace Procedures.Simulation;
 
 /// <summary>
-/// The members of a simulated province, in memory, with the same bitemporal history as the real register: rows are only added. Of a real province only those
-/// are here whom the story needs; asked about another one it says whom to load.
+/// The members of a simulated province, in memory. It has the same append-only, bitemporal history as the real register. For a real
+/// province it holds only the people whom the scenario needs. A query about anybody else throws an exception that says whom to load.
 /// </summary>
 public sealed class SimulatedRegister
 {
@@ -40,7 +40,7 @@ public sealed class SimulatedRegister
     public MemberRecord? Member(PersonId person, DateOnly on, Instant known) =>
         MemberHistory.AsOf(History(person), on, known);
 
-    /// <summary>The members of a cell on a day, by id, those here for a time too.</summary>
+    /// <summary>Returns the members of a cell on a day, by id, including temporary members.</summary>
     public ImmutableArray<RollMember> Roll(OrganisationId cell, DateOnly on, Instant known)
     {
         if (this.known is { } loaded && !loaded.Cells.Contains(cell))
@@ -48,7 +48,7 @@ public sealed class SimulatedRegister
         return [.. RecordsOf(cell, on, known).Select(record => RollMember.Of(record) with { HasMail = true })];
     }
 
-    /// <summary>Everybody whom the cell counts on a day, with all that the register says of him.</summary>
+    /// <summary>Returns the full register data of everybody who counts in the cell on a day.</summary>
     internal ImmutableArray<MemberRecord> In(OrganisationId cell, DateOnly on, Instant known)
     {
         if (this.known is { } loaded && !loaded.Cells.Contains(cell))
@@ -65,7 +65,7 @@ public sealed class SimulatedRegister
     /// <summary>Far above the numbers of a real register.</summary>
     private const int FirstNew = 2_000_000_000;
 
-    /// <summary>A person nobody has written about yet.</summary>
+    /// <summary>Returns a person id that is not used yet.</summary>
     public PersonId NewPerson() =>
         new(Math.Max(known is null ? 1 : FirstNew, rows.Count == 0 ? 1 : rows.Keys.Last().Value + 1));
 
@@ -76,7 +76,7 @@ public sealed class SimulatedRegister
         RegisterRecord Record
     )> records = [];
 
-    /// <summary>What is noted of somebody or of an organisation, the latest last.</summary>
+    /// <summary>Returns the records about a person or an organisation, the latest last.</summary>
     public ImmutableArray<RegisterRecord> Records(string kind, PersonId? person, OrganisationId? organisation) =>
         [
             .. records
@@ -115,7 +115,7 @@ public sealed class SimulatedRegister
             && Definitions.Value.At(record.Record.Data, number.Value).Print() == number.Number
         );
 
-    /// <summary>Notes something of a person or an organisation.</summary>
+    /// <summary>Adds a record about a person or an organisation.</summary>
     public void Note(PersonId? person, OrganisationId? organisation, RegisterRecord record, long? replaces = null) =>
         records.Add((person, organisation, replaces, record with { Id = records.Count + 1 }));
 
@@ -126,10 +126,10 @@ public sealed class SimulatedRegister
     }
 }
 
-/// <summary>Whom of a real province a simulation knows: cells with all their members, and single persons.</summary>
+/// <summary>The people of a real province that a simulation has loaded: whole cells and single persons.</summary>
 public sealed record KnownPeople(ImmutableHashSet<OrganisationId> Cells, ImmutableHashSet<PersonId> Persons);
 
-/// <summary>The story needs somebody who was not loaded: the host loads him, or the cell, and tells it again.</summary>
+/// <summary>The scenario needs a person who is not loaded. The host loads the person or the cell, and runs the scenario again.</summary>
 public sealed class MissingPeopleException : Exception
 {
     public MissingPeopleException()
