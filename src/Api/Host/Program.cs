@@ -32,7 +32,7 @@ using Procedures.Api.Portal;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Encryption;
 
-// What is written down is the same on every host, whatever language it speaks.
+// Stored text must be the same on every host, whatever its system language is.
 CultureInfo.DefaultThreadCurrentCulture = CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
 
 try

@@ -39,7 +39,7 @@ internal static class AccessRegistration
         services.AddAntiforgery(options =>
         {
             options.Cookie.Name = "form";
-            // with Strict a page that is opened from a mail would get a new one, and the forms of every other tab would be old
+            // with Strict, a page opened from a mail would get a new cookie, which would invalidate the forms in all other tabs
             options.Cookie.SameSite = SameSiteMode.Lax;
             options.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
         });
@@ -49,7 +49,8 @@ internal static class AccessRegistration
                 options.DefaultScheme = ByAddress;
                 options.DefaultSignInScheme = CookieAuthenticationDefaults.AuthenticationScheme;
             })
-            // A browser that is signed in reads the API with its cookie; what changes something then needs the token of our own page too (CookieCalls).
+            // A signed-in browser reads the API with its cookie.
+            // A call that changes data also needs our page's antiforgery token (CookieCalls).
             .AddPolicyScheme(ByAddress, null, options => options.ForwardDefaultSelector = SchemeOf)
             .AddCookie(options =>
             {
@@ -63,7 +64,7 @@ internal static class AccessRegistration
                 options.LoginPath = "/sign-in";
                 options.AccessDeniedPath = "/no-right";
                 options.ReturnUrlParameter = "to";
-                // A page is led to the sign-in, a call is told so.
+                // A page request is redirected to the sign-in page. An API call gets the status code.
                 options.Events.OnRedirectToLogin = context => Answer(context, StatusCodes.Status401Unauthorized);
                 options.Events.OnRedirectToAccessDenied = context => Answer(context, StatusCodes.Status403Forbidden);
             })
@@ -74,8 +75,8 @@ internal static class AccessRegistration
     }
 
     /// <summary>
-    /// The sign-in page knows nobody, whoever has signed in in another tab meanwhile: its form was made for nobody, and is taken as such. Who types a name and
-    /// a password there means them. The same holds for the start page of a demo.
+    /// Treats requests to the sign-in page as anonymous, even if somebody has signed in in another tab.
+    /// Its form was made for an anonymous user, and the typed name and password must be used. The same applies to the start page of a demo.
     /// </summary>
     public static void UseOpenSignIn(this WebApplication app) =>
         app.Use(
@@ -98,7 +99,9 @@ internal static class AccessRegistration
             : CookieAuthenticationDefaults.AuthenticationScheme;
     }
 
-    /// <summary>A cookie of a release that kept no sessions could not be ended by signing out, so its owner signs in again.</summary>
+    /// <summary>
+    /// Rejects a cookie without a session, from a release that kept none. Signing out could not end it, so its owner must sign in again.
+    /// </summary>
     private static Task RequireSession(CookieValidatePrincipalContext context)
     {
         if (context.Principal?.FindFirst(AccountClaims.Session) is null)
@@ -134,7 +137,7 @@ internal static class AccessRegistration
         );
     }
 
-    /// <summary>One key for every node of the installation, made once and kept in the store; a configured one goes before it.</summary>
+    /// <summary>Returns the key that all nodes share. It is generated once and stored. A configured key takes precedence.</summary>
     private static AccessTokenKey TokenKey(IServiceProvider provider)
     {
         if (provider.GetRequiredService<IConfiguration>()[TokenKeyName] is { Length: > 0 } configured)

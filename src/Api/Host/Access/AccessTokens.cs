@@ -24,7 +24,7 @@ public sealed class AccessTokenKey
     internal SymmetricSecurityKey Signing { get; }
 }
 
-/// <summary>Issues and checks the bearer tokens of local accounts. On the real clock always: a case's clock may be moved, a sign-in's may not.</summary>
+/// <summary>Issues and checks the bearer tokens of local accounts. It always uses the real clock, because the case clock can be moved.</summary>
 public sealed class AccessTokens
 {
     public static readonly TimeSpan Lifetime = Sessions.TokenLifetime;
@@ -60,12 +60,12 @@ public sealed class AccessTokens
     private DateTime Now => _clock.GetUtcNow().UtcDateTime;
 
     /// <param name="account">The account's lasting id, not its user name.</param>
-    /// <param name="stamp">the account's; another one ends the token</param>
-    /// <param name="oneTime">signed in with a password that is good for choosing one's own</param>
+    /// <param name="stamp">the account's stamp; the token becomes invalid when the stamp changes</param>
+    /// <param name="oneTime">true after a sign-in with a one-time password, which only allows choosing a new password</param>
     /// <param name="session">the token ends with this session</param>
     public string Issue(string account, string name, string stamp = "", bool oneTime = false, string? session = null)
     {
-        // a token's times are whole seconds: issued within this second, valid at once
+        // a token's times are whole seconds, so round down to make it valid at once
         var now = new DateTime(Now.Ticks / TimeSpan.TicksPerSecond * TimeSpan.TicksPerSecond, DateTimeKind.Utc);
         return Handler.CreateToken(
             new SecurityTokenDescriptor

@@ -31,7 +31,7 @@ internal sealed class BearerHandler(
     protected override Task HandleChallengeAsync(AuthenticationProperties properties)
     {
         Response.StatusCode = StatusCodes.Status401Unauthorized;
-        // why a token is refused helps only somebody who forges one
+        // the reason for the refusal is not given, because it would only help a forger
         Response.Headers.WWWAuthenticate =
             Request.Headers.Authorization.Count > 0 ? "Bearer error=\"invalid_token\"" : "Bearer";
         return Task.CompletedTask;

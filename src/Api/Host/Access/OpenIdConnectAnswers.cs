@@ -11,7 +11,9 @@ using Procedures.Api.Storage.Access;
 
 namespace Procedures.Api.Host.Access;
 
-/// <summary>What is ours in a sign-in at the identity provider: whose answer is taken, who somebody is here, and where he lands.</summary>
+/// <summary>
+/// Our part of a sign-in at the identity provider: it validates the response, finds the local account and chooses the page to open.
+/// </summary>
 internal sealed class OpenIdConnectAnswers(
     AccountStore accounts,
     Sessions sessions,
@@ -34,7 +36,10 @@ internal sealed class OpenIdConnectAnswers(
             context.Fail("The answer names another issuer.");
     }
 
-    /// <summary>The package sends the client's secret in the form. Where the provider takes it in the header, as it must unless it says otherwise, it goes there.</summary>
+    /// <summary>
+    /// Sends the client's secret in the header if the provider accepts that, which it must unless it says otherwise.
+    /// The package would send the secret in the form.
+    /// </summary>
     public override async Task AuthorizationCodeReceived(AuthorizationCodeReceivedContext context)
     {
         var provider = await ProviderAsync(context);
@@ -67,13 +72,13 @@ internal sealed class OpenIdConnectAnswers(
     public override async Task TokenValidated(TokenValidatedContext context)
     {
         var token = context.SecurityToken;
-        // the package would take an unsigned token from the token endpoint
+        // the package would accept an unsigned token from the token endpoint
         if (!OpenIdConnectRegistration.Asymmetric.Contains(token.SignatureAlgorithm))
         {
             context.Fail("The id_token is not signed by a key of the provider.");
             return;
         }
-        // the package looks at the nonce later, and not at all where the code was redeemed here
+        // the package checks the nonce later, and skips that check if the code was redeemed here
         context.Options.ProtocolValidator.ValidateTokenResponse(
             new OpenIdConnectProtocolValidationContext
             {
@@ -86,7 +91,7 @@ internal sealed class OpenIdConnectAnswers(
         var http = context.HttpContext;
         var idToken = context.TokenEndpointResponse!.IdToken;
 
-        // by issuer and subject alone: e-mail addresses change hands
+        // match only by issuer and subject, because an e-mail address can pass to another person
         var account = await accounts.FindAsync(token.Issuer, token.Subject, http.RequestAborted);
         if (account is null)
         {
@@ -105,7 +110,7 @@ internal sealed class OpenIdConnectAnswers(
         }
     }
 
-    /// <summary>Somebody new: he says once who he is here.</summary>
+    /// <summary>Asks an unknown user, once, which local account is theirs.</summary>
     private async Task AskAsync(TokenValidatedContext context, string idToken)
     {
         var token = context.SecurityToken;
@@ -117,7 +122,7 @@ internal sealed class OpenIdConnectAnswers(
         context.Response.Redirect(Addresses.With("/sign-in/link", ("to", context.Properties!.RedirectUri)));
     }
 
-    /// <summary>Says where to sign out at the provider; whoever asked leads there. Null where the provider has no such place.</summary>
+    /// <summary>Computes the provider's sign-out URL, or null if it has none. The caller does the redirect.</summary>
     public override Task RedirectToIdentityProviderForSignOut(RedirectContext context)
     {
         context.ProtocolMessage.IdTokenHint = context.Properties.GetParameter<string>(ProviderSignIn.IdToken);
@@ -128,14 +133,14 @@ internal sealed class OpenIdConnectAnswers(
         return Task.CompletedTask;
     }
 
-    /// <summary>The page at this address says that he is signed out.</summary>
+    /// <summary>Lets the page at this address tell the user that they are signed out.</summary>
     public override Task SignedOutCallbackRedirect(RemoteSignOutContext context)
     {
         context.SkipHandler();
         return Task.CompletedTask;
     }
 
-    /// <summary>Back to the sign-in page, which says that it did not work; the reason is for the log.</summary>
+    /// <summary>Redirects to the sign-in page, which says that the sign-in failed. The reason goes only to the log.</summary>
     public override Task RemoteFailure(RemoteFailureContext context)
     {
         log.LogWarning(context.Failure, "A sign-in at the identity provider failed.");

@@ -11,7 +11,7 @@ namespace Procedures.Api.Host.Access;
 /// <summary>Sign-in at the identity provider that the configuration names: authorisation code with PKCE.</summary>
 internal static class OpenIdConnectRegistration
 {
-    /// <summary>How long he may take to say so, and to sign in over there.</summary>
+    /// <summary>How long a user may take to sign in at the provider, and to link a local account.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromHours(1);
 
     /// <summary>Never HS256, whose key would be the client's secret, and never "none".</summary>
@@ -28,7 +28,7 @@ internal static class OpenIdConnectRegistration
         "ES512",
     ];
 
-    /// <summary>Adds the provider when the configuration names one, otherwise nothing. Refuses, in one sentence, half a provider.</summary>
+    /// <summary>Adds the provider if the configuration names one. Refuses incomplete settings with a one-sentence message.</summary>
     public static AuthenticationBuilder AddProceduresOpenIdConnect(
         this AuthenticationBuilder builder,
         IConfiguration configuration
@@ -62,12 +62,12 @@ internal static class OpenIdConnectRegistration
                 options.RequireHttpsMetadata = !authority.IsLoopback;
                 options.CallbackPath = "/sign-in/callback";
                 options.SignedOutCallbackPath = "/signed-out";
-                // whoever made a browser open it would sign somebody out
+                // disabled, because anybody who made a browser open this path could sign its user out
                 options.RemoteSignOutPath = PathString.Empty;
                 options.EventsType = typeof(OpenIdConnectAnswers);
                 options.SignInScheme = options.SignOutScheme = CookieAuthenticationDefaults.AuthenticationScheme;
                 options.ResponseType = OpenIdConnectResponseType.Code;
-                // the answer is a plain GET of the top window, which Lax lets through; None would need HTTPS even on the own machine
+                // the response is a top-level GET, which SameSite=Lax allows; None would need HTTPS even on localhost
                 options.ResponseMode = OpenIdConnectResponseMode.Query;
                 options.CorrelationCookie.SameSite = options.NonceCookie.SameSite = SameSiteMode.Lax;
                 options.CorrelationCookie.SecurePolicy = options.NonceCookie.SecurePolicy =

@@ -8,8 +8,9 @@ using Procedures.Running;
 namespace Procedures.Api.Host.Access;
 
 /// <summary>
-/// Answers who may not, by his session: one that was ended (account closed, password changed, signed out everywhere) has to sign in again; one opened with
-/// a one-time password is led to where an own one is chosen; one that lacks a required second factor is led to where it is set up.
+/// Responds to a request that is refused because of its session.
+/// After an ended session (account closed, password changed, signed out everywhere), the user must sign in again.
+/// A user with a one-time password is sent to choose a password. A user without a required second factor is sent to set it up.
 /// </summary>
 internal sealed class SessionAnswers : IAuthorizationMiddlewareResultHandler
 {

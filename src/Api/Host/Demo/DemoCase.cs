@@ -6,17 +6,17 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>A way that a case takes at a step instead of the straight one, the first time that it comes there.</summary>
+/// <summary>An outcome that a case takes instead of the usual one, on its first visit to a step.</summary>
 internal sealed record DemoTurn(string Step, string Outcome, string Reason);
 
 /// <summary>
-/// An admission that a lived-in demo begins with. Working days are counted back from the demo's first day, so that the same work is late, due or new whenever
-/// it starts.
+/// An admission case in the generated history of a demo.
+/// Working days are counted back from the demo's first day, so the same work is late, due or new whenever the demo starts.
 /// </summary>
-/// <param name="Number">of the applicant: "Người xin vào Đảng 021"</param>
-/// <param name="Opened">how many working days before</param>
-/// <param name="Waits">the step at which it stands on the first day; null: it has come to its end</param>
-/// <param name="Since">since how many working days it waits there</param>
+/// <param name="Number">the applicant's number: "Người xin vào Đảng 021"</param>
+/// <param name="Opened">how many working days before the first day it was opened</param>
+/// <param name="Waits">the step at which it waits on the first day; null if it has ended</param>
+/// <param name="Since">how many working days it has waited there</param>
 internal sealed record DemoCase(
     int Number,
     OrganisationId Cell,
@@ -33,7 +33,7 @@ internal sealed record DemoCase(
 
     public string Applicant => $"Người xin vào Đảng {Number.ToString("000", CultureInfo.InvariantCulture)}";
 
-    /// <summary>The one behind the start page's first door. It waits for the vote of its cell.</summary>
+    /// <summary>The case that the start page's first link opens. It waits for the vote of its cell.</summary>
     public static DemoCase Shown => All.Single(admission => admission.Waits == "cell-vote");
 
     /// <summary>The applicant is between twenty and thirty-four years old.</summary>
@@ -43,11 +43,11 @@ internal sealed record DemoCase(
         return new(Procedure, Cell.Value, new(Subject.Applicant, null, Applicant, $"{born:O}"), null);
     }
 
-    /// <summary>Whether this is where the case is left on the first day.</summary>
+    /// <summary>Checks whether the case should wait at this step on the first day.</summary>
     public bool WaitsAt(string step, CaseState @case) =>
         step == Waits && (Turn is null || @case.Visits.ContainsKey(Turn.Step));
 
-    /// <summary>Whether a step leads to where the case is to wait: it is not done before the waiting begins.</summary>
+    /// <summary>Checks whether a step leads to the step at which the case should wait. It is not done before that wait should begin.</summary>
     public bool LeadsThere(string step, CaseState @case, Definition definition)
     {
         if (Waits is null)

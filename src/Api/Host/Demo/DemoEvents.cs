@@ -7,7 +7,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>What happens beside the cases in the last days before the demo's first: an absence, and an urging with its answer.</summary>
+/// <summary>Creates the events outside cases in the last days before the demo starts: an absence, and an urging with its answer.</summary>
 internal sealed class DemoEvents(
     ReferenceDataCache referenceData,
     DemoHand hand,
@@ -16,7 +16,7 @@ internal sealed class DemoEvents(
     UrgingStore urgings
 )
 {
-    // working days before the first
+    // in working days before the demo's first day
     private const int AbsenceNoted = 5;
     private const int Urged = 2;
 
@@ -31,7 +31,7 @@ internal sealed class DemoEvents(
             await UrgeOrAnswerAsync(first);
     }
 
-    /// <summary>The secretary of a sister cell is away over the first day; the main cell's stands in for him.</summary>
+    /// <summary>Records that a sister cell's secretary is away on the first day. The main cell's secretary is the substitute.</summary>
     private async Task NoteAbsenceAsync(DateOnly first)
     {
         var directory = referenceData.Current.Directory;

@@ -13,7 +13,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>Does what an official of the demo does, through the same acts as a page or the API, and types what the drawing gives as an example.</summary>
+/// <summary>Acts as an official of the demo. It uses the same commands as the pages and the API, and enters the drawing's example values.</summary>
 internal sealed class DemoHand(
     CaseDryRun dryRuns,
     CaseCommands cases,
@@ -32,7 +32,7 @@ internal sealed class DemoHand(
         return Application.Viewing.Viewer.Of("", person, "", DemoPeople.NameOf(person.Value), directory, clock.Today);
     }
 
-    /// <summary>Who holds a post at an organisation, or at the nearest one above it.</summary>
+    /// <summary>Returns the holder of a post at an organisation, or at the nearest one above it.</summary>
     public Viewer Holder(string role, OrganisationId organisation)
     {
         var directory = referenceData.Current.Directory;
@@ -53,8 +53,8 @@ internal sealed class DemoHand(
         return result.IsDone;
     }
 
-    /// <summary>Whoever the drawing names first does a work item; where he may not, the next who has it.</summary>
-    /// <param name="turn">the way to take instead of the straight one</param>
+    /// <summary>Completes a work item as the assignee whom the drawing names first. If that is refused, tries the next assignee.</summary>
+    /// <param name="turn">the outcome to take instead of the usual one</param>
     /// <param name="answers">typed in place of the examples</param>
     /// <returns>whether it was done</returns>
     public async Task<bool> DoAsync(CaseState @case, WorkItem item, DemoTurn? turn, JsonObject? answers = null)
@@ -116,7 +116,7 @@ internal sealed class DemoHand(
             null
         );
         var result = await items.CompleteAsync(viewer, new WorkItemKey(@case.Id, item.Id), request);
-        // a field that nobody fills in without need may be asked for after all
+        // an optional field that was left empty may be required after all, so retry with all example values
         return result.IsDone || !sheet
             ? result
             : await items.CompleteAsync(
@@ -137,7 +137,7 @@ internal sealed class DemoHand(
         }
     }
 
-    /// <summary>The examples of what is asked; nobody types into a field that he may leave empty.</summary>
+    /// <summary>Returns the example values that an official would enter. Most optional fields stay empty.</summary>
     private static JsonObject Typed(HumanStep step, Offer offer, CaseState @case, bool turns)
     {
         var data = JsonNode.Parse(offer.Examples.GetRawText())!.AsObject();

@@ -5,13 +5,13 @@ namespace Procedures.Api.Host.Demo;
 /// <summary>How last year went in the whole province: most communes did their work, and a few are weak.</summary>
 internal static class DemoLastYear
 {
-    /// <summary>The second part of their codes. Each has cells that do not meet.</summary>
+    /// <summary>The second part of the codes of the weak communes. Each has cells that do not meet.</summary>
     private static readonly string[] WeakCommunes = ["018", "037", "052", "085", "103"];
 
     /// <summary>The ceremonies after this day take place in the first days of the new year instead.</summary>
     private static readonly DateOnly LastCeremony = new(DemoRatings.LastYear, 12, 25);
 
-    /// <summary>The register knows the whole last year, and the new year has its first admissions.</summary>
+    /// <summary>Returns the members, with a register history that covers all of last year and the first admissions of the new year.</summary>
     public static IEnumerable<MemberRow> Members(DemoProvince province)
     {
         var lastOfSmallProvince = DemoProvince.Small().MemberCount;

@@ -8,7 +8,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>One working day of the demo's officials: they open the cases of the day and do their steps, each at his own pace.</summary>
+/// <summary>Simulates one working day of the demo's officials. They open the day's cases and do their steps, each at their own pace.</summary>
 internal sealed class DemoOfficials(
     OpenCaseStore cases,
     CaseClock clock,
@@ -20,17 +20,17 @@ internal sealed class DemoOfficials(
     DemoMode demo
 )
 {
-    // so many working days before the first, the province begins a campaign that is still running then
+    // this many working days before the first day, the province begins a campaign that is still running on that day
     private const int CampaignOpened = 12;
     private const string CampaignProcedure = "dissemination";
 
-    // days that a step takes whoever has it; one in seven is slow
+    // the days that an official takes for a step; one in seven is slow
     private static readonly int[] Pace = [1, 1, 2, 1, 3, 2, 6];
 
     // a recognition is prepared in the three months before its day
     private const int Slowly = 4;
 
-    /// <summary>The year's quarters are over when these cases open, so their holders do not take their time.</summary>
+    /// <summary>The year's quarters are already over when these cases open, so the officials do them without delay.</summary>
     private const string CatchingUp = "leader-rating";
 
     private readonly HashSet<(CaseId, int)> refused = [];
@@ -64,11 +64,11 @@ internal sealed class DemoOfficials(
         await stories.PlayAsync(before, known, cancel);
     }
 
-    /// <summary>A hearing and its vote belong to one meeting, so the story that waits for that vote goes on until the first morning.</summary>
+    /// <summary>Plays the stories on the first morning too, because a hearing and the vote that a story waits for belong to one meeting.</summary>
     public async Task BeginFirstDayAsync(CancellationToken cancel) =>
         await stories.PlayAsync(before: 0, await cases.EveryAsync(cancel), cancel);
 
-    /// <summary>The running cases that belong to no story. Most stand as they did the day before, and are not read again.</summary>
+    /// <summary>Returns the running cases that belong to no story. Most are unchanged since the day before, and are not read again.</summary>
     private async Task<CaseState[]> RoutineAsync(IEnumerable<KnownCase> known, CancellationToken cancel)
     {
         var running = known
@@ -82,17 +82,17 @@ internal sealed class DemoOfficials(
         return [.. running.Select(@case => stood[@case.Id])];
     }
 
-    /// <summary>Whether whoever has the item does it on this day.</summary>
+    /// <summary>Decides whether the item's assignee completes it on this day.</summary>
     private bool IsDone(CaseState @case, WorkItem item, DemoCase? story, DateOnly day, int before)
     {
         if (item.Assignees.IsEmpty || refused.Contains((@case.Id, item.Id)))
             return false;
         if (@case.Procedure == CampaignProcedure)
             return item.OpenedOn < day && views.Definition(@case)[item.Step].Campaign is null;
-        // what ends by itself needs nobody
+        // a step that ends automatically needs no official
         if (@case.Deadlines.Values.Any(own => own.WorkItem == item.Id && own.Reminder == Deadline.ByItself))
             return false;
-        // nobody tells of a meeting before its day
+        // nobody records a meeting before its day
         if (item.Deadline is { } deadline && @case.Deadlines[deadline].Start > day)
             return false;
         var pace = Pace[
@@ -111,7 +111,7 @@ internal sealed class DemoOfficials(
         return before <= story.Since || !story.LeadsThere(item.Step, @case, views.Definition(@case));
     }
 
-    /// <returns>whether it was turned another way, which may have closed what else was open</returns>
+    /// <returns>true if the case took an unusual outcome, which may have closed its other work items</returns>
     private async Task<bool> DoAsync(CaseState @case, WorkItem item, DemoCase? story, DateOnly day)
     {
         // work is spread over the day

@@ -6,7 +6,7 @@ using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>With a movable clock Quartz is off. Mails leave in real time all the same.</summary>
+/// <summary>Sends mails in real time when the clock is movable, because Quartz is off then.</summary>
 internal sealed class DemoOutbox(
     CaseClock clock,
     IClockAdvance advance,

@@ -9,10 +9,10 @@ using Procedures.Api.Storage.Rules;
 namespace Procedures.Api.Host.Demo;
 
 /// <summary>
-/// The months before a lived-in demo's first day. The case clock goes through them day by day: what is due runs, officials open cases and do their steps. No
-/// row is written by hand, so that every history, deadline, reminder and mail is what the same days would have left in an office.
+/// Generates the months before a demo's first day. The case clock moves day by day: due jobs run, and officials open cases and do their
+/// steps. No row is written directly, so every history, deadline, reminder and mail is as it would be in a real office.
 /// </summary>
-/// <remarks>The settings keep the day that has been reached. Each day asks only how the cases stand, so a host that was stopped carries on where it was.</remarks>
+/// <remarks>A setting stores the day reached. Each day depends only on the state of the cases, so a stopped host can resume.</remarks>
 internal sealed class DemoPast(
     IDatabase database,
     CaseClock clock,
@@ -36,15 +36,15 @@ internal sealed class DemoPast(
     /// <summary>Notes that the database is to be filled, before anything is in it.</summary>
     public Task BeginAsync(CancellationToken cancel) => settings.SetAsync(Setting, "", cancel);
 
-    /// <summary>Whether a past was begun and has not come to the first day.</summary>
+    /// <summary>Checks whether generating the past has started but has not reached the first day.</summary>
     public async Task<bool> IsUnfinishedAsync(CancellationToken cancel) =>
         await settings.GetAsync(Setting, cancel) is { } reached && reached != Whole;
 
     /// <summary>The day on which the past begins; no earlier than the demo's organisations.</summary>
     public DateOnly From => clock.FirstDay.AddDays(-Days) is var day && day > DemoTree.Founded ? day : DemoTree.Founded;
 
-    /// <summary>Lives on from the day that was reached until the day before the demo's first.</summary>
-    /// <param name="reached">hears of each day as it begins</param>
+    /// <summary>Simulates the days from the last day reached to the day before the demo's first day.</summary>
+    /// <param name="reached">called at the start of each day</param>
     /// <param name="withJobs">false: only the deadlines pass. The daily jobs of a whole province would take minutes</param>
     public async Task LiveAsync(Action<DateOnly> reached, bool withJobs, CancellationToken cancel)
     {
@@ -60,7 +60,7 @@ internal sealed class DemoPast(
         for (var day = begun ? last : From; day < first; day = day.AddDays(1))
         {
             reached(day);
-            // a day that was begun before is gone through again, after all that was done on it
+            // an interrupted day is repeated from its evening, so that new entries come after those already written
             clock.LiveAt(Instant.StartOf(day) + (begun && day == last ? Evening : Morning));
             await settings.SetAsync(Setting, day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture), cancel);
             await (withJobs ? RunJobsAsync(cancel) : due.PassDeadlinesAsync(clock.Now, cancel));

@@ -4,12 +4,12 @@ using Procedures.Organisations;
 namespace Procedures.Api.Host.Demo;
 
 /// <summary>
-/// Posts, seats and accounts of the demo province. Every holder is an official member of a cell below the organisation and holds one post, so
-/// that whoever enters a vote and whoever confirms it are always two people.
+/// The posts, seats and accounts of the demo province. Every holder is an official member of a cell below the organisation and holds only
+/// one post. So the person who enters a vote is never the person who confirms it.
 /// </summary>
 internal sealed class DemoPosts
 {
-    /// <summary>In each cell: secretary, deputy, teller, helper; whoever comes after may sit in a committee.</summary>
+    /// <summary>The first members of each cell are its secretary, deputy, teller and helper. The later ones may sit in a committee.</summary>
     internal const int HelperIndex = 3;
     private const int FirstFree = 4;
 
@@ -77,7 +77,7 @@ internal sealed class DemoPosts
         Roles.PropagandaOfficer,
     ];
 
-    // Who meets whom in the main scene, in the order in which a case passes them.
+    // The organisations of the main scene, in the order in which a case passes them.
     private static readonly OrganisationId[] SceneOrder =
     [
         DemoProvince.MainCell,
@@ -95,7 +95,7 @@ internal sealed class DemoPosts
     public IReadOnlyList<BodyMember> BodyMembers => bodyMembers;
     public IReadOnlyList<DemoAccount> Accounts => accounts;
 
-    /// <summary>The secretary of one cell is away for the whole demo, on a course; nobody was named in his place.</summary>
+    /// <summary>The secretary of one cell is away on a course for the whole demo, without a named substitute.</summary>
     public IReadOnlyList<Absence> Absences { get; private set; } = [];
 
     public static DemoPosts Of(DemoTree tree)
@@ -212,7 +212,7 @@ internal sealed class DemoPosts
             Seat(committee.Id, Bodies.InspectionCommission, seats.Skip(free).Take(5));
     }
 
-    // One official member from each cell in turn, nobody twice; the cell with one account and the cell of two lend nobody.
+    // Takes one official member from each cell in turn, nobody twice. Skips the cell with one account and the cell of two.
     private IEnumerable<int> Draw(List<DemoCell> below)
     {
         for (var found = true; found; )
@@ -261,8 +261,9 @@ internal sealed class DemoPosts
         accounts.AddRange(ordered);
     }
 
-    // One committee directly under the province after the other, lowest level first, so that a large committee does not take a small one's people.
-    // The province comes after its second committee, whose members its officers are: the small province stays the beginning of the full one.
+    // Handles the committees directly under the province one by one, lowest level first, so that a large committee does not take a small
+    // one's people. The province follows its second committee, which supplies its officers.
+    // This keeps the small province a prefix of the full one.
     private static IEnumerable<Organisation> BottomUp(DemoTree tree)
     {
         var branches = tree.Organisations.Skip(1).GroupBy(o => o.Code.Split('.')[1]).Select(g => g.Reverse()).ToList();

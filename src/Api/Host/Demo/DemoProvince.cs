@@ -5,9 +5,9 @@ using Procedures.Organisations;
 namespace Procedures.Api.Host.Demo;
 
 /// <summary>
-/// A province made of nothing but numbers: the same rows on every machine, plainly synthetic names, the real scale of a province in January 2026
-/// when it is full. The small one (a commune with all its cells, the offices of the province, a very small commune) is the beginning of the full one,
-/// with the same ids, so that what is written about one holds in the other.
+/// A generated province with clearly synthetic names and the same rows on every machine. The full one has the size of a real province in
+/// January 2026. The small one (a commune with all its cells, the offices of the province, a very small commune) is a prefix of the full
+/// one with the same ids, so whatever is written about it holds for both.
 /// </summary>
 internal sealed class DemoProvince
 {
@@ -16,7 +16,10 @@ internal sealed class DemoProvince
 
     public static readonly OrganisationId Province = DemoScene.Province;
 
-    /// <summary>Directly above the grassroots, with a standing committee of nine; the grassroots committee of all its cells from 26-7-2026.</summary>
+    /// <summary>
+    /// A committee directly above the grassroots, with a standing committee of nine.
+    /// From 26-7-2026 it is the grassroots committee of all its cells.
+    /// </summary>
     public static readonly OrganisationId Commune = DemoScene.Commune;
 
     /// <summary>A grassroots committee of fifteen (case a).</summary>
@@ -43,7 +46,7 @@ internal sealed class DemoProvince
     public static readonly OrganisationId DelegatedCommittee = new(14);
     public static readonly OrganisationId DelegatedCell = new(15);
 
-    /// <summary>Its own grassroots organisation, directly below the commune (case c).</summary>
+    /// <summary>A cell that is itself a grassroots organisation, directly below the commune (case c).</summary>
     public static readonly OrganisationId GrassrootsCell = new(17);
 
     /// <summary>Where the people of the provincial organisation board are members.</summary>
@@ -67,7 +70,10 @@ internal sealed class DemoProvince
         posts = DemoPosts.Of(tree);
     }
 
-    /// <summary>One commune with all of its cells, the offices of the province and a very small commune: some thirty organisations, milliseconds.</summary>
+    /// <summary>
+    /// Builds one commune with all its cells, the offices of the province and a very small commune.
+    /// These are about thirty organisations, and take milliseconds.
+    /// </summary>
     public static DemoProvince Small() => new(DemoTree.Small());
 
     /// <summary>139 committees directly under the province, 1,950 grassroots organisations, 147,994 members.</summary>
@@ -84,7 +90,10 @@ internal sealed class DemoProvince
 
     public int MemberCount => tree.MemberCount;
 
-    /// <summary>So many cells hold their next congress in 2027; the others had theirs later, and the term of the tiny one, which can hold none, ends then too.</summary>
+    /// <summary>
+    /// The number of cells that hold their next congress in 2027. The tiny cell cannot hold one, but its term also ends then.
+    /// The terms of the other cells end later.
+    /// </summary>
     public const int CongressesIn2027 = 3_494;
 
     /// <summary>The last congress of every cell.</summary>

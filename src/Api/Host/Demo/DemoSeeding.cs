@@ -7,7 +7,7 @@ using Procedures.Api.Storage.Setup;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>Fills an empty database with the demo province, once, and with the cases of some months when the demo is to be lived in.</summary>
+/// <summary>Fills an empty database with the demo province, once. If the demo should have a history, it adds some months of cases.</summary>
 internal static class DemoSeeding
 {
     public static IServiceCollection AddDemo(this IServiceCollection services)
@@ -57,7 +57,7 @@ internal static class DemoSeeding
                 await services.GetRequiredService<DemoMeetings>().HoldAsync(cancel);
             await past.EndAsync(cancel);
         }
-        // a movable clock runs nothing by itself: what is due on the first day is done before the first visitor comes
+        // a movable clock runs no jobs by itself, so run what is due on the first day before the first visitor comes
         else if (clock.IsMovable)
         {
             await services.GetRequiredService<DueWork>().RunDueAsync(clock.Now, cancel);

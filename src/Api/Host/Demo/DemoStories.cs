@@ -25,7 +25,7 @@ internal sealed class DemoStories(
 {
     private const string SwitchOrder = "12-QĐ/TU";
 
-    /// <param name="before">working days until the demo's first</param>
+    /// <param name="before">working days until the demo's first day</param>
     public async Task PlayAsync(int before, IReadOnlyList<KnownCase> known, CancellationToken cancel)
     {
         foreach (var story in DemoStory.All.Where(story => story.Opened >= before))
@@ -50,7 +50,7 @@ internal sealed class DemoStories(
                 story.Procedure
             );
         }
-        // a host that was stopped on this day has opened the first of them
+        // a host that was stopped on this day may have opened some of the cases already
         foreach (var subject in SubjectsOf(story).Skip(opened.Length))
             await hand.OpenAsync(story.Opener, new(story.Procedure, story.Organisation.Value, subject, null));
     }
@@ -94,7 +94,7 @@ internal sealed class DemoStories(
             || step.RuleOfGrades is not null;
     }
 
-    /// <summary>The day of the meeting, and on an agenda every vote that waits for the committee.</summary>
+    /// <summary>Returns the values to enter: the day of the meeting and, for an agenda, every vote that waits for the committee.</summary>
     private async Task<JsonObject> AnswersAsync(DemoStory story, CaseState state, WorkItem item)
     {
         var answers = new JsonObject();

@@ -14,8 +14,8 @@ internal enum DemoAbout
 }
 
 /// <summary>
-/// A congress, a rating, a discipline case or a sitting that a lived-in demo begins with. None is in the main cell, so a visitor can begin his own there.
-/// Days are working days before the demo's first day.
+/// A congress, rating, discipline case or sitting in the generated history of a demo.
+/// None is in the main cell, so visitors can start their own there. Days are working days before the demo's first day.
 /// </summary>
 /// <param name="Opener">the post that opens its cases</param>
 internal sealed record DemoStory(string Procedure, OrganisationId Organisation, string Opener, int Opened)
@@ -60,7 +60,7 @@ internal sealed record DemoStory(string Procedure, OrganisationId Organisation, 
         new("committee-sitting", DemoProvince.Commune, Roles.Clerk, Opened: 2) { Meets = -3 },
     ];
 
-    /// <summary>The cases behind the doors of the start page.</summary>
+    /// <summary>The cases that the start page links to.</summary>
     public static IReadOnlyList<DemoShowcase> Showcases { get; } =
     [
         new(DemoDoor.Admission, DemoCase.Procedure, DemoCase.Shown.Cell, DemoCase.Shown.Applicant),

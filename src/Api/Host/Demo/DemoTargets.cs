@@ -19,7 +19,7 @@ internal sealed class DemoTargets(
 {
     private const int PercentOfMembers = 8;
 
-    /// <summary>The register of the whole province admitted about so many last year.</summary>
+    /// <summary>About the percentage that the register of the whole province admitted last year.</summary>
     private const int PercentInWholeProvince = 3;
     public const string Source = "Nghị quyết mẫu về nhiệm vụ năm";
 

@@ -121,7 +121,7 @@ internal sealed class DemoTree
         Cell(front, 1, "Chi bộ Ban Phong trào", "Movements Cell", 24, 1);
         Cell(front, 2, "Chi bộ Văn phòng Mặt trận", "Front Office Cell", 22, 0);
 
-        // its full committee decides; two of its cells stand at the size from which one elects a committee
+        // its full committee decides; two of its cells are just below and at the size from which a cell elects a committee
         var small = AddDirect(
             province,
             3,

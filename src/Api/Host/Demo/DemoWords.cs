@@ -3,7 +3,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>What people of the demo write where a drawing has no example: a decision is shown what others said, and that should read like an office.</summary>
+/// <summary>
+/// Realistic texts for demo fields that have no example in the drawing.
+/// A decision page shows what others wrote, and that should read like the writing of a real office.
+/// </summary>
 internal static class DemoWords
 {
     private static readonly string[] Workplaces =

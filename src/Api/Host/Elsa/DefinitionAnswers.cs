@@ -6,12 +6,15 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Host.Elsa;
 
-/// <summary>Versions as Elsa's API answers them: the drawing as it was saved, with what the store knows of it and what may be done with it.</summary>
+/// <summary>Builds the responses of Elsa's API for a version: the saved drawing, its stored metadata and the allowed actions.</summary>
 internal static class DefinitionAnswers
 {
     private const string Schema = "https://elsaworkflows.io/schemas/workflow-definition/v3.0.0/schema.json";
 
-    /// <summary>The whole drawing. <paramref name="writable"/>: whether the viewer may change it now; without the link "publish" Studio opens it read-only.</summary>
+    /// <summary>
+    /// Returns the whole drawing. <paramref name="writable"/> says whether the viewer may change it.
+    /// Without the link "publish", Studio opens it read-only.
+    /// </summary>
     public static JsonObject Of(DefinitionVersion version, string json, bool writable)
     {
         var drawing = Stamped(version, json);

@@ -298,7 +298,10 @@ internal static class DefinitionEndpoints
         return TypedResults.File(memory.ToArray(), "application/zip", "quy-trinh.zip");
     }
 
-    /// <summary>Takes a file in as the draft. A draft that is there is written over only when that was confirmed (overwrite=true, or If-Match with what was seen).</summary>
+    /// <summary>
+    /// Imports a file as the draft.
+    /// An existing draft is overwritten only after confirmation: overwrite=true, or If-Match with its revision.
+    /// </summary>
     private static async Task<IResult> Import(
         Asking asking,
         DefinitionWork work,
@@ -409,7 +412,7 @@ internal static class DefinitionEndpoints
     internal static ContentHttpResult Json(JsonNode json) =>
         TypedResults.Text(ElsaFormat.Compact(json), "application/json; charset=utf-8");
 
-    /// <summary>Saves, and publishes when asked to: Studio's saving, its saving by itself and its publishing all come here.</summary>
+    /// <summary>Saves the drawing, and publishes it if asked to. Studio's save, autosave and publish all call this route.</summary>
     private static async Task<IResult> Save(Asking asking, DefinitionWork work, HttpContext http)
     {
         var (model, publish, refusal) = await ReadAsync(http);
@@ -419,7 +422,7 @@ internal static class DefinitionEndpoints
         if (saved.Stored is { } draft && publish)
         {
             saved = await work.PublishAsync(draft.Version.Procedure, FromStudio, asking.Viewer);
-            // saved though not published: who goes on editing has seen this revision
+            // publishing failed but the draft was saved, so give the editor the new revision
             if (saved.Stored is null)
                 http.Response.Headers.ETag = Revision(draft);
         }
@@ -432,7 +435,7 @@ internal static class DefinitionEndpoints
         });
     }
 
-    /// <summary>The body {model, publish}: the model as text, so that nothing in it is lost or doubled.</summary>
+    /// <summary>Reads the body {model, publish}. The model stays text, so that nothing in it is lost or duplicated.</summary>
     private static async Task<(string Model, bool Publish, Refusal? Refusal)> ReadAsync(HttpContext http)
     {
         if (

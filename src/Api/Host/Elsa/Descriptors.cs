@@ -154,7 +154,7 @@ internal static class Descriptors
         return told;
     }
 
-    /// <summary>How our own designer edits it; of lists and objects also their properties.</summary>
+    /// <summary>Describes how our own designer edits an input. For lists and objects, also describes their properties.</summary>
     /// <param name="path">the properties that lead to it: "milestones.due"</param>
     private static JsonObject EditorOf(StepInput input, string path, StepKind kind)
     {

@@ -4,7 +4,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Elsa;
 
-/// <summary>What Elsa Studio shows of a "no": status 400 with sentences under "errors". Every other status it answers with an error bar that says nothing.</summary>
+/// <summary>
+/// Converts a refusal to the form that Elsa Studio can show: status 400 with sentences under "errors".
+/// For any other status, Studio shows an error bar without an explanation.
+/// </summary>
 internal static class ElsaProblems
 {
     public static ProblemHttpResult Of(Refusal refusal, HttpContext http)

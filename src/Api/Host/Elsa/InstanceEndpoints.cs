@@ -13,7 +13,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Elsa;
 
-/// <summary>Running cases as Studio watches them. It only watches: cases are opened, moved and withdrawn on the officials' pages, with a reason.</summary>
+/// <summary>Read-only access to running cases for Studio. Cases are opened, moved and withdrawn on the officials' pages, with a reason.</summary>
 internal static class InstanceEndpoints
 {
     private static readonly Refusal OnlyWatched = new(
@@ -201,7 +201,7 @@ internal static class InstanceEndpoints
                         string.Equals(request.OrderDirection, "Ascending", StringComparison.OrdinalIgnoreCase)
                     )
                 );
-        // of a case with secret steps the last entry may be one of which he is not told
+        // in a case with secret steps, the viewer may not be allowed to know of the last entry
         for (var at = 0; at < rows.Length; at++)
             if (
                 referenceData.Current.Definitions.Find(rows[at].DefinitionVersion) is { } drawn
@@ -282,7 +282,7 @@ internal static class InstanceEndpoints
     }
 }
 
-/// <summary>Finds a case for Studio's eyes.</summary>
+/// <summary>Finds a case to show in Studio.</summary>
 internal sealed class InstanceFinder(CaseStore cases, DefinitionVersionStore versions)
 {
     public async Task<Instance?> FindAsync(string? id, ReadScope scope)

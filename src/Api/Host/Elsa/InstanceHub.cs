@@ -13,7 +13,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Host.Elsa;
 
-/// <summary>Studio's open pages: each says which case it watches.</summary>
+/// <summary>The hub on which each open Studio page registers the case that it watches.</summary>
 internal sealed class InstanceHub(InstanceWatch watch, InstanceFinder finder, CurrentViewer current) : Hub
 {
     public async Task ObserveInstanceAsync(string instanceId)
@@ -35,8 +35,8 @@ internal sealed class InstanceHub(InstanceWatch watch, InstanceFinder finder, Cu
 }
 
 /// <summary>
-/// Tells the pages that watch a case when something was committed in it. The case's version is looked at once a second while somebody watches: a step may have been
-/// committed by any host, and this way each learns of it.
+/// Notifies the pages that watch a case when a change is committed.
+/// Any host can commit a step, so each host polls the case's version once a second while somebody watches.
 /// </summary>
 internal sealed class InstanceWatch(
     InstanceStore reads,
@@ -49,16 +49,16 @@ internal sealed class InstanceWatch(
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
-    /// <summary>Of an outsider to every circle: what goes to all watchers shows no secret step.</summary>
+    /// <summary>The scope of a person outside every circle. Notifications go to all watchers, so they must show no secret step.</summary>
     private static readonly ReadScope Outsider = new(default, ["/"], Administrator: false);
 
     private readonly ConcurrentDictionary<string, (PersonId Person, CaseId Case)> watching = [];
     private readonly ConcurrentDictionary<CaseId, int> seen = [];
 
-    /// <summary>How much the watchers of a case were told of: what an outsider does not see is no news.</summary>
+    /// <summary>How many entries of each case the watchers were notified of. Entries that an outsider cannot see do not count.</summary>
     private readonly ConcurrentDictionary<CaseId, int> told = [];
 
-    /// <summary>A page reads its case before it connects, and a step may come in between. So every new watcher is told once.</summary>
+    /// <summary>Adds a watcher and notifies it once, because a step may be committed between the page's read and its connection.</summary>
     public void Add(string connection, PersonId person, CaseId @case)
     {
         watching[connection] = (person, @case);
@@ -104,7 +104,7 @@ internal sealed class InstanceWatch(
         )
             return;
         told[id] = instance.Entries;
-        // whose post has ended watches no longer
+        // remove the watchers whose administrator post has ended
         var directory = (await referenceData.RefreshAsync(cancel)).Directory;
         foreach (var (connection, entry) in watching)
             if (

@@ -27,8 +27,8 @@ internal sealed record Execution(
 }
 
 /// <summary>
-/// A case told in Elsa's words, for the page of Studio that watches it. No name, no form and no remark is in it: an engineer sees where a case is, not about whom it is.
-/// Secret steps have been taken out before, as everywhere.
+/// A case in Elsa's format, for the Studio page that watches it. It contains no names, forms or remarks, so an engineer sees where a case
+/// is but not whom it is about. Secret steps are already removed, as everywhere.
 /// </summary>
 internal sealed class Instance
 {
@@ -55,7 +55,7 @@ internal sealed class Instance
 
     public Instant UpdatedAt { get; }
 
-    /// <summary>How much has happened, as far as these eyes see it.</summary>
+    /// <summary>The number of entries that this viewer can see.</summary>
     public int Entries { get; }
 
     public IReadOnlyList<JsonObject> Journal => journal;
@@ -134,7 +134,7 @@ internal sealed class Instance
             ["updatedAt"] = UpdatedAt.ToString(),
         };
 
-    /// <summary>The stays at one node, or at all of them; the flowchart itself is one, too.</summary>
+    /// <summary>Returns the executions of one node, or of all nodes. The flowchart itself also counts as a node.</summary>
     public IEnumerable<JsonObject> Records(string? nodeId, bool whole) =>
         nodeId == root
             ? [RecordOf(Own, whole)]
@@ -260,7 +260,7 @@ internal sealed class Instance
         Note(executions[at], entry.At, status);
     }
 
-    /// <summary>An act was taken back: tokens stand where they stood before it.</summary>
+    /// <summary>Puts the tokens back where they were before an act that was taken back.</summary>
     private void Restore(CaseState before, CaseEntry entry)
     {
         foreach (
@@ -349,7 +349,7 @@ internal sealed class Instance
         return record;
     }
 
-    /// <summary>Studio prints this as it is: places and states, nothing of what people wrote.</summary>
+    /// <summary>Returns the state that Studio prints unchanged. It has positions and states, but nothing that people wrote.</summary>
     private JsonObject State() =>
         new()
         {

@@ -5,7 +5,10 @@ using Microsoft.Net.Http.Headers;
 
 namespace Procedures.Api.Host.Elsa;
 
-/// <summary>The npm package @elsa-workflows/elsa-studio-wasm as it came: beside the published program, or where npm has put it in the source tree. Its files are the same for everybody.</summary>
+/// <summary>
+/// Serves the unmodified npm package @elsa-workflows/elsa-studio-wasm.
+/// It is found beside the published program, or where npm installed it in the source tree. Its files are the same for every user.
+/// </summary>
 internal sealed partial class StudioPackage
 {
     private static readonly (string Coding, string Ending)[] Packed = [("br", ".br"), ("gzip", ".gz"), ("", "")];
@@ -24,7 +27,7 @@ internal sealed partial class StudioPackage
                 .EnumerateFiles(folder, "*", SearchOption.AllDirectories)
                 .Select(file => Path.GetRelativePath(folder, file).Replace('\\', '/')),
         ];
-        // its sample page asks foreign hosts; ours stands in its place
+        // its sample page loads from external hosts, so our own page replaces it
         files.Remove("index.html");
         using var described = JsonDocument.Parse(File.ReadAllBytes(Path.Combine(folder, "package.json")));
         version = described.RootElement.GetProperty("version").GetString()!;
@@ -45,7 +48,10 @@ internal sealed partial class StudioPackage
             : null;
     }
 
-    /// <summary>A file, packed as the browser takes it. What it holds changes with the package's version alone, and never where its name carries a fingerprint.</summary>
+    /// <summary>
+    /// Sends a file in a compression that the browser accepts.
+    /// Its content changes only with the package's version, and never if its name has a fingerprint.
+    /// </summary>
     public IResult Send(string path, HttpContext http)
     {
         if (!files.Contains(path))

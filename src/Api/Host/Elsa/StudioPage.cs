@@ -9,15 +9,18 @@ using Procedures.Api.Portal.Shared.Http;
 namespace Procedures.Api.Host.Elsa;
 
 /// <summary>
-/// The unmodified Elsa Studio on pages of its own, for administrators: its lists, its editor, its viewer of a running case. Our script beside it (studio.js) gives its calls the
-/// token of our page and the revision it has seen, and asks for a sign-in when that has ended.
+/// Serves the unmodified Elsa Studio to administrators: its lists, its editor and its viewer of running cases. Our script studio.js adds
+/// our page's token and the last seen revision to Studio's calls. It asks the user to sign in when the session has ended.
 /// </summary>
 internal static class StudioPage
 {
     private const string Definitions = "/studio/workflows/definitions",
         Instances = "/studio/workflows/instances";
 
-    /// <summary>Studio runs WebAssembly, styles of its own and two inline scripts, told by their hashes; they belong to 3.8.2.</summary>
+    /// <summary>
+    /// Studio needs WebAssembly, its own styles and two inline scripts.
+    /// The scripts are allowed by their hashes, which belong to version 3.8.2.
+    /// </summary>
     private const string Policy =
         "default-src 'self'; script-src 'self' 'wasm-unsafe-eval' 'sha256-snlP1jz0gjwc5cTz9ErZcliXuCK63+Mmf68RRCeptgc=' 'sha256-vu6sQrKXQHR4Yn3FMMihA/9TxxfIXnCxKwvLrTPJ5ts='; "
         + "style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self' data:; worker-src 'self' blob:; connect-src 'self'; object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";

@@ -1,6 +1,6 @@
 namespace Procedures.Api.Host.Elsa;
 
-/// <summary>The lists that Studio's editors fill their choices from. It offers what runs here and nothing else.</summary>
+/// <summary>The lists of options for Studio's editors. They offer only what this product can run.</summary>
 internal static class ToolEndpoints
 {
     private static readonly object[] Expressions =

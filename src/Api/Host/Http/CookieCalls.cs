@@ -4,8 +4,8 @@ using Procedures.Api.Portal.Shared.Http;
 namespace Procedures.Api.Host.Http;
 
 /// <summary>
-/// A call that changes something and is signed in by cookie must carry the token of our own page in the header RequestVerificationToken: a page of somebody
-/// else cannot make a signed-in browser act through the API. Calls with a bearer token need none.
+/// Requires our page's token in the header RequestVerificationToken on every call that changes data and is signed in by cookie.
+/// So another site cannot make a signed-in browser act through the API. Calls with a bearer token do not need it.
 /// </summary>
 internal static class CookieCalls
 {

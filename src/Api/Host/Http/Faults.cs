@@ -64,7 +64,7 @@ public static class FaultRegistration
                 ExceptionHandlingPath = errorPage,
                 AllowStatusCode404Response = true,
                 StatusCodeSelector = fault => Problems.StatusOf(Faults.RefusalOf(fault).Code),
-                // what the failed page had begun would otherwise be shown once more, and fail once more
+                // without a new scope, the failed page's state would be rendered again and would fail again
                 CreateScopeForErrors = true,
             }
         );
@@ -77,7 +77,7 @@ public static class FaultRegistration
                         .ExecuteAsync(status.HttpContext)
                 )
         );
-        // A refused post is answered by a page that has no form: it is shown as if it had been asked for.
+        // The error page has no form, so a refused POST is re-executed as a GET.
         app.Use(
             (http, next) =>
             {

@@ -14,7 +14,9 @@ using Procedures.Api.Storage.Backup;
 
 namespace Procedures.Api.Host.Http;
 
-/// <summary>What holds for every request: settings that must be right before the first one, JSON, problems, headers, who asks.</summary>
+/// <summary>
+/// Sets up what all requests share: settings that must be valid before the first request, JSON, problems, headers and the caller.
+/// </summary>
 internal static class Hosting
 {
     /// <summary>An ordinary body is small; files have a limit of their own.</summary>
@@ -26,15 +28,15 @@ internal static class Hosting
         if (demo.On && builder.Configuration["Clock:Start"] is null or "")
             builder.Configuration["Clock:Start"] = DemoMode.Begins;
         builder.Services.AddSingleton(demo);
-        // nobody keeps the seals of a demo's past, one line a night
+        // generating a demo's past would log one anchor per night, which nobody needs
         if (demo.LivedIn)
             builder.Logging.AddFilter(typeof(DailyAnchor).FullName, LogLevel.Warning);
-        // Addresses may hold what somebody searched for, names of people among it: requests are not written down, what fails is.
+        // URLs can contain search terms, including people's names. So requests are not logged, only failures.
         builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
-        // Faults writes what failed, once
+        // Faults already logs each failure
         builder.Logging.AddFilter("Microsoft.AspNetCore.Diagnostics.ExceptionHandlerMiddleware", LogLevel.None);
         builder.Logging.AddFilter("Quartz", LogLevel.Warning);
-        // Keys lie in the database, encrypted where Database:Key is set; the framework would rather have a certificate for them.
+        // The keys are in the database, encrypted if Database:Key is set. This hides the framework's warning that they have no certificate.
         builder.Logging.AddFilter("Microsoft.AspNetCore.DataProtection", LogLevel.Error);
         builder.WebHost.ConfigureKestrel(options =>
         {

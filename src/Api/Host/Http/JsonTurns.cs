@@ -1,8 +1,8 @@
 namespace Procedures.Api.Host.Http;
 
 /// <summary>
-/// JSON unfolds to many times its size while it is read. Large bodies are worked on a few at a time, the largest one by one; until then they lie on the disk, so that many
-/// senders, or slow ones, cost no memory and keep nobody waiting.
+/// Limits concurrent JSON parsing, because JSON grows to many times its size while it is read. Large bodies are handled a few at a time,
+/// and the largest one at a time. They wait on disk, so many senders or slow senders use no memory and block nobody.
 /// </summary>
 internal static class JsonTurns
 {

@@ -4,12 +4,12 @@ using Procedures.Api.Portal.Shared.Http;
 namespace Procedures.Api.Host.Http;
 
 /// <summary>
-/// Who sends more than an address takes is told so. A browser reads no answer before it has sent everything: what is too much is read to its end and thrown away,
-/// or it would show a page of its own about a connection that broke.
+/// Tells the sender that a body is too large. A browser reads no response until it has sent everything, so the body is read to its end and
+/// discarded. Otherwise the browser would show its own page about a broken connection.
 /// </summary>
 internal static class LargeBodies
 {
-    /// <summary>Nobody sends more by mistake; he gets the browser's page.</summary>
+    /// <summary>Nobody sends more than this by mistake. Such a sender gets the browser's own error page.</summary>
     private const long MostThrownAway = 512L * 1024 * 1024;
 
     public static WebApplication UseLargeBodies(this WebApplication app)

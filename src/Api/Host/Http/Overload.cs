@@ -19,10 +19,10 @@ internal sealed class Overload
 
     private static readonly TimeSpan WaitToRead = TimeSpan.FromSeconds(1);
 
-    /// <summary>Somebody has typed this, so readers are refused first.</summary>
+    /// <summary>A write carries what somebody has typed, so it may wait longer. Reads are refused first.</summary>
     private static readonly TimeSpan WaitToWrite = TimeSpan.FromSeconds(5);
 
-    /// <summary>A slow upload or a long export then goes on without its place.</summary>
+    /// <summary>After this time a slow upload or a long export gives up its place and continues.</summary>
     private static readonly TimeSpan LongestStay = TimeSpan.FromSeconds(1);
 
     private readonly SemaphoreSlim places;

@@ -4,8 +4,8 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Host.Http;
 
 /// <summary>
-/// Who really asks, and whether by HTTPS, is what the proxy says: one on this machine, or at an address that Proxy:Addresses names. From anybody else these
-/// headers count for nothing.
+/// Takes the client's address and scheme from the forwarded headers of a trusted proxy: one on this machine, or one listed in
+/// Proxy:Addresses. These headers are ignored when anybody else sends them.
 /// </summary>
 internal static class Proxies
 {

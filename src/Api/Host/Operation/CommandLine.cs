@@ -3,8 +3,8 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Host.Operation;
 
 /// <summary>
-/// What the program was started with. Without a command it is a host of the settings; "demo" is one that asks for none. The short options stand for settings
-/// that have longer names.
+/// The parsed command line. Without a command, the program runs a host with the configured settings. "demo" runs a host that needs no
+/// settings. The short options are aliases of settings with longer names.
 /// </summary>
 /// <param name="Command">what to do instead of serving; null for a host</param>
 /// <param name="File">the file that the command is about</param>
@@ -40,12 +40,12 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         procedures --version                    version, commit and data format
         """;
 
-    /// <summary>Where the program lies: a demo reads nothing that an installation was told, and pages are found from any folder.</summary>
+    /// <summary>The program's folder. With it a demo reads no settings of an installation, and pages are found from any working folder.</summary>
     private static string Home => AppContext.BaseDirectory;
 
     private bool IsDemo { get; init; }
 
-    /// <summary>Where a backup is unpacked to be looked at; it goes with the program.</summary>
+    /// <summary>The temporary folder into which a backup is unpacked for viewing. It is deleted when the program ends.</summary>
     private string? Aside { get; init; }
 
     public WebApplicationOptions Options =>
@@ -114,7 +114,7 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         yield return "--Database:Postgres=";
         yield return $"--Database:Sqlite={FileIn("data")}";
         yield return "--urls=http://localhost:5080";
-        // what is written later wins
+        // later settings override earlier ones
         foreach (var setting in Spelled(args, demo: true))
             yield return setting;
     }

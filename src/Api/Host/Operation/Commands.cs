@@ -122,7 +122,7 @@ internal static class Commands
     private static async Task<int> ReplaceKeysAsync(IServiceProvider services, TextWriter said)
     {
         await services.RequireStorageAsync();
-        // a host that runs would go on with the keys that it has read
+        // a running host would keep using the keys that it has already read
         await services.OwnStorageAsync();
         await services.PrepareStorageAsync();
         await SignInKeys.ReplaceAsync(services.GetRequiredService<IDatabase>());

@@ -2,7 +2,10 @@ using Procedures.Api.Application.Access;
 
 namespace Procedures.Api.Host.Operation;
 
-/// <summary>The commands of the server: "create-administrator", how the first person gets into an empty installation, and "reset-administrator", when he lost his password.</summary>
+/// <summary>
+/// Two server commands. "create-administrator" creates the first account of an empty installation. "reset-administrator" helps an
+/// administrator who has lost the password.
+/// </summary>
 internal static class FirstAdministrator
 {
     private const string Usage = "create-administrator --user-name TÊN --name \"HỌ VÀ TÊN\"";

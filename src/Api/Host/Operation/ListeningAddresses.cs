@@ -5,7 +5,10 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Host.Operation;
 
-/// <summary>Where the host is told to listen. The framework takes "http://localhost:abc" for a name and listens at port 80 of every address; here it is refused.</summary>
+/// <summary>
+/// Checks the addresses on which the host should listen.
+/// The framework reads "http://localhost:abc" as a host name and listens on port 80 of every address. This class refuses it.
+/// </summary>
 internal static class ListeningAddresses
 {
     private const string Example = "http://localhost:5080";
@@ -37,7 +40,7 @@ internal static class ListeningAddresses
         foreach (var endpoint in configuration.GetSection("Kestrel:Endpoints").GetChildren())
             if (endpoint["Url"] is { } address)
                 yield return ($"{endpoint.Path}:Url", address);
-        // these two only count where urls is silent
+        // http_ports and https_ports apply only when urls is not set
         if (Parts("urls").Length > 0)
             yield break;
         foreach (var port in Parts("http_ports"))
@@ -67,7 +70,7 @@ internal static class ListeningAddresses
             return true;
         if (address.Scheme is not ("http" or "https") || address.Port is < 0 or > 65535)
             return false;
-        // a port that was no number has stayed in the name
+        // a port that is not a number stays in the host name
         if (address.Host.Contains(':', StringComparison.Ordinal) && !address.Host.StartsWith('['))
             return false;
         at = new IPEndPoint(
@@ -79,7 +82,7 @@ internal static class ListeningAddresses
         return true;
     }
 
-    /// <summary>Takes the port for a moment without listening: better now than after minutes of preparing a demo.</summary>
+    /// <summary>Binds the port briefly without listening, so that a failure shows at once and not after minutes of preparing a demo.</summary>
     private static void TryOut(string setting, string address, IPEndPoint at)
     {
         using var socket = new Socket(at.AddressFamily, SocketType.Stream, ProtocolType.Tcp);

@@ -5,7 +5,10 @@ using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Host.Operation;
 
-/// <summary>Whether this host can work: its database answers, takes a row, and has room for more, and the jobs run. Asked more often than once a second, it says what it said last.</summary>
+/// <summary>
+/// Checks whether this host can work: its database responds, accepts a write and has free space, and the jobs run.
+/// The result is cached for one second.
+/// </summary>
 /// <param name="scheduler">null with a movable clock, where nothing ticks</param>
 internal sealed class Readiness(
     IDatabase database,

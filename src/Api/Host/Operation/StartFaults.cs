@@ -13,20 +13,20 @@ using Procedures.Api.Storage.Encryption;
 namespace Procedures.Api.Host.Operation;
 
 /// <summary>
-/// A start that cannot be says why in a sentence that names the setting, instead of a stack trace. Options that are bound with ValidateOnStart are checked here
-/// too: whoever adds some says in their validation what to write.
+/// Explains a failed start in a sentence that names the setting, instead of a stack trace.
+/// Options with ValidateOnStart are checked here too, so their validation messages must say what to write.
 /// </summary>
 internal static partial class StartFaults
 {
     /// <summary>Checks what can be known to be wrong before the database is touched and before anything listens.</summary>
-    /// <param name="serves">false for a command beside a host that works: it does not listen</param>
+    /// <param name="serves">false for a command that runs beside a working host and does not listen</param>
     public static void CheckSettings(this WebApplication app, bool serves)
     {
         app.Services.GetService<IStartupValidator>()?.Validate();
         if (serves)
             ListeningAddresses.Check(app.Configuration);
         CheckPostgres(app.Configuration["Database:Postgres"]);
-        // a key that is none is said now, and not in the night in which it is wanted
+        // report an invalid key at the start, not in the night when it is needed
         app.Services.GetService<BackupKey>();
         app.Services.GetService<DatabaseKey>();
         app.Services.GetService<SigningRoots>();
@@ -43,7 +43,7 @@ internal static partial class StartFaults
         }
         catch (Exception unread) when (unread is ArgumentException or FormatException)
         {
-            // said below, without the text: it holds a password
+            // reported below, without the connection string, which contains a password
         }
         throw new ConfigurationFaultException(
             "Database:Postgres: đề nghị ghi như Host=localhost;Database=procedures;Username=procedures;Password=….",
@@ -51,7 +51,7 @@ internal static partial class StartFaults
         );
     }
 
-    /// <summary>What whoever started the program can do about it; null where it is a fault of ours, whose trace is wanted.</summary>
+    /// <summary>Returns advice for the operator. Returns null if the fault is a bug of ours, whose stack trace is needed.</summary>
     public static string? SentenceOf(Exception fault) =>
         fault switch
         {

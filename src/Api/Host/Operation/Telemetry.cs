@@ -12,8 +12,8 @@ using Procedures.Api.Storage.Mail;
 namespace Procedures.Api.Host.Operation;
 
 /// <summary>
-/// Numbers for Prometheus at /metrics, for who has the key Metrics:Key; numbers and traces to a collector, where OTEL_EXPORTER_OTLP_ENDPOINT names one. Without either
-/// nothing is measured and the address is not there.
+/// Serves Prometheus metrics at /metrics to callers who have the key Metrics:Key. Sends metrics and traces to the collector that
+/// OTEL_EXPORTER_OTLP_ENDPOINT names. Without either setting, nothing is measured and the route does not exist.
 /// </summary>
 internal static class Telemetry
 {
@@ -48,7 +48,7 @@ internal static class Telemetry
             return;
         telemetry.WithTracing(traces =>
             traces
-                // the route says enough; an address may hold more
+                // record only the route, because the full URL may contain private data
                 .AddAspNetCoreInstrumentation(options =>
                     options.EnrichWithHttpResponse = (activity, _) =>
                         activity.SetTag("url.path", null).SetTag("url.query", null)
@@ -82,7 +82,7 @@ internal static class Telemetry
     /// <summary>How many mails wait, asked when the numbers are read.</summary>
     private sealed class WaitingMails
     {
-        // whoever reads the numbers waits, not the host
+        // the query blocks only the reader of the metrics, not the host
         public WaitingMails(IMeterFactory meters, Outbox outbox) =>
             meters
                 .Create(Measures.Meter)

@@ -14,7 +14,7 @@ using Quartz;
 // Quartz keeps the full names of these types in PostgreSQL. They stay in this namespace and this assembly.
 namespace Procedures.Api.Timers;
 
-/// <summary>Looks every few seconds whether something fell due.</summary>
+/// <summary>Checks every few seconds whether something is due.</summary>
 [DisallowConcurrentExecution]
 internal sealed class DueJob(DueWork work, CaseClock clock) : IJob
 {
@@ -22,20 +22,20 @@ internal sealed class DueJob(DueWork work, CaseClock clock) : IJob
         await work.RunUrgentAsync(clock.Now, cancellationToken);
 }
 
-/// <summary>Opens in the morning what the register calls for.</summary>
+/// <summary>Opens the cases that are due because of the register, every morning.</summary>
 [DisallowConcurrentExecution]
 internal sealed class OpeningsJob(Rerouting rerouting, DailyOpenings openings, CaseClock clock) : IJob
 {
     public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default)
     {
         var now = clock.Now;
-        // new work goes to the day's people
+        // wait for the day's re-routing, so that new work goes to the people who are responsible today
         if (await rerouting.NextAsync(cancellationToken) > now)
             await openings.RunDueAsync(now, cancellationToken);
     }
 }
 
-/// <summary>Seals every night what was written down.</summary>
+/// <summary>Seals the written entries with an anchor every night.</summary>
 [DisallowConcurrentExecution]
 internal sealed class AnchorJob(DailyAnchor anchor, CaseClock clock) : IJob
 {
@@ -43,7 +43,7 @@ internal sealed class AnchorJob(DailyAnchor anchor, CaseClock clock) : IJob
         await anchor.RunDueAsync(clock.Now, cancellationToken);
 }
 
-/// <summary>Looks every night whether everybody is counted once.</summary>
+/// <summary>Checks every night that everybody is counted exactly once.</summary>
 [DisallowConcurrentExecution]
 internal sealed class CountJob(NightlyCount count, CaseClock clock) : IJob
 {
@@ -51,7 +51,7 @@ internal sealed class CountJob(NightlyCount count, CaseClock clock) : IJob
         await count.RunDueAsync(clock.Now, cancellationToken);
 }
 
-/// <summary>Goes on with recounts that a host which died has left.</summary>
+/// <summary>Resumes the recounts that a crashed host left unfinished.</summary>
 [DisallowConcurrentExecution]
 internal sealed class RecountJob(Recounts recounts) : IJob
 {
@@ -91,7 +91,7 @@ internal sealed class WebhookJob(WebhookSender sender) : IJob
         await sender.SendDueAsync(cancellationToken);
 }
 
-/// <summary>Drops uploads that no step has taken within a day, and answers that nobody asks for again.</summary>
+/// <summary>Deletes uploads that no step has used within a day, and old stored responses of idempotent requests.</summary>
 [DisallowConcurrentExecution]
 internal sealed class TidyJob(FileStore files, IdempotencyStore answers, IDatabase database) : IJob
 {

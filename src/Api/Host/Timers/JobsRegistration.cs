@@ -29,7 +29,7 @@ internal static class JobsRegistration
             quartz.ConfigureScheduler(options =>
             {
                 options.InstanceName = "procedures";
-                // a job that knows stops at the next safe place, and the host need not wait for a whole province
+                // an interrupted job stops at the next safe point, so the host need not wait until it has processed a whole province
                 options.ShutdownJobInterruption = ShutdownJobInterruption.WhenWaitingForJobs;
             });
             if (postgres is { Length: > 0 })

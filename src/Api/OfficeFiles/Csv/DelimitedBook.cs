@@ -30,7 +30,7 @@ internal sealed class DelimitedBook(string path, string fileName, Encoding encod
         }
     }
 
-    /// <summary>"sep=;" as Excel writes it, else the sign that stands most often outside quotes at the beginning.</summary>
+    /// <summary>Returns the separator from Excel's "sep=;" line, or else the most frequent one outside quotes at the start of the file.</summary>
     private static char SeparatorOf(string path, Encoding encoding, out bool told)
     {
         using var text = new StreamReader(path, encoding);
@@ -56,7 +56,10 @@ internal sealed class DelimitedBook(string path, string fileName, Encoding encod
         return "\t;,|"[best];
     }
 
-    /// <summary>The fields of each record; an empty line is a record without fields. A quote within a field that does not begin with one is a letter like others.</summary>
+    /// <summary>
+    /// Returns the fields of each record. An empty line is a record without fields.
+    /// A quote inside an unquoted field is an ordinary character.
+    /// </summary>
     internal static IEnumerable<IReadOnlyList<string>> Records(TextReader text, char separator)
     {
         var buffer = new char[16_384];
@@ -127,7 +130,7 @@ internal sealed class DelimitedBook(string path, string fileName, Encoding encod
     }
 }
 
-/// <summary>Cells of files that know only text.</summary>
+/// <summary>Reads the cells of file formats that store only text.</summary>
 internal static class LooseCell
 {
     private static readonly HashSet<string> Errors =

@@ -4,8 +4,8 @@ using System.Text.RegularExpressions;
 namespace Procedures.Api.OfficeFiles.Csv;
 
 /// <summary>
-/// In which code a text was saved: its own mark, else UTF-8 when it is that, else Windows' Vietnamese code page, else
-/// the one that old fonts were typed over.
+/// Detects the encoding of a text file.
+/// It tries the byte order mark, then UTF-8, then the Vietnamese code page of Windows, and last the code page that the old fonts use.
 /// </summary>
 internal static partial class TextEncodings
 {
@@ -37,8 +37,8 @@ internal static partial class TextEncodings
     }
 
     /// <summary>
-    /// Code page 1258 writes a tone as a byte of its own after the vowel. The old fonts use the same bytes for whole letters,
-    /// so that there they follow consonants and spaces.
+    /// Detects code page 1258, which writes a tone as a separate byte after the vowel.
+    /// The old fonts use the same bytes for whole letters, so in their texts these bytes follow consonants and spaces.
     /// </summary>
     private static bool IsWindowsVietnamese(byte[] head)
     {
@@ -53,7 +53,7 @@ internal static partial class TextEncodings
         return afterVowels >= 3 && afterVowels * 10 >= beforeTones.Length * 9;
     }
 
-    /// <summary>A few broken letters do not make another code of it: text of another one is hardly ever right by chance.</summary>
+    /// <summary>Checks for UTF-8, and tolerates a few broken characters. Text in another encoding is almost never valid UTF-8 by chance.</summary>
     private static bool IsUtf8(string path)
     {
         var (right, wrong) = (0L, 0L);

@@ -3,10 +3,10 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Excel;
 
-/// <summary>What a cell gets: text stays text whatever it begins with, numbers and days can be reckoned with.</summary>
+/// <summary>A value to write to a cell. Text stays text whatever it begins with. Numbers and dates can be used in formulas.</summary>
 public readonly record struct SheetValue
 {
-    /// <summary>The day that Excel counts as none.</summary>
+    /// <summary>Day 0 in Excel's count of days.</summary>
     private static readonly DateTime Start = new(1899, 12, 30);
 
     internal string? Text { get; private init; }
@@ -44,13 +44,13 @@ public readonly record struct SheetValue
             { } known => new() { Text = known.ToString() },
         };
 
-    /// <summary>A part of a whole in per cent, for a column that says so; nothing where there is no whole.</summary>
+    /// <summary>Returns a percentage, for a column whose title says so. The cell is empty if the whole is 0.</summary>
     public static SheetValue Share(int part, int whole) => whole == 0 ? default : (decimal?)Percent.Cut(part, whole);
 
     internal string? Excel => Number?.ToString(CultureInfo.InvariantCulture);
 }
 
-/// <summary>How a number is shown; as the styles of a workbook are counted.</summary>
+/// <summary>The display format of a number. The values are the indexes of the workbook's styles.</summary>
 internal enum SheetStyle
 {
     Plain = 0,

@@ -7,8 +7,9 @@ using System.Xml;
 namespace Procedures.Api.OfficeFiles.Excel;
 
 /// <summary>
-/// Writes a workbook of one sheet, row by row, holding none of them: the whole province takes a second. The header stays in sight, is repeated on each printed page and has
-/// a filter; paper is A4 across. Text that begins like a formula is marked as text, or Excel makes one of it at the next edit.
+/// Streams a workbook of one sheet, row by row. The whole province takes a second.
+/// The header is frozen, has a filter and repeats on each printed page. The paper is A4 landscape.
+/// Text that begins like a formula is marked as text, or Excel would turn it into a formula at the next edit.
 /// </summary>
 public sealed partial class SheetWriter : IDisposable
 {
@@ -22,10 +23,10 @@ public sealed partial class SheetWriter : IDisposable
         BrokenText = 7,
         BrokenQuotedText = 8;
 
-    /// <summary>Columns of this width break long texts into lines, so that paper has them whole.</summary>
+    /// <summary>Columns of this width wrap long texts, so that they are printed in full.</summary>
     private const double Wide = 40;
 
-    /// <summary>No sheet of Excel has more lines.</summary>
+    /// <summary>The maximum number of rows in an Excel sheet.</summary>
     public const int MostRows = 1_048_576;
 
     private readonly ZipArchive zip;
@@ -38,7 +39,7 @@ public sealed partial class SheetWriter : IDisposable
     private readonly char[] beginning = new char[128];
     private int row;
 
-    /// <param name="above">lines over the header: title, filter, who took it and when</param>
+    /// <param name="above">the lines above the header: title, filter, who exported it and when</param>
     public SheetWriter(Stream to, string name, IReadOnlyList<SheetColumn> columns, params IReadOnlyList<string> above)
     {
         zip = new ZipArchive(to, ZipArchiveMode.Create, leaveOpen: true);
@@ -81,7 +82,7 @@ public sealed partial class SheetWriter : IDisposable
     {
         row++;
         sheet.WriteStartElement("row");
-        // the format lets a row go without its number, but some readers do not
+        // the format allows a row without its number, but some readers need it
         sheet.WriteAttributeString("r", XmlConvert.ToString(row));
         for (var column = 0; column < values.Length; column++)
         {
@@ -115,7 +116,7 @@ public sealed partial class SheetWriter : IDisposable
         sheet.WriteEndElement();
     }
 
-    /// <summary>There are millions of cells: only their text goes through what escapes it.</summary>
+    /// <summary>Writes a cell's start tag as raw XML. There are millions of cells, so only their text goes through escaping.</summary>
     private void Begin(int column, int style, string inside)
     {
         beginning
@@ -128,7 +129,9 @@ public sealed partial class SheetWriter : IDisposable
         sheet.WriteRaw(beginning, 0, length);
     }
 
-    /// <summary>Without what XML cannot carry. "_x0041_" is how Excel writes a letter by its number: where people wrote it, it stays what it was.</summary>
+    /// <summary>
+    /// Removes characters that XML does not allow. Excel reads "_x0041_" as a character code, so such text is escaped to keep it as typed.
+    /// </summary>
     private static string? Clean(string? text)
     {
         if (text is null)

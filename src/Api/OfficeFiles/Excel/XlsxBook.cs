@@ -8,8 +8,8 @@ using Procedures.Organisations;
 namespace Procedures.Api.OfficeFiles.Excel;
 
 /// <summary>
-/// An Excel workbook, read as what it is: a zip of XML. One pass over 147,995 rows of 14 columns takes a second and holds only the texts; a library's object for each cell
-/// takes ten times as long and four times the memory.
+/// Reads an Excel workbook directly as a zip of XML files. One pass over 147,995 rows of 14 columns takes a second and keeps only the texts
+/// in memory. A library with an object per cell takes ten times as long and four times the memory.
 /// </summary>
 internal sealed partial class XlsxBook : Book
 {
@@ -27,7 +27,7 @@ internal sealed partial class XlsxBook : Book
     {
         this.path = path;
         using var zip = ZipFile.OpenRead(path);
-        // a stream of an entry never gives more than the length that is told here
+        // an entry's stream never returns more than its declared length
         if (zip.Entries.Sum(entry => entry.Length) > ListFiles.MaxUnpacked)
             throw new UnreadableException(ReadRefusals.TooLargeUnpacked);
         var workbook = XlsxParts.Workbook(zip) ?? throw new UnreadableException(ReadRefusals.NoTable);
@@ -128,7 +128,7 @@ internal sealed partial class XlsxBook : Book
                         ? known
                         : -1;
                 else if (xml.LocalName == "t")
-                    // s: a text by number, str: of a formula, inlineStr, e: error, b: yes or no, d: a day as text
+                    // s: shared string, str: text result of a formula, inlineStr, e: error, b: boolean, d: date as text
                     type =
                         xml.Value is "str" or "inlineStr" or "d" ? 't'
                         : xml.Value is "s" or "e" or "b" ? xml.Value[0]
@@ -179,7 +179,7 @@ internal sealed partial class XlsxBook : Book
             ? ((decimal)value).ToString(CultureInfo.InvariantCulture)
             : raw.ToString();
 
-    /// <summary>Excel writes letters that XML cannot carry by their numbers.</summary>
+    /// <summary>Decodes the character codes that Excel writes for characters that XML does not allow.</summary>
     private static string Unescaped(string text) =>
         text.Contains("_x", StringComparison.Ordinal)
             ? Escaped()

@@ -5,7 +5,8 @@ using Procedures.Api.OfficeFiles.Imports;
 namespace Procedures.Api.OfficeFiles.Excel;
 
 /// <summary>
-/// The texts of a workbook, which its cells name by number. A province has a million of them: they lie one after the other as bytes and become strings when a cell asks.
+/// The shared strings of a workbook, which cells refer to by number.
+/// A province has a million of them, so they are stored as consecutive bytes and decoded on demand.
 /// </summary>
 internal sealed class XlsxStrings
 {
@@ -53,7 +54,7 @@ internal sealed class XmlText
 
     private readonly char[] buffer = new char[Longest + 1];
 
-    /// <summary>All text within the element, readings of Japanese signs left out; ends on the element's end.</summary>
+    /// <summary>Returns all text in the element, without Japanese phonetic readings. The reader stops at the element's end.</summary>
     public ReadOnlySpan<char> Of(XmlReader xml)
     {
         if (xml.IsEmptyElement)

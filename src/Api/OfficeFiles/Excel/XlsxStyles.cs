@@ -5,7 +5,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Excel;
 
-/// <summary>Which cells of a workbook show their number as a day, and how far texts are moved in: by the number of the style.</summary>
+/// <summary>For each style of a workbook: whether it shows a number as a date, and how far it indents text.</summary>
 internal sealed partial class XlsxStyles
 {
     private readonly List<(KnownPart? Day, byte Indent)> styles = [];
@@ -39,7 +39,7 @@ internal sealed partial class XlsxStyles
         return read;
     }
 
-    /// <summary>How much of a day a format shows; null: it shows no day.</summary>
+    /// <summary>Returns which parts of a date a format shows. Null if it is not a date format.</summary>
     internal static KnownPart? Shown(string format)
     {
         var bare = Literal().Replace(format.Split(';')[0], "").ToLowerInvariant();

@@ -11,9 +11,9 @@ public enum CellKind : byte
     Error,
 }
 
-/// <summary>A cell as the file stores it. A day has the number by which Excel counts days since 1900.</summary>
-/// <param name="Shown">how much of a day its format shows: "4/1988" typed into Excel is stored as 1-4-1988</param>
-/// <param name="Indent">how far the text is moved in</param>
+/// <summary>A cell as the file stores it. A date is Excel's count of days since 1900.</summary>
+/// <param name="Shown">which parts of a date its format shows: "4/1988" typed into Excel is stored as 1-4-1988</param>
+/// <param name="Indent">how far the text is indented</param>
 public readonly record struct Cell(
     CellKind Kind,
     string? Raw,
@@ -26,10 +26,10 @@ public readonly record struct Cell(
     public bool IsEmpty => Kind == CellKind.Empty;
 }
 
-/// <summary>A row of a sheet with something in it. The next row comes in the same object: keep a <see cref="Copy"/>.</summary>
+/// <summary>A non-empty row of a sheet. The object is reused for the next row, so make a <see cref="Copy"/> to keep it.</summary>
 public sealed class BookRow
 {
-    /// <summary>Columns further right are not looked at.</summary>
+    /// <summary>Columns beyond this limit are ignored.</summary>
     public const int MaxColumns = 200;
 
     private Cell[] cells = new Cell[32];
@@ -73,17 +73,17 @@ public readonly record struct Merge(int Row, int Column, int LastRow, int LastCo
 
 internal sealed record SheetName(string Name, bool Hidden);
 
-/// <summary>A file of tables. Its rows are read anew each time, so that nothing of a large file is held.</summary>
+/// <summary>A file of tables. Its rows are read again on every pass, so that a large file is not kept in memory.</summary>
 internal abstract class Book
 {
     public abstract IReadOnlyList<SheetName> Sheets { get; }
 
-    /// <summary>The rows that have something, from the top.</summary>
+    /// <summary>Returns the non-empty rows, from the top.</summary>
     public abstract IEnumerable<BookRow> Rows(int sheet);
 
-    /// <summary>Known when the rows of the sheet were read to their end.</summary>
+    /// <summary>Returns the merged cells. They are known only after all rows of the sheet have been read.</summary>
     public virtual IReadOnlyList<Merge> Merges(int sheet) => [];
 
-    /// <summary>What is printed on top of each page; known like the merges.</summary>
+    /// <summary>Returns the header that is printed on each page. It is known only after all rows have been read.</summary>
     public virtual string PageHeader(int sheet) => "";
 }

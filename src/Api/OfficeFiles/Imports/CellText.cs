@@ -4,7 +4,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>Texts of files as people mean them.</summary>
+/// <summary>Normalises the texts in files.</summary>
 public static class CellText
 {
     /// <summary>Composed letters, single spaces, nothing invisible.</summary>
@@ -38,7 +38,9 @@ public static class CellText
         return before != ' ' || text.Length == 0;
     }
 
-    /// <summary>To compare titles and names of organisations by: small letters without marks and signs, numbers without leading zeros.</summary>
+    /// <summary>
+    /// Returns a key for comparing titles and names of organisations: lower case, without diacritics, punctuation or leading zeros.
+    /// </summary>
     public static string Key(string text)
     {
         var key = new StringBuilder(text.Length);
@@ -57,7 +59,10 @@ public static class CellText
         return key.ToString().TrimEnd();
     }
 
-    /// <summary>"SIU H’MẪU" → "Siu H’Mẫu"; null when the name is not all in capitals. Letters of old fonts have no capitals with a mark: "NGUYễN" counts as capitals.</summary>
+    /// <summary>
+    /// Converts "SIU H’MẪU" to "Siu H’Mẫu". Returns null if the name is not all in capitals.
+    /// Old fonts have no capitals with diacritics, so "NGUYễN" counts as capitals.
+    /// </summary>
     public static string? FromCapitals(string name, Letters letters = Letters.Unicode)
     {
         var (large, small) = (0, 0);

@@ -6,7 +6,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 public static class DayCells
 {
     /// <summary>Null for anything else, such as a year alone.</summary>
-    /// <param name="latest">a year of two figures that would be later means 19…</param>
+    /// <param name="latest">a two-digit year that would be after this day means 19xx</param>
     public static DateOnly? Read(Cell cell, DateOnly latest)
     {
         if (cell.Kind == CellKind.Day)
@@ -14,7 +14,9 @@ public static class DayCells
         return Days.Of(cell.Text, latest) is [{ Part: KnownPart.Day } typed] ? typed.First : null;
     }
 
-    /// <summary>The index of a cell that has the month first, unless another one surely has the day first; else -1.</summary>
+    /// <summary>
+    /// Returns the index of a cell that has the month first. Returns -1 if there is none, or if another cell clearly has the day first.
+    /// </summary>
     public static int FindMonthFirst(Cell[] column, DateOnly latest) =>
         column.Any(cell => Days.IsInFigures(cell.Text) && Read(cell, latest) is { Day: > 12 })
             ? -1

@@ -5,7 +5,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>Days as people write them: the day first, unless a whole file has it otherwise.</summary>
+/// <summary>Parses dates as people write them. The day comes first, unless the whole file has the month first.</summary>
 internal static partial class Days
 {
     private const int FirstYear = 1900,
@@ -26,9 +26,9 @@ internal static partial class Days
         "dec",
     ];
 
-    /// <summary>The days of a cell, in its order. Null: what stands there is no day.</summary>
+    /// <summary>Returns the dates in a cell, in their order. Null if the text is not a date.</summary>
     /// <param name="text">cleaned</param>
-    /// <param name="today">a year of two figures that would be later means 19…</param>
+    /// <param name="today">a two-digit year that would be after this day means 19xx</param>
     public static ImmutableArray<KnownDay>? Of(string text, DateOnly today)
     {
         if (text.Length > 100)
@@ -47,7 +47,9 @@ internal static partial class Days
         return null;
     }
 
-    /// <summary>A day that Excel counts since 1900. A year typed into a cell for days is shown as a day of 1905.</summary>
+    /// <summary>
+    /// Converts Excel's count of days since 1900. A year typed into a date cell looks like a day in 1905, and is read as that year.
+    /// </summary>
     public static KnownDay? OfNumber(double number, KnownPart shown = KnownPart.Day)
     {
         if (number is >= FirstYear and <= LastYear && number == Math.Floor(number))
@@ -80,10 +82,12 @@ internal static partial class Days
             : null;
     }
 
-    /// <summary>Whether a text has a day whose order its writer chose: "4/3/1970", but not "1970-03-04" or "4 tháng 3".</summary>
+    /// <summary>
+    /// Checks whether the order of day and month is the writer's choice: true for "4/3/1970", false for "1970-03-04" or "4 tháng 3".
+    /// </summary>
     public static bool IsInFigures(string text) => InFigures().IsMatch(text);
 
-    /// <summary>The days of a cell of a file that has the month first. Null: read so, they are no days.</summary>
+    /// <summary>Returns the dates in a cell, read with the month first. Null if they are not valid dates in that order.</summary>
     public static ImmutableArray<KnownDay>? OfMonthFirst(string text, DateOnly today) =>
         Of(InFigures().Replace(text, "${second}/${first}/${year}"), today);
 
@@ -98,7 +102,7 @@ internal static partial class Days
         var numbers = new List<(int Value, int Figures)>(3);
         int? named = null;
         var clock = text.IndexOf(':', StringComparison.Ordinal);
-        // "1996-05-01T00:00:00", "01/05/1996 0:00": an hour says nothing here
+        // "1996-05-01T00:00:00", "01/05/1996 0:00": the time is ignored
         var end = clock < 0 ? text.Length : text.AsSpan(0, clock).LastIndexOfAny('T', ' ');
         for (var i = 0; i < end; )
         {
@@ -183,7 +187,7 @@ internal static partial class Days
             _ => null,
         };
 
-    /// <summary>Zeros stand for what nobody knows: 00/00/1961.</summary>
+    /// <summary>Builds a date. Zeros mean unknown parts: 00/00/1961.</summary>
     private static KnownDay? Day(int day, int month, int year, bool whole = false, bool monthKnown = false)
     {
         if (

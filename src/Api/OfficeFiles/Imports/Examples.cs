@@ -1,6 +1,6 @@
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>The made-up rows of the sample files. Somebody will leave them in.</summary>
+/// <summary>Recognises the example rows of the sample files, because some users will not delete them.</summary>
 internal static class Examples
 {
     public const string Mark = "Ví dụ";

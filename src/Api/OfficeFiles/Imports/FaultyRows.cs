@@ -3,12 +3,14 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>The rows of a list that could not be taken, as they came, with a column that says why: to be mended and dropped again.</summary>
+/// <summary>
+/// Writes the rejected rows of a list unchanged, with a column for the reason. The user can correct the file and upload it again.
+/// </summary>
 public static class FaultyRows
 {
     public const string Reason = "Lý do";
 
-    /// <param name="reasons">the rows that are wanted, by their place; rows of several sheets stand in one</param>
+    /// <param name="reasons">the rows to write, by their place; rows of several sheets go into one sheet</param>
     public static void Write(Stream to, IListFile file, IReadOnlyDictionary<LinePlace, string> reasons)
     {
         SheetWriter? writer = null;
@@ -17,7 +19,7 @@ public static class FaultyRows
         {
             foreach (var row in file.Rows(reasons.ContainsKey))
             {
-                // sheets of one file have the same columns; others keep their places
+                // the sheets of a file usually have the same columns; a column with another title keeps its position
                 if (writer is null)
                 {
                     columns = [.. row.Titles];

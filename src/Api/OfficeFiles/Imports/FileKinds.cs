@@ -5,7 +5,7 @@ using Procedures.Api.OfficeFiles.Excel;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>What a file is, by what is in it. People name web pages .xls and pictures .xlsx.</summary>
+/// <summary>Detects a file's format from its content. People name web pages .xls and pictures .xlsx.</summary>
 internal static class FileKinds
 {
     private const int HeadLength = 8_192;
@@ -68,7 +68,7 @@ internal static class FileKinds
         return new XlsxBook(path);
     }
 
-    /// <summary>Names of parts stand in the container as UTF-16.</summary>
+    /// <summary>Checks whether the container has a part with this name. It stores names as UTF-16.</summary>
     private static bool Contains(string path, string name)
     {
         var wanted = Encoding.Unicode.GetBytes(name);

@@ -3,7 +3,7 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>How often something was met in a file, and where first.</summary>
+/// <summary>How often something occurs in a file, and where it first occurs.</summary>
 public sealed class Count
 {
     public int Times { get; private set; }
@@ -16,7 +16,7 @@ public sealed class Count
     }
 }
 
-/// <summary>What was found while the lines of a file were taken; told once for the whole file.</summary>
+/// <summary>What was found while the lines of a file were read. It is reported once for the whole file.</summary>
 public sealed class Findings
 {
     public int Lines { get; set; }

@@ -2,25 +2,27 @@ using System.Collections.Immutable;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>Under which headings the rows of a sheet stand: the title names a committee, rows between the people name its cells.</summary>
+/// <summary>
+/// Tracks the headings above the current row. The sheet's title names a committee, and heading rows between the people name its cells.
+/// </summary>
 internal sealed class Group(OrganisationNames names, OrganisationId scope)
 {
     private readonly OrganisationId scope = scope;
     private OrganisationId committee = scope;
     private bool unknownCommittee;
 
-    /// <summary>The cells that fit the heading above the row; empty where there is none or nobody knows it.</summary>
+    /// <summary>The cells that match the heading above the row. Empty if there is no heading or it is unknown.</summary>
     public ImmutableArray<OrganisationId> Cells { get; private set; } = [];
 
-    /// <summary>The heading above the row as it stands.</summary>
+    /// <summary>The original text of the heading above the row.</summary>
     public string? Words { get; private set; }
 
-    /// <summary>"II. Đảng viên dự bị": the state of all below.</summary>
+    /// <summary>The member state that a heading such as "II. Đảng viên dự bị" gives to all rows below it.</summary>
     public string? State { get; private set; }
 
     /// <summary>
-    /// Opens the group of a heading; false when the text is none. An organisation is looked for below the committee named last, then further up. One that is not found ends the group
-    /// before it, or its people would land there.
+    /// Starts the group of a heading. Returns false if the text is not a heading. An organisation is searched below the last named
+    /// committee, then further up. An unknown organisation still ends the previous group, or its people would be put there.
     /// </summary>
     public bool Open(string heading)
     {
@@ -40,7 +42,7 @@ internal sealed class Group(OrganisationNames names, OrganisationId scope)
         return true;
     }
 
-    /// <summary>What a row names itself.</summary>
+    /// <summary>Finds the organisations that a row itself names.</summary>
     public ImmutableArray<OrganisationId> Find(string name, bool cells = true)
     {
         for (OrganisationId? at = committee; at is { } a; at = names.Above(a))

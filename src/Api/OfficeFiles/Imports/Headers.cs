@@ -3,13 +3,13 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>Where the columns of a sheet stand.</summary>
+/// <summary>The header of a sheet and the positions of its columns.</summary>
 /// <param name="Row">the first row of the header, as Excel numbers it</param>
-/// <param name="LastRow">the last one: titles may stand in two rows</param>
+/// <param name="LastRow">the last row of the header, because titles may take two rows</param>
 /// <param name="Columns">by field</param>
-/// <param name="Unused">titles of columns that nothing is taken from</param>
-/// <param name="Letters">of the titles</param>
-/// <param name="Titles">of all columns</param>
+/// <param name="Unused">the titles of columns that are not imported</param>
+/// <param name="Letters">the font encoding of the titles</param>
+/// <param name="Titles">the titles of all columns</param>
 public sealed record Header(
     int Row,
     int LastRow,
@@ -30,10 +30,11 @@ internal static class Headers
         MostRows = 3;
 
     /// <summary>
-    /// Of the first rows the one with most known titles, at least three and the name among them. A half-empty row joins the rows below it: "Ngày vào Đảng" over "Chính thức".
-    /// Titles are tried as they stand and as the old fonts show them; the reading with most known titles wins.
+    /// Finds the header: the row near the top with the most known titles. It needs at least three, including the name.
+    /// A half-empty row is joined with the rows below it: "Ngày vào Đảng" over "Chính thức".
+    /// Titles are tried as they are and decoded from the old fonts. The reading with the most known titles wins.
     /// </summary>
-    /// <param name="chosen">the row that somebody has pointed at</param>
+    /// <param name="chosen">the row that the user has chosen</param>
     public static Header? Find(IReadOnlyList<BookRow> rows, ListKind kind, int? chosen = null)
     {
         Header? best = null;
@@ -96,7 +97,10 @@ internal static class Headers
         );
     }
 
-    /// <summary>The titles of each column from top to bottom. A title without a neighbour stands over the columns to its right that have one only below.</summary>
+    /// <summary>
+    /// Joins the titles of each column from top to bottom.
+    /// An upper title also covers the next columns to its right that have only a lower title.
+    /// </summary>
     private static IEnumerable<(int Column, string Title)> Joined(
         IReadOnlyList<BookRow> rows,
         int first,

@@ -7,8 +7,8 @@ using Procedures.Api.OfficeFiles.Csv;
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>
-/// The largest table of a web page: what web systems hand out as "Excel". It is read as a stream of tags, because a whole page as objects takes twenty times its size;
-/// the XML that Excel 2003 wrote has the same rows and cells under other names.
+/// Reads the largest table of a web page, which is what web systems often export as "Excel". It streams the tags, because a parsed page
+/// takes twenty times its size in memory. It also reads Excel 2003 XML, which has the same rows and cells under other names.
 /// </summary>
 internal sealed partial class HtmlBook : Book
 {
@@ -123,7 +123,7 @@ internal sealed partial class HtmlBook : Book
                 table.Taken[table.Column] = table.Rows + rows - 1;
     }
 
-    /// <summary>Tags by their small name, a closing one with a slash, with what stands in them; and the text between.</summary>
+    /// <summary>Returns the tags with their content, and the text between them. Tag names are in lower case, and end tags have a slash.</summary>
     private static IEnumerable<(string Tag, string Text)> Tokens(TextReader page)
     {
         var text = new StringBuilder();
@@ -175,7 +175,7 @@ internal sealed partial class HtmlBook : Book
                     quote == '\0' ? (char)letter
                     : quote == letter ? '\0'
                     : quote;
-            // of a comment only its end matters
+            // only the end of a comment is needed
             if (isComment && tag.Length > 8)
                 tag.Remove(3, tag.Length - 5);
             if (tag.Length < 8_192)

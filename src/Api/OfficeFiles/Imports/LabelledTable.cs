@@ -110,7 +110,7 @@ public sealed class LabelledTable
         Found.Any(column => TextOf(row[column]).Length > 0)
         && Found.Any(column => row[column].Text != header[column].Text);
 
-    /// <summary>A cell that spans several rows holds for each of them.</summary>
+    /// <summary>Copies the value of a cell that spans several rows to each of them.</summary>
     private void FillMerged(IReadOnlyList<Merge> merges)
     {
         var starts = merges.ToLookup(merge => (merge.Row, merge.Column), merge => merge.LastRow);

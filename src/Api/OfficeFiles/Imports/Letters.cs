@@ -13,8 +13,8 @@ public enum Letters
 }
 
 /// <summary>
-/// Fonts of before Unicode (".VnTime", "VNI-Times") draw Vietnamese letters in the places of others. What was typed with them comes as characters of code page 1252;
-/// here they become the letters that people saw. Decode before anything is dropped: in TCVN3 the soft hyphen is ư.
+/// Decodes text typed in pre-Unicode fonts (".VnTime", "VNI-Times"), which draw Vietnamese letters in place of other characters.
+/// Such text arrives as characters of code page 1252. Decode it before removing any character: in TCVN3 the soft hyphen is ư.
 /// </summary>
 internal static class OldFonts
 {
@@ -41,7 +41,9 @@ internal static class OldFonts
         : letters == Letters.Tcvn3 ? OfTcvn3(text)
         : OfVni(text);
 
-    /// <summary>How names were typed under a title that says nothing of it: by letters that stand in no Vietnamese name.</summary>
+    /// <summary>
+    /// Detects the font encoding of names when the title does not reveal it. It looks for characters that no Vietnamese name has.
+    /// </summary>
     public static Letters Of(IReadOnlyCollection<string> names)
     {
         var tcvn3 = names.Count(name => name.AsSpan().ContainsAny(OnlyTcvn3));
@@ -58,7 +60,9 @@ internal static class OldFonts
             : Letters.Vni;
     }
 
-    /// <summary>A text with letters that no old font has was typed in Unicode, whatever stands around it.</summary>
+    /// <summary>
+    /// Checks whether a text is in an old font. A text with letters that no old font has is Unicode, whatever the other cells use.
+    /// </summary>
     private static bool IsOld(string text)
     {
         var old = false;
@@ -80,7 +84,7 @@ internal static class OldFonts
                 seen[i] = Tcvn3.GetValueOrDefault(typed[i], typed[i]);
         });
 
-    // capitals follow the same rule: the first character says whether the letter is one
+    // capitals follow the same rule: the first character decides whether the letter is a capital
     private static string OfVni(string text)
     {
         var seen = new StringBuilder(text.Length);

@@ -6,11 +6,11 @@ using Procedures.Running;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>What is wrong with a line, or what kept a value of it out.</summary>
+/// <summary>An error in a line, or the reason why one of its values was left out.</summary>
 /// <param name="Code">no-name, no-such-day, unknown-cell, …</param>
 public sealed record LineFault(string Code, string Field, Text Words);
 
-/// <summary>An organisation as a file has it. Null: the file says nothing of it.</summary>
+/// <summary>An organisation as read from a file. A null property means that the file does not give it.</summary>
 /// <param name="Code">its own code, or a provisional one when the file has none</param>
 /// <param name="Parent">the code of another line or of an organisation of the register; null: unknown</param>
 /// <param name="Members">a sum to compare with, never stored</param>
@@ -28,8 +28,8 @@ public sealed record OrganisationLine(LinePlace At, string Code, bool Provisiona
     public string? Skipped { get; init; }
 }
 
-/// <summary>A member as a file has him. Null: the file says nothing of it, and nothing is wiped by that.</summary>
-/// <param name="Cells">the cells that fit what the file says; one when it is clear, several when somebody has to choose, none when it is unknown</param>
+/// <summary>A member as read from a file. A null property means that the file does not give it, and it erases no stored value.</summary>
+/// <param name="Cells">the cells that match the file's text: one if it is clear, several if the user must choose, none if it is unknown</param>
 public sealed record MemberLine(LinePlace At, string Name, KnownDay? BirthDate, ImmutableArray<OrganisationId> Cells)
 {
     /// <summary>The cell in the words of the file.</summary>
@@ -51,26 +51,26 @@ public sealed record MemberLine(LinePlace At, string Name, KnownDay? BirthDate, 
     public string? CardNumber { get; init; }
     public string? MemberNumber { get; init; }
 
-    /// <summary>A role of <see cref="Roles"/>, and where it is held: his cell, or the committee above it.</summary>
+    /// <summary>A role of <see cref="Roles"/> and where it is held: in the member's cell or in the committee above it.</summary>
     public string? Post { get; init; }
     public OrganisationId? PostAt { get; init; }
     public string? PostWords { get; init; }
     public string? Email { get; init; }
 
-    /// <summary>An error when one of them has the field name, birthDate, joinDate or cell; else the value was left out.</summary>
+    /// <summary>The line's faults. A fault in name, birthDate, joinDate or cell is an error. Any other fault only leaves its value out.</summary>
     public ImmutableArray<LineFault> Faults { get; init; } = [];
 
     /// <summary>Why the line does not count: row-twice, gone, example.</summary>
     public string? Skipped { get; init; }
 }
 
-/// <summary>What was found out about a file before its lines are taken.</summary>
+/// <summary>What is known about a file before its lines are imported.</summary>
 /// <param name="Refusal">why nothing of it can be used; then there are no lines</param>
 /// <param name="Scope">"Danh sách của …": the organisation that the title names</param>
 /// <param name="AsOf">"Số liệu tính đến ngày …"</param>
 /// <param name="Unused">titles of columns that are not stored</param>
-/// <param name="Skipped">rows that are no lines: sums, numbers of columns, groups, signatures</param>
-/// <param name="FirstRows">where no header was found: the first rows as they stand, to choose it</param>
+/// <param name="Skipped">the rows that are not data: sums, column numbers, group headings, signatures</param>
+/// <param name="FirstRows">if no header was found, the first rows of the file, from which the user chooses it</param>
 public sealed record ReadHead(
     ListKind Kind,
     Refusal? Refusal,
@@ -87,7 +87,7 @@ public sealed record ReadHead(
 /// <summary>What is known when a file is read.</summary>
 /// <param name="Scope">the importer's own organisation: cells are looked for in it and below</param>
 /// <param name="Answers">by the id of the question</param>
-/// <param name="HeaderRow">where somebody has chosen it</param>
+/// <param name="HeaderRow">the header row, if the user has chosen one</param>
 public sealed record ReadContext(
     OrganisationDirectory Directory,
     DateOnly Today,
@@ -97,8 +97,8 @@ public sealed record ReadContext(
 );
 
 /// <summary>
-/// A file whose lines can be taken. They come as a stream, each time anew from the file: a province has 147,994 of them. Notes, questions and counts of
-/// <see cref="Head"/> are those of the whole file.
+/// A file whose lines can be imported. They are streamed from the file on every pass, because a province has 147,994 of them.
+/// The notes, questions and counts in <see cref="Head"/> cover the whole file.
 /// </summary>
 public interface IListFile
 {
@@ -106,9 +106,9 @@ public interface IListFile
     IEnumerable<OrganisationLine> Organisations();
     IEnumerable<MemberLine> Members();
 
-    /// <summary>Rows as they came, for who has to mend them.</summary>
+    /// <summary>Returns the original rows, for the user who must correct them.</summary>
     IEnumerable<ListRow> Rows(Func<LinePlace, bool> wanted);
 }
 
-/// <summary>A row as it stands in its file, under the titles of its columns.</summary>
+/// <summary>An original row of a file, with the titles of its columns.</summary>
 public sealed record ListRow(LinePlace At, ImmutableArray<string> Titles, ImmutableArray<SheetValue> Values);

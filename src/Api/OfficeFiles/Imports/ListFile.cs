@@ -5,7 +5,7 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>A list that was looked through once: what only whole columns tell is known, so that its lines can be taken one by one.</summary>
+/// <summary>A list that has been scanned once. The facts that depend on whole columns are known, so its lines can be read one by one.</summary>
 internal sealed class ListFile : IListFile
 {
     private readonly Book book;

@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>Opens what people drop on the page: Excel, a table of a web page, or text with separators; by what is in the file, never by its name.</summary>
+/// <summary>Opens an uploaded list: Excel, an HTML table or delimited text. The format is detected from the content, never from the name.</summary>
 public static class ListFiles
 {
     public const long MaxBytes = 50_000_000,
@@ -13,9 +13,12 @@ public static class ListFiles
     public const int MaxRows = 300_000;
     internal const int MaxDepth = 64;
 
-    /// <summary>Reads the whole file once or twice, so that <see cref="IListFile.Head"/> can tell of all of it. Never throws for what is in the file: it is refused in words.</summary>
-    /// <param name="path">where the file lies while it is read; its lines are taken from there each time anew</param>
-    /// <param name="fileName">as it was called; a file without sheets gives it to its one table</param>
+    /// <summary>
+    /// Reads the whole file once or twice, so that <see cref="IListFile.Head"/> describes all of it.
+    /// Bad content gives a refusal, never an exception.
+    /// </summary>
+    /// <param name="path">the file's location; its lines are read from there on every pass</param>
+    /// <param name="fileName">the original name; in a file without sheets it names the only table</param>
     public static IListFile Open(string path, string fileName, ListKind expected, ReadContext context)
     {
         try
@@ -33,7 +36,7 @@ public static class ListFiles
     }
 }
 
-/// <summary>A file that gives nothing but the reason.</summary>
+/// <summary>A refused file. It has a reason and no lines.</summary>
 internal sealed class RefusedFile(
     ListKind kind,
     Refusal refusal,

@@ -11,10 +11,13 @@ internal enum NumberState
     Wrong,
 }
 
-/// <summary>The numbers of a person, which Excel likes to take for amounts.</summary>
+/// <summary>Reads a person's identity and card numbers, which Excel often treats as numeric values.</summary>
 internal static class MemberNumbers
 {
-    /// <summary>12 figures; as an amount the number has lost its zeros. Nine figures are an old card and no personal number.</summary>
+    /// <summary>
+    /// Reads a personal number of 12 digits, and restores the leading zeros that Excel dropped.
+    /// Nine digits are an old identity card, not a personal number.
+    /// </summary>
     public static (string? Value, NumberState State) Personal(in Cell cell, string text) =>
         Figures(text) switch
         {
@@ -26,7 +29,7 @@ internal static class MemberNumbers
             _ => (null, NumberState.Wrong),
         };
 
-    /// <summary>Eight figures, or the twelve of the personal number.</summary>
+    /// <summary>Reads a card number: eight digits, or the twelve of the personal number.</summary>
     public static (string? Value, NumberState State) Card(in Cell cell, string text) =>
         Figures(text) switch
         {
@@ -37,7 +40,7 @@ internal static class MemberNumbers
             _ => (null, NumberState.Wrong),
         };
 
-    /// <summary>Whether number, year of birth and sex agree: the 4th figure is the sex and the century, the 5th and 6th are the year.</summary>
+    /// <summary>Checks the number against birth year and sex. The 4th digit gives sex and century, and the 5th and 6th give the year.</summary>
     public static bool Fits(string personal, KnownDay birth, string? sex)
     {
         var (mark, year) = (personal[3] - '0', birth.First.Year);
@@ -46,7 +49,7 @@ internal static class MemberNumbers
             && (sex is null || mark % 2 == (sex == "female" ? 1 : 0));
     }
 
-    /// <summary>The figures of a number without the spaces and dots between them; null: Excel has cut it, as 9.9071E+10.</summary>
+    /// <summary>Returns the digits without spaces and dots. Null if Excel has rounded the number, as in 9.9071E+10.</summary>
     private static string? Figures(string text)
     {
         if (

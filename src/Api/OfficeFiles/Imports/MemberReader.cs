@@ -44,7 +44,7 @@ internal sealed class MemberReader(
         }
     }
 
-    /// <summary>The one text of a row that has nothing else but its number or a count; a sum may have a second text beside it.</summary>
+    /// <summary>Returns the only text of a row that otherwise has just its number or a count. A sum row may have a second text.</summary>
     private static string? Alone(SheetPlan plan, BookRow row)
     {
         var texts = 0;
@@ -84,7 +84,7 @@ internal sealed class MemberReader(
     }
 }
 
-/// <summary>A merged cell holds for all its rows.</summary>
+/// <summary>Gives the value of a merged cell to all its rows.</summary>
 internal sealed class MergedCells(ILookup<int, Merge> merges)
 {
     private readonly Dictionary<int, (int LastRow, Cell Cell)> open = [];
@@ -101,7 +101,7 @@ internal sealed class MergedCells(ILookup<int, Merge> merges)
     }
 }
 
-/// <summary>A number for all that a line says, to find the same row again without keeping the rows.</summary>
+/// <summary>Hashes the content of a line, to detect duplicate rows without keeping the rows.</summary>
 internal static class Same
 {
     public static ulong Of(MemberLine line)

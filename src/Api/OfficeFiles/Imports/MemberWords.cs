@@ -4,7 +4,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>What lists say of a member in words, as the ids of the register.</summary>
+/// <summary>Converts the words that lists use about a member into the register's ids.</summary>
 internal static class MemberWords
 {
     private static readonly FrozenDictionary<string, string> Peoples = new Dictionary<string, string>
@@ -38,7 +38,7 @@ internal static class MemberWords
         ["dantockhac"] = "other",
     }.ToFrozenDictionary();
 
-    /// <summary>An id of <see cref="Ethnicities"/>, or the text as it stands.</summary>
+    /// <summary>Returns an id of <see cref="Ethnicities"/>, or the unchanged text.</summary>
     public static string Ethnicity(string text) =>
         Peoples.GetValueOrDefault(CellText.Key(text).Replace(" ", "", StringComparison.Ordinal), text);
 
@@ -54,7 +54,10 @@ internal static class MemberWords
     public static bool IsMark(string text) =>
         CellText.Key(text) is "x" or "1" or "v" or "co" or "nu" or "nam" || text is "+" or "✓" or "✔" or "√" or "*";
 
-    /// <summary>State, marks, and whether the person has left; nothing of it: the words say nothing, as "Đang sinh hoạt". Null: not understood.</summary>
+    /// <summary>
+    /// Parses the state, the marks and whether the person has left. All are empty for neutral words such as "Đang sinh hoạt".
+    /// Returns null if the text is not understood.
+    /// </summary>
     public static (string? State, ImmutableArray<string> Marks, bool Gone)? State(string text)
     {
         var key = CellText.Key(text);
@@ -108,14 +111,14 @@ internal static class MemberWords
             : null;
     }
 
-    /// <summary>A post of the cell or of the committee above it; null: none that the register has.</summary>
-    /// <param name="roles">those that there are, known by their names</param>
+    /// <summary>Parses a post of the cell or of the committee above it. Returns null if the register has no such post.</summary>
+    /// <param name="roles">the existing roles, which are matched by name</param>
     public static (string Role, bool OfCommittee)? Post(string text, Roles roles)
     {
         foreach (var part in text.Split(',', ';', '/', '+'))
         {
             var key = CellText.Key(part);
-            // "Bí thư Đảng ủy xã Mẫu": where it is held follows the post
+            // in "Bí thư Đảng ủy xã Mẫu" the organisation follows the post
             var place = Places
                 .Select(place => $"{key} ".IndexOf($" {place} ", StringComparison.Ordinal))
                 .Where(at => at > 0)

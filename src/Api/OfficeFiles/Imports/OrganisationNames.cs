@@ -44,10 +44,10 @@ public sealed class OrganisationNames
             ? organisation
             : null;
 
-    /// <summary>All of that name in the whole register.</summary>
+    /// <summary>Returns all organisations with this name in the whole register.</summary>
     public IReadOnlyList<OrganisationId> Anywhere(string name) => byName.GetValueOrDefault(Key(name)) ?? [];
 
-    /// <summary>All of that name in the scope and below it.</summary>
+    /// <summary>Returns all organisations with this name in the scope and below it.</summary>
     public ImmutableArray<OrganisationId> Within(OrganisationId scope, string name, bool cells)
     {
         var key = Key(name);
@@ -58,7 +58,7 @@ public sealed class OrganisationNames
         [
             .. all.Where(o => (!cells || IsCell(o)) && IsWithin(o, scope) && IsWithin(o, reach)),
         ];
-        // "Hùng" and "Hưng" are two names as soon as both are there
+        // "Hùng" and "Hưng" have the same key, so prefer the exact spelling if both exist
         if (
             within.Length > 1
             && within
@@ -70,7 +70,9 @@ public sealed class OrganisationNames
         return found[(scope, key, cells)] = within;
     }
 
-    /// <summary>"ĐẢNG ỦY XÃ MẪU 201" is who leads "Đảng bộ xã Mẫu 201".</summary>
+    /// <summary>
+    /// Returns a key for comparing names. The committee "ĐẢNG ỦY XÃ MẪU 201" gets the key of its organisation, "Đảng bộ xã Mẫu 201".
+    /// </summary>
     public static string Key(string name)
     {
         var key = CellText.Key(name);
@@ -105,8 +107,8 @@ public sealed class OrganisationNames
         );
 
     /// <summary>
-    /// A code as the register writes it: 52.201.001.000.001. Figures may stand without dots, zeros at the beginning and levels of zeros at the end may be missing.
-    /// Null: no such code.
+    /// Normalises a code to the register's form: 52.201.001.000.001.
+    /// The input may lack the dots, leading zeros and trailing levels of zeros. Returns null if it is not such a code.
     /// </summary>
     /// <param name="number">the cell held a number: 52.21 was 52.210</param>
     public static string? Code(string text, bool number = false)
@@ -140,7 +142,7 @@ public sealed class OrganisationNames
             : null;
     }
 
-    /// <summary>"Chi bộ thôn 1, Đảng bộ khu Trung tâm xã Mẫu 201": for who has to choose.</summary>
+    /// <summary>Names an organisation with its parent, for a user who must choose: "Chi bộ thôn 1, Đảng bộ khu Trung tâm xã Mẫu 201".</summary>
     public Text Describe(OrganisationId organisation) =>
         directory.ParentAt(organisation, on) is { } above
             ? new Text(

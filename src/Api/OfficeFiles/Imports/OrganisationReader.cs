@@ -4,7 +4,10 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>Turns the rows of a list of organisations into lines. A province has a few thousand: all are held, because a line may lie below one that comes later.</summary>
+/// <summary>
+/// Converts the rows of a list of organisations into lines.
+/// It keeps all rows (a few thousand for a province), because a parent may come after its child.
+/// </summary>
 internal sealed class OrganisationReader(
     Book book,
     ReadContext context,
@@ -13,8 +16,8 @@ internal sealed class OrganisationReader(
     Findings findings
 )
 {
-    /// <summary>A row before it is known what it lies below.</summary>
-    /// <param name="Level">how deep it lies by its number or indentation</param>
+    /// <summary>A row whose parent is not known yet.</summary>
+    /// <param name="Level">its depth, from its number or indentation</param>
     private sealed record Draft(
         LinePlace At,
         string Name,
@@ -142,7 +145,7 @@ internal sealed class OrganisationReader(
     private static int Indent(in Cell cell) =>
         cell.Indent > 0 ? cell.Indent : cell.Text.TakeWhile(char.IsWhiteSpace).Count();
 
-    /// <summary>A › I › 1 › 1.1: a number begins anew below each one before it.</summary>
+    /// <summary>Returns the depth of an outline number: A › I › 1 › 1.1. Each level restarts below the level before it.</summary>
     internal static int? LevelOf(string number) =>
         number.Trim(' ', '.', ')') switch
         {
@@ -155,7 +158,10 @@ internal sealed class OrganisationReader(
             _ => null,
         };
 
-    /// <summary>Told by code or name; else the longest code that begins this one; else what stands above by number or indentation; else whose list it is.</summary>
+    /// <summary>
+    /// Finds the parent. It uses the given code or name, or else the longest code that is a prefix of this one, or else the row above by
+    /// number or indentation, or else the organisation that the list belongs to.
+    /// </summary>
     private (string? Code, bool Known) Parent(
         Draft draft,
         HashSet<string> codes,
@@ -193,7 +199,7 @@ internal sealed class OrganisationReader(
             : types.TryGetValue(code, out var known) ? known
             : names.ByCode(code) is { } there ? context.Directory.TypeAt(there, asOf)
             : null;
-        // a parent may come later or have no type either: from the top down, one level with each pass
+        // a parent may come later or also lack a type, so work from the top down, one level per pass
         for (var missing = true; missing; )
         {
             missing = false;

@@ -4,10 +4,10 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>Reads one organisation out of a row; its place in the tree is found when all are there.</summary>
+/// <summary>Reads one organisation from a row. Its place in the tree is found after all rows are read.</summary>
 internal static class OrganisationRowReader
 {
-    /// <returns>without a code when the row has none; the parent in the words of the file</returns>
+    /// <returns>the line, without a code if the row has none, and with the parent as the file names it</returns>
     public static OrganisationLine Read(SheetPlan plan, BookRow row, DateOnly today, Findings findings)
     {
         var faults = ImmutableArray.CreateBuilder<LineFault>();

@@ -3,7 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>What lists say of an organisation in words, as the ids of the register.</summary>
+/// <summary>Converts the words that lists use about an organisation into the register's ids.</summary>
 internal static class OrganisationWords
 {
     /// <summary>208-QĐ/TW.</summary>
@@ -13,7 +13,7 @@ internal static class OrganisationWords
         CellText.Key(OrganisationTypes.NameOf(type))
     );
 
-    // stay small in a name that was all in capitals
+    // words that stay in lower case when a name in capitals is converted
     private static readonly FrozenSet<string> Common =
         "bộ xã phường thị trấn tỉnh thành phố quận huyện đặc khu thôn bản làng ấp buôn tổ dân trường tiểu học trung cơ sở phổ thông mầm non công an quân sự trạm y tế khối quan doanh nghiệp và trực thuộc ủy ban nhân văn phòng"
             .Split(' ')
@@ -22,8 +22,8 @@ internal static class OrganisationWords
     public static string? Type(string text) => Types.GetValueOrDefault(CellText.Key(text));
 
     /// <summary>
-    /// The type that a name tells. The ladder of 26-7-2026 has the commune's committee as the grassroots; a list of an earlier day means the one before,
-    /// where it stood directly above the grassroots.
+    /// Infers the type from a name. From 26-7-2026 the commune's committee is the grassroots level.
+    /// A list of an earlier date uses the earlier hierarchy, in which that committee is directly above the grassroots.
     /// </summary>
     public static string TypeByName(string name, string? parent, DateOnly asOf)
     {

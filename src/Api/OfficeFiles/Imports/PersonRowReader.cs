@@ -208,7 +208,7 @@ internal sealed class PersonRowReader(
                 false
             );
         }
-        // an empty official date means a probationer only as long as he can be one
+        // an empty official date means a probationer only if the member joined recently enough
         if (join.Last > asOf.AddMonths(-24))
             return (MemberStates.Probationary, marks, false);
         Fault(
@@ -282,7 +282,7 @@ internal sealed class PersonRowReader(
         return null;
     }
 
-    /// <summary>The days of a cell, the earliest first; a fault when there is something else.</summary>
+    /// <summary>Returns the dates in a cell, the earliest first. Records a fault if the cell contains something else.</summary>
     private ImmutableArray<KnownDay> DaysOf(Field field, string id)
     {
         if (Text(field) is not { } text)

@@ -4,7 +4,7 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>What only people know of a file. The first choice holds until somebody answers.</summary>
+/// <summary>The questions about a file that only a person can answer. The first option applies until somebody answers.</summary>
 public static class Questions
 {
     public const string DayMonth = "day-month-exchanged",

@@ -106,7 +106,7 @@ internal static class ReadRefusals
         );
 }
 
-/// <summary>Ends the reading from within; never leaves this folder.</summary>
+/// <summary>Aborts the reading of a file. It is always caught inside this folder.</summary>
 internal sealed class UnreadableException(Refusal refusal) : Exception(refusal.Sentence.Vi)
 {
     public Refusal Refusal { get; } = refusal;

@@ -2,13 +2,13 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>What a row says when it is no line of the list.</summary>
+/// <summary>Recognises rows that are not data lines of the list.</summary>
 internal static partial class RowWords
 {
-    /// <summary>"Cộng: 8 đồng chí", "Tổng cộng", "Danh sách này có 27 đồng chí." Not Công or Tống, who are people.</summary>
+    /// <summary>Matches a sum: "Cộng: 8 đồng chí", "Tổng cộng", "Danh sách này có 27 đồng chí." It does not match the names Công or Tống.</summary>
     public static bool IsSum(string text) => Sum().IsMatch(text);
 
-    /// <summary>"(1) (2) (3)" or "1 2 3" below a header, also when columns were moved or put in since.</summary>
+    /// <summary>Matches column numbers below a header, "(1) (2) (3)" or "1 2 3", even if columns were moved or inserted later.</summary>
     public static bool IsNumbering(BookRow row)
     {
         var (filled, numbers) = (0, 0);

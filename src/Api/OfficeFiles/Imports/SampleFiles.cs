@@ -3,7 +3,7 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>The two files to start from: every column that is understood, and three made-up rows that are never taken for data.</summary>
+/// <summary>The two sample files for imports. They have every known column and three example rows, which are never imported.</summary>
 public static class SampleFiles
 {
     public static readonly IReadOnlyList<SheetColumn> Members =

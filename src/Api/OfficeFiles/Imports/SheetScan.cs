@@ -3,7 +3,7 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>The first look at a sheet, from its title to its last row.</summary>
+/// <summary>The first pass over a sheet, from its title to its last row.</summary>
 internal sealed class SheetScan
 {
     private const int ShownRows = 15,
@@ -85,7 +85,7 @@ internal sealed class SheetScan
     public DateOnly? AsOf { get; private set; }
     public bool IsSecret { get; private set; }
 
-    /// <summary>It has the header of the other list.</summary>
+    /// <summary>True if the sheet has the header of the other kind of list.</summary>
     public bool IsOtherKind { get; private set; }
     public ImmutableArray<ImmutableArray<string>> FirstRows { get; private set; } = [];
 

@@ -3,7 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>What the first look at a sheet found: its header, whose list it is, where the people end, and what its columns have in common.</summary>
+/// <summary>The result of the first pass over a sheet: its header, its organisation, its last data row and the formats of its columns.</summary>
 public sealed record SheetPlan(
     int Sheet,
     string Name,
@@ -23,7 +23,7 @@ public sealed record SheetPlan(
     /// <summary>Columns of texts that have the month before the day.</summary>
     public HashSet<int> MonthFirst { get; } = [];
 
-    /// <summary>Columns of two figures: years of birth, or ages.</summary>
+    /// <summary>Columns of two-digit numbers: years of birth, or ages.</summary>
     public HashSet<int> TwoFigures { get; } = [];
     public bool MarksWomen { get; set; }
     public ILookup<int, Merge> Merges { get; set; } = Array.Empty<Merge>().ToLookup(m => m.Row);
@@ -31,7 +31,7 @@ public sealed record SheetPlan(
     public string Text(in Cell cell) => cell.Raw is null ? "" : CellText.Clean(OldFonts.Decode(cell.Raw, Letters));
 }
 
-/// <summary>The first look at the rows below a header: what only the whole column tells.</summary>
+/// <summary>The first pass over the rows below a header. It collects the facts that only a whole column reveals.</summary>
 public sealed class Survey(SheetPlan plan, DateOnly today)
 {
     private sealed class DayColumn
@@ -96,7 +96,7 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
         }
         if (header[Field.State] is >= 0 and var state && !row[state].IsEmpty)
             SaysWhoIsOfficial |= MemberWords.State(plan.Text(row[state])) is { State: not null };
-        // the last of a list may lack his days; his number in it goes on all the same
+        // the last person in a list may have no dates, but still has a row number
         var goesOn =
             plan.LastRow == row.Number - 1
             && plan.LastRow > header.LastRow
@@ -136,7 +136,7 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
         {
             if (day.First.Day > 12 && Days.IsInFigures(text))
                 column.DayFirst++;
-            // what could not be a month when it was typed stayed text
+            // a date whose first number could not be a month stayed text in Excel
             if (day.First.Day > 12)
                 column.SureTexts++;
             else if (text.Any(letter => !char.IsAsciiDigit(letter)))
@@ -199,14 +199,14 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
             {
                 plan.Exchanged.Add(number);
                 ExchangedCells += column.Differing;
-                // a birth date says most to who has to answer
+                // prefer a birth date as the example, because it helps the user most to answer
                 if (
                     Example is null
                     || (column.Example!.Value.Field <= Field.Female && Example.Value.Field > Field.Female)
                 )
                     Example = column.Example;
             }
-            // what Excel could read the other way round became a day there, the rest stayed text
+            // Excel converted the values that it could read with day and month swapped, and left the others as text
             if (column is { SureTexts: 0, OtherDays: 0, MonthFirst: >= 3 })
             {
                 plan.MonthFirst.Add(number);

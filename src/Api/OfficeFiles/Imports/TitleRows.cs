@@ -5,14 +5,14 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>What the rows above the header say: whose list it is, of which day, and whether it may be here at all.</summary>
+/// <summary>Reads the rows above the header: the list's organisation, its date, and whether it is marked as secret.</summary>
 internal static partial class TitleRows
 {
     private static readonly string[] Begins = ["chi bo", "dang bo", "dang uy", "chi uy"];
 
     /// <summary>
-    /// The organisation that the title names within the one it is read for, and all cells that may be meant when it names a cell. A title that names another one's list
-    /// gives that one: nothing of it will be found.
+    /// Returns the organisation that the title names within the importer's own. If the title names a cell, also returns all matching cells.
+    /// If it names an organisation outside, returns that one, so that none of the list's rows will be matched.
     /// </summary>
     public static (OrganisationId Scope, ImmutableArray<OrganisationId> Cells, string? Words) Scope(
         IEnumerable<string> texts,
@@ -50,7 +50,7 @@ internal static partial class TitleRows
         return null;
     }
 
-    /// <summary>MẬT, TỐI MẬT, TUYỆT MẬT as a mark: not the "mật" of "bảo mật", nor a person of that name.</summary>
+    /// <summary>Detects the secrecy marks MẬT, TỐI MẬT and TUYỆT MẬT. It ignores the "mật" in "bảo mật" and a person with that name.</summary>
     public static bool IsSecret(IEnumerable<string> texts) =>
         texts.Any(text =>
             text.Trim(' ', '(', ')', '[', ']', '.', '-', '*', ':').ToLower(CultureInfo.InvariantCulture)

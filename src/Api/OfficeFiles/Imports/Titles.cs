@@ -45,7 +45,10 @@ public enum Field
     Members,
 }
 
-/// <summary>The titles of columns as offices write them, compared without marks, capitals and signs. Of two columns for one thing the one named first below is taken.</summary>
+/// <summary>
+/// The column titles that offices use, compared without diacritics, case and punctuation.
+/// If two columns mean the same field, the title that is listed first below wins.
+/// </summary>
 internal static class Titles
 {
     private static readonly FrozenDictionary<string, (Field Field, int Rank)> OfMembers = Table(
@@ -117,7 +120,7 @@ internal static class Titles
         (Field.Members, "Số đảng viên|Tổng số đảng viên|Số lượng đảng viên|Tổng số ĐV|Số ĐV")
     );
 
-    /// <summary>What a title means, and how sure that is: 0 is surest.</summary>
+    /// <summary>Returns the field that a title means and the rank of the match. 0 is the best match.</summary>
     public static (Field Field, int Rank) Of(string title, ListKind kind)
     {
         var table = kind == ListKind.Members ? OfMembers : OfOrganisations;
@@ -126,7 +129,7 @@ internal static class Titles
             && title.IndexOf('(', StringComparison.Ordinal) is > 0 and var bracket
         )
             table.TryGetValue(CellText.Key(title[..bracket]), out found);
-        // without marks "Năm" would be "Nam"
+        // without diacritics "Năm" would match "Nam"
         return found.Field == Field.Male && title.EndsWith("năm", StringComparison.OrdinalIgnoreCase) ? default : found;
     }
 

@@ -14,7 +14,7 @@ internal sealed record Piece(string Text, XFont Font, double Width, bool IsUnder
 /// <param name="IsFull">the line ends because the next word has no room</param>
 internal sealed record TextLine(List<Piece> Pieces, bool IsFull);
 
-/// <summary>Shares the words of a paragraph out among lines.</summary>
+/// <summary>Breaks the words of a paragraph into lines.</summary>
 internal static class LineBreaks
 {
     /// <param name="indent">of the first line</param>

@@ -1,6 +1,6 @@
 namespace Procedures.Api.OfficeFiles.Pdf;
 
-/// <summary>Shares strips out among pages.</summary>
+/// <summary>Distributes strips over pages.</summary>
 internal static class PageBreaks
 {
     /// <param name="height">the room between the margins</param>

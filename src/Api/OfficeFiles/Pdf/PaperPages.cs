@@ -34,7 +34,7 @@ internal sealed class PaperPages
 
     public int Count => pages.Count;
 
-    /// <param name="footer">what stands below a page, by its number in the whole file</param>
+    /// <param name="footer">returns the footer of a page, given its number in the whole file</param>
     public void AddTo(PdfDocument file, Func<int, string>? footer = null)
     {
         foreach (var (at, strips) in pages.Index())

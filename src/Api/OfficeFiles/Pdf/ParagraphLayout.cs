@@ -70,7 +70,7 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
         Piece Measured(string letters) => blank with { Text = letters, Width = typeface.WidthOf(letters, blank.Font) };
     }
 
-    /// <summary>A piece without text, in the font of a run.</summary>
+    /// <summary>Returns a piece without text, in the font of a run.</summary>
     private Piece BlankOf(W.RunProperties run, WordStyles.ParagraphStyle context)
     {
         if (run.RunStyle?.Val == WordStyles.Nation)

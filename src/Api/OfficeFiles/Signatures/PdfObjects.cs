@@ -3,7 +3,7 @@ using UglyToad.PdfPig.Tokens;
 
 namespace Procedures.Api.OfficeFiles.Signatures;
 
-/// <summary>Reads the objects of a PDF, whether they stand in place or behind a reference.</summary>
+/// <summary>Reads the objects of a PDF, whether they are direct or indirect.</summary>
 internal static class PdfObjects
 {
     public static IToken? Resolve(this PdfDocument pdf, IToken? token) =>

@@ -21,7 +21,7 @@ internal readonly record struct Block(OpenXmlElement Element, IEnumerable<W.Tabl
         file.WriteEndElement();
     }
 
-    /// <summary>The same block, whose end stands on one page with what follows.</summary>
+    /// <summary>Returns the same block, set to keep its end on the same page as the next block.</summary>
     public Block KeptWithNext()
     {
         if (Rows is not null)
@@ -53,7 +53,7 @@ internal readonly record struct Block(OpenXmlElement Element, IEnumerable<W.Tabl
 
     private static void Keep(W.Paragraph paragraph) => paragraph.ParagraphProperties!.KeepNext = new();
 
-    /// <summary>To stand within a cell.</summary>
+    /// <summary>Returns the complete element with all its rows, for use inside a cell.</summary>
     public OpenXmlElement Whole()
     {
         if (Rows is not null)

@@ -1,13 +1,16 @@
 namespace Procedures.Api.OfficeFiles.Word;
 
-/// <summary>How wide the columns of a table are: as wide as a browser makes them, since Word and its like do not all look into the cells. In twentieths of a point.</summary>
+/// <summary>
+/// Computes the column widths of a table as a browser would, in twentieths of a point.
+/// Not all word processors fit columns to their content.
+/// </summary>
 internal sealed class ColumnWidths(int most)
 {
     private readonly int[] word = new int[most],
         line = new int[most];
     private int count;
 
-    /// <summary>A cell's words. One that reaches over several columns says nothing of each.</summary>
+    /// <summary>Measures the text of a cell. A cell that spans several columns does not affect their widths.</summary>
     public void Take(int column, int across, string words)
     {
         count = Math.Max(count, column + across);
@@ -27,7 +30,9 @@ internal sealed class ColumnWidths(int most)
         line[column] = Math.Max(line[column], all);
     }
 
-    /// <summary>Every column has room for its longest word, as far as there is room; what is left goes to those that have more to say.</summary>
+    /// <summary>
+    /// Gives every column room for its longest word, as far as possible. The remaining width goes to the columns with longer texts.
+    /// </summary>
     public int[] Within(int all, int padding)
     {
         var least = word.Take(count).Select(width => width + 2 * padding + 40).ToArray();
@@ -50,7 +55,7 @@ internal sealed class ColumnWidths(int most)
         return [.. has.Zip(by, (width, part) => width + (int)((long)rest * part / sum))];
     }
 
-    /// <summary>Of a letter of Times New Roman at 14 points, near enough.</summary>
+    /// <summary>Returns the approximate width of a letter in Times New Roman at 14 points.</summary>
     private static int WidthOf(char letter) =>
         letter switch
         {

@@ -13,10 +13,10 @@ internal readonly record struct Face(
     string? Style = null
 )
 {
-    /// <summary>Lines of what somebody typed stay lines.</summary>
+    /// <summary>True if line breaks in typed text are kept.</summary>
     public bool KeepsLines { get; init; }
 
-    /// <summary>The same within an element.</summary>
+    /// <summary>Returns the formatting that applies inside an element.</summary>
     public Face Within(IElement element)
     {
         var face = element.LocalName switch

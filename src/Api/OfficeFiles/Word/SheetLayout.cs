@@ -1,6 +1,9 @@
 namespace Procedures.Api.OfficeFiles.Word;
 
-/// <summary>How papers of the Party are laid out: lengths in twentieths of a point, letters in half points. The style sheet has the same for the printed page.</summary>
+/// <summary>
+/// The layout of Party papers. Lengths are in twentieths of a point, and font sizes in half points.
+/// The style sheet has the same values for the printed page.
+/// </summary>
 internal static class SheetLayout
 {
     /// <summary>A4.</summary>
@@ -16,13 +19,13 @@ internal static class SheetLayout
     /// <summary>What is left between the margins.</summary>
     public const int Across = Width - Left - Right;
 
-    /// <summary>The same on a sheet that lies across, as books do.</summary>
+    /// <summary>The width between the margins on a landscape page, which books use.</summary>
     public const int AcrossBooks = Height - Left - Right;
 
-    /// <summary>The left half of a paper's head, 75 mm; the right one has the rest, 90 mm on a sheet that stands.</summary>
+    /// <summary>The left half of the letterhead, 75 mm. The right half takes the rest, 90 mm on a portrait page.</summary>
     public const int Head = 4252;
 
-    /// <summary>From one line to the next, exactly; the first line of a paragraph begins 10 mm in; between two paragraphs.</summary>
+    /// <summary>The exact line height, the first-line indent (10 mm) and the space between paragraphs.</summary>
     public const int Line = 360,
         Indent = 567,
         Between = 120;
@@ -35,11 +38,11 @@ internal static class SheetLayout
     /// <summary>Room for a signature: five lines, the last of which is the paragraph's own.</summary>
     public const int Signing = 4 * Line;
 
-    /// <summary>Beside the words of a cell, above and below them.</summary>
+    /// <summary>The horizontal and the vertical padding of a cell.</summary>
     public const int Padding = 85,
         Above = 28;
 
-    /// <summary>From the sheet's edge to what stands in the upper margin: the code of the first page, the number of the others.</summary>
+    /// <summary>The distances from the page's edge to the QR code on the first page, and to the page number on the others.</summary>
     public const int Edge = 283,
         NumberAt = 567;
 

@@ -4,8 +4,8 @@ using W = DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Procedures.Api.OfficeFiles.Word;
 
-/// <summary>Goes through a printed paper as a browser does: each element of a template becomes a paragraph or a table in its own style.</summary>
-/// <param name="across">how much room a line has</param>
+/// <summary>Converts the HTML of a printed paper. Each element of a template becomes a paragraph or a table with its own style.</summary>
+/// <param name="across">the available line width</param>
 internal sealed class WordBlocks(WordLists lists, int across)
 {
     private const int LongText = 1_000;
@@ -53,7 +53,7 @@ internal sealed class WordBlocks(WordLists lists, int across)
         return blocks;
     }
 
-    /// <summary>A signature never stands alone on a page: the last words before it go with it.</summary>
+    /// <summary>Keeps the last text before a signature with it, so that a signature is never alone on a page.</summary>
     private static void KeepEndWithNext(List<Block> blocks)
     {
         var lastWords = blocks.FindLastIndex(block => block.Rows is not null || block.Element.InnerText.Length > 0);
@@ -81,7 +81,7 @@ internal sealed class WordBlocks(WordLists lists, int across)
                 return [Beside(element, Parts(2), WordStyles.SmallCell), Apart];
             case var _ when classes.Contains("framed"):
                 return [Framed(element), Apart];
-            // a letter has no name of its kind: what it is about stands below its number
+            // a letter has no heading with its type; its subject is printed below its number
             case var _ when classes.Contains("letter"):
                 return Lines(element.Children.Where(line => line.LocalName != "h1"), _ => WordStyles.Letter);
             case { LocalName: "div" } when classes.Contains("together"):
@@ -133,7 +133,7 @@ internal sealed class WordBlocks(WordLists lists, int across)
             _ => style,
         };
 
-    /// <summary>Two tables without anything between them would be one.</summary>
+    /// <summary>An empty paragraph that separates two tables. Word would merge adjacent tables.</summary>
     private static Block Apart => new(WordLine.Empty(WordStyles.Between));
 
     private int[] Parts(int count) => [.. Enumerable.Repeat(across / count, count)];
@@ -164,7 +164,7 @@ internal sealed class WordBlocks(WordLists lists, int across)
         }
     }
 
-    /// <summary>Things that stand beside each other, without lines and never on two pages: the head of a paper, its signatures.</summary>
+    /// <summary>Puts elements side by side, without borders and on one page. Used for the letterhead and the signatures.</summary>
     private Block Beside(IElement element, int[] widths, string style) =>
         new(
             Table(WordStyles.Columns, widths),
@@ -207,7 +207,7 @@ internal sealed class WordBlocks(WordLists lists, int across)
         return cell;
     }
 
-    /// <summary>What stands in a column of its own is that element, not only what is in it.</summary>
+    /// <summary>Converts the content of a column. For a table cell that is its children; any other element is converted as a whole.</summary>
     private IEnumerable<Block> Standing(IElement content, string style) =>
         content is IHtmlTableCellElement ? In(content, style) : Of(content, style);
 

@@ -7,11 +7,11 @@ namespace Procedures.Api.OfficeFiles.Word;
 
 /// <summary>One paper of a file.</summary>
 /// <param name="Html">as its template printed it</param>
-/// <param name="Code">the picture of the code that leads to its step; null: it has none</param>
-/// <param name="IsAcross">the sheet lies across; a paper with a wide table does so anyway</param>
+/// <param name="Code">the picture of the QR code that leads to its step; null if it has none</param>
+/// <param name="IsAcross">true for landscape; a paper with a wide table is always landscape</param>
 public readonly record struct WordPaper(string Html, byte[]? Code = null, bool IsAcross = false)
 {
-    /// <summary>The papers of a page, each an article of the class <c>paper</c>; a <c>register</c> lies across.</summary>
+    /// <summary>Returns the papers of a page. Each is an article of the class <c>paper</c>. A <c>register</c> is landscape.</summary>
     public static IReadOnlyList<WordPaper> On(string page) =>
         [
             .. new HtmlParser()
@@ -21,10 +21,13 @@ public readonly record struct WordPaper(string Html, byte[]? Code = null, bool I
         ];
 }
 
-/// <summary>Printed papers as a Word file, to be worked on, in the layout of the Party: the words are those of the printed page, from the same template. It names no author.</summary>
+/// <summary>
+/// Writes papers as an editable Word file in the Party's layout. The text comes from the same template as the printed page.
+/// The file names no author.
+/// </summary>
 public static class WordFile
 {
-    /// <param name="to">reads, writes and seeks</param>
+    /// <param name="to">a stream that can read, write and seek</param>
     public static void Write(Stream to, string html, string title) => Write(to, [new WordPaper(html)], title);
 
     /// <summary>Each paper begins on a page of its own and counts its pages from 1.</summary>
@@ -47,7 +50,7 @@ public static class WordFile
                 foreach (var block in sheet.Blocks(lists))
                     block.WriteTo(body);
                 var section = margins.Of(paper with { IsAcross = sheet.IsAcross });
-                // all papers but the last end with a paragraph that says how their pages are
+                // every paper but the last ends with a paragraph that holds its section's page settings
                 if (at == papers.Count - 1)
                     body.WriteElement(section);
                 else
@@ -66,7 +69,7 @@ public static class WordFile
         return last;
     }
 
-    /// <summary>Lines that end early are not stretched; the file is of today's Word.</summary>
+    /// <summary>Turns off the stretching of lines that end with a line break, and sets the compatibility mode of current Word.</summary>
     private static W.Settings Settings() =>
         new(
             new W.Compatibility(

@@ -6,7 +6,7 @@ using W = DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Procedures.Api.OfficeFiles.Word;
 
-/// <summary>The words of one paragraph, with white space as a browser shows it: much of it is one space, at the ends it is none.</summary>
+/// <summary>The text of one paragraph. White space is handled as in a browser: it collapses to one space, and is removed at both ends.</summary>
 internal sealed class WordLine
 {
     /// <summary>Room for a figure that is written by hand.</summary>
@@ -86,7 +86,7 @@ internal sealed class WordLine
         Write(letter, within);
     }
 
-    /// <summary>What stands between this and the words before it shows only now: at the end of a paragraph it is nothing.</summary>
+    /// <summary>Writes the pending line breaks and space. They wait until more text follows, so that a paragraph never ends with them.</summary>
     private void Begin()
     {
         for (; breaks > 0; breaks--)
@@ -120,7 +120,7 @@ internal sealed class WordLine
         words.Clear();
     }
 
-    /// <summary>A field to type in: its prompt goes with the first letter.</summary>
+    /// <summary>Adds an input field. Its prompt disappears when the user starts typing.</summary>
     private void Ask(string prompt)
     {
         Begin();

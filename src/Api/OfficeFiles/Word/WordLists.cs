@@ -10,7 +10,7 @@ internal sealed class WordLists
 
     private readonly List<bool> counted = [];
 
-    /// <returns>by what its items name it</returns>
+    /// <returns>the id by which the items refer to the list</returns>
     public int Begin(bool isCounted)
     {
         counted.Add(isCounted);

@@ -6,7 +6,10 @@ using WP = DocumentFormat.OpenXml.Drawing.Wordprocessing;
 
 namespace Procedures.Api.OfficeFiles.Word;
 
-/// <summary>What stands in the upper margin: on the first page the code that leads to the paper's step, on the others their number. Both leave the text where it is.</summary>
+/// <summary>
+/// The content of the top margin: on the first page the QR code that leads to the paper's step, on the others the page number.
+/// Neither moves the text.
+/// </summary>
 internal sealed class WordMargins(MainDocumentPart document)
 {
     private readonly string numbers = Add(
@@ -56,7 +59,7 @@ internal sealed class WordMargins(MainDocumentPart document)
         return document.GetIdOfPart(part);
     }
 
-    /// <summary>Named by its number: the same paper makes the same file.</summary>
+    /// <summary>Adds a header with a sequential id, so that the same paper always gives the same file.</summary>
     private static HeaderPart New(MainDocumentPart document) =>
         document.AddNewPart<HeaderPart>($"header{document.HeaderParts.Count() + 1}");
 

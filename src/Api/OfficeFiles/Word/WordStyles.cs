@@ -4,7 +4,7 @@ using W = DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Procedures.Api.OfficeFiles.Word;
 
-/// <summary>One style for each element of a template: who changes the style in Word changes all of them.</summary>
+/// <summary>One style for each element of a template. Changing a style in Word changes all those elements.</summary>
 internal static class WordStyles
 {
     public const string Body = "Normal",
@@ -302,7 +302,9 @@ internal static class WordStyles
         return style;
     }
 
-    /// <summary>A lapsed paper says so in a frame; a line is the lower edge of an empty paragraph.</summary>
+    /// <summary>
+    /// Returns the borders: a frame for the notice on a lapsed paper, or the bottom edge of an empty paragraph for a horizontal rule.
+    /// </summary>
     private static W.ParagraphBorders Border(string of) =>
         of == Rule
             ? new(Drawn<W.BottomBorder>())

@@ -3,19 +3,19 @@ using W = DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Procedures.Api.OfficeFiles.Word;
 
-/// <summary>A table of a paper. Its head stands on every page that it comes to, and only a row with a long text is torn.</summary>
+/// <summary>A table in a paper. Its header repeats on every page. Only a row with a long text may break across pages.</summary>
 internal sealed class WordTable
 {
-    /// <summary>Word opens no table with more.</summary>
+    /// <summary>Word cannot open a table with more columns.</summary>
     private const int MostColumns = 63;
 
-    /// <summary>From here on letters are smaller, on the printed page too.</summary>
+    /// <summary>A table with this many columns or more uses a smaller font, as on the printed page.</summary>
     private const int Many = 7;
 
     /// <summary>A cell with so many letters may be taller than a page. Word would cut it off if its row had to stay whole.</summary>
     private const int LongText = 500;
 
-    /// <param name="Down">how many rows it reaches, itself included</param>
+    /// <param name="Down">how many rows the cell spans, including its own</param>
     private readonly record struct Placed(IHtmlTableCellElement Cell, int Column, int Across, int Down);
 
     private readonly WordBlocks blocks;
@@ -113,7 +113,7 @@ internal sealed class WordTable
         );
     }
 
-    /// <summary>Each cell at its column: what reaches down from the rows above takes room.</summary>
+    /// <summary>Assigns each cell its column. Cells that span down from the rows above occupy their columns.</summary>
     private static IEnumerable<(bool IsHead, IReadOnlyList<Placed> Cells)> Rows(IHtmlTableElement table)
     {
         var taken = new int[MostColumns];

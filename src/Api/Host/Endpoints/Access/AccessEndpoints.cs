@@ -9,7 +9,7 @@ using Procedures.Api.Portal.Shared.Http;
 
 namespace Procedures.Api.Host.Endpoints.Access;
 
-/// <summary>Signing in by API, and who one is.</summary>
+/// <summary>Signing in through the API, and reading the caller's identity.</summary>
 internal static class AccessEndpoints
 {
     /// <param name="Code">for an account with a second factor: the code of its app, or a recovery code</param>

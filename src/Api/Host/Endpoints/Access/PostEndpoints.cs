@@ -15,11 +15,11 @@ internal static class PostEndpoints
     public sealed record RowRequest(int? Person, string? Role, int? Organisation);
 
     /// <param name="Way">slip, mail, provider or paper</param>
-    /// <param name="Rows">these people; or, without them, everybody of <paramref name="All"/> who needs an account</param>
+    /// <param name="Rows">the people; if missing, everybody in <paramref name="All"/> who needs an account</param>
     public sealed record HandOutRequest(string? Way, IReadOnlyList<RowRequest>? Rows, PostQuery? All);
 
     /// <param name="Password">shown this once</param>
-    /// <param name="Fault">why his mail did not go out</param>
+    /// <param name="Fault">why the person's mail was not sent</param>
     public sealed record HandedOutView(
         int Person,
         string Name,
@@ -30,8 +30,8 @@ internal static class PostEndpoints
         string? Fault
     );
 
-    /// <param name="LastDay">until when the passwords are good</param>
-    /// <param name="Kept">who had chosen a password already: nothing was changed about his account</param>
+    /// <param name="LastDay">the last day on which the passwords are valid</param>
+    /// <param name="Kept">the people who had already chosen a password; their accounts were not changed</param>
     public sealed record HandOutAnswer(
         IReadOnlyList<HandedOutView> Items,
         DateOnly LastDay,

@@ -9,7 +9,9 @@ using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Access;
 
-/// <summary>Accounts, posts, absences and their protocol over HTTP for administrators; for everybody his own account.</summary>
+/// <summary>
+/// Accounts, posts, absences and their audit log over HTTP, for administrators. Everybody can use the routes of their own account.
+/// </summary>
 internal static class UserEndpoints
 {
     public sealed record CreateRequest(int? Person, string? UserName);
@@ -26,7 +28,7 @@ internal static class UserEndpoints
 
     public sealed record PasswordRequest(string? Old, string? New);
 
-    /// <summary>The person as he stands after the act, what should have been known before, and a password that is shown this once.</summary>
+    /// <summary>The person after the change, any warnings, and a password that is shown only this once.</summary>
     public sealed record ActAnswer(
         UserView User,
         IReadOnlyList<string> Warnings,
@@ -288,7 +290,7 @@ internal static class UserEndpoints
         return await AnewAsync(act, asking, acts, tokens, http);
     }
 
-    /// <summary>An act that ends all sessions answers with a new one for whoever did it.</summary>
+    /// <summary>Runs an act that ends all sessions, and returns a new token to the caller.</summary>
     private static async Task<Results<Ok<SessionAnswer>, ProblemHttpResult>> AnewAsync(
         UserAct act,
         Asking asking,

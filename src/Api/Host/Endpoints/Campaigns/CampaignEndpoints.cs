@@ -12,7 +12,7 @@ using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Campaigns;
 
-/// <summary>Campaigns over HTTP: each is known by the case that launched it. Everybody may ask; shown is what lies in his own units and below.</summary>
+/// <summary>Campaigns over HTTP. A campaign is identified by the case that launched it. Every user sees their own units and those below.</summary>
 internal static class CampaignEndpoints
 {
     public static void MapCampaigns(this IEndpointRouteBuilder routes)
@@ -213,7 +213,9 @@ internal static class CampaignEndpoints
             ? TypedResults.Ok(page)
             : Problems.Of(Refusals.NotFound, http);
 
-    /// <summary>The board's first address; it is <c>/api/lists/campaign/excel</c> like every other list.</summary>
+    /// <summary>
+    /// The original route for exporting the board. It is the same as <c>/api/lists/campaign/excel</c>, the route that all lists have.
+    /// </summary>
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Excel(
         string id,
         string? purpose,

@@ -282,7 +282,7 @@ internal static class CaseEndpoints
         if (result.Refusal is { } refusal)
         {
             var other = result.Other is { } open ? await reads.CaseAsync(asking.Viewer, open, asking.Language) : null;
-            // by what they are told apart, as far as the viewer may know it
+            // load the details that distinguish the known person, as far as the viewer may see them
             var known = result.Known is { } person
                 ? (await members.MemberAsync(asking.Viewer, person, asking.Language))?.Member
                 : null;
@@ -419,7 +419,7 @@ internal static class CaseEndpoints
         var result = await acts.DoAsync(asking.Viewer, @case, command, may, http.IdempotencyOf(asking.Viewer));
         if (result.Refusal is { } refusal)
             return Problems.Of(refusal, http);
-        // the act may have taken the case out of his reach
+        // after the act, the viewer may no longer be allowed to see the case
         return await reads.CaseAsync(asking.Viewer, @case, asking.Language) is { } after
             ? TypedResults.Ok(after)
             : TypedResults.NoContent();

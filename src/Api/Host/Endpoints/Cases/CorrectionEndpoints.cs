@@ -146,6 +146,6 @@ internal static class CorrectionEndpoints
     private static Results<NoContent, ProblemHttpResult> Written(RunResult result, HttpContext http) =>
         CaseCommands.Result(result).Refusal is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
 
-    /// <summary>What is no id names no case.</summary>
+    /// <summary>Parses a case id. An invalid id matches no case.</summary>
     private static CaseId IdOf(string id) => CaseEndpoints.Id(id) ?? default;
 }

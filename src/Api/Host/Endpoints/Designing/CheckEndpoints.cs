@@ -14,7 +14,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
-/// <summary>The checks that need what only the host knows: rules in force, competence, who holds which post today. The designer asks a moment after each edit.</summary>
+/// <summary>
+/// Runs the checks that need the host's data: rules in force, competence and today's post holders.
+/// The designer calls it shortly after each edit.
+/// </summary>
 internal static class CheckEndpoints
 {
     public sealed record CheckRequest(JsonElement? Definition);
@@ -56,7 +59,7 @@ internal static class CheckEndpoints
         return TypedResults.Ok(new CheckAnswer([.. DefinitionChecks.Run(document!, facts).Select(CheckView.Of)]));
     }
 
-    /// <summary>The drawing of a request; or why it cannot be looked at.</summary>
+    /// <summary>Reads the drawing of a request, or returns why it cannot be read.</summary>
     public static Refusal? Read(JsonElement? definition, out WorkflowDocument? document)
     {
         document = null;

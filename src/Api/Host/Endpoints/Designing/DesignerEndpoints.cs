@@ -12,7 +12,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
-/// <param name="Reason">why nobody is to begin by it any more</param>
+/// <param name="Reason">why no new case should start with the procedure</param>
 internal sealed record StopRequest(string? Reason = null);
 
 /// <summary>What the web designer asks for beside Elsa's API; for administrators.</summary>

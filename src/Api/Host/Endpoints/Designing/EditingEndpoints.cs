@@ -38,7 +38,7 @@ internal static class EditingEndpoints
         int Without
     );
 
-    /// <summary>A deadline as it is drawn, with what is tried: the day it starts, and values of the case by their paths.</summary>
+    /// <summary>A deadline from the drawing with trial input: its start day, and values of the case by their paths.</summary>
     public sealed record DeadlineRequest(
         string? Rule,
         JsonElement? Due,
@@ -56,7 +56,7 @@ internal static class EditingEndpoints
     public sealed record ReminderView(DateOnly On, TextView To);
 
     /// <param name="Due">null while a value is missing</param>
-    /// <param name="Asks">paths of the case on which the day rests</param>
+    /// <param name="Asks">the paths of the case on which the due day depends</param>
     public sealed record DeadlinePreview(
         DateOnly? Due,
         TextView Explanation,
@@ -96,7 +96,7 @@ internal static class EditingEndpoints
 
     private static LockView Of(DefinitionLock held) => new(new LockHolder(held.Name), held.Mine, held.Until.InVietnam);
 
-    /// <summary>Units by words of their names, marks left out; without words all, in the order of the tree.</summary>
+    /// <summary>Searches units by the words of their names, ignoring diacritics. Without words, returns all units in tree order.</summary>
     private static Ok<Page<UnitView>> Units(
         Asking asking,
         ReferenceDataCache referenceData,
@@ -166,7 +166,7 @@ internal static class EditingEndpoints
         var shown = unit is { } given ? new OrganisationId(given) : cells[0];
         var held = new Dictionary<OrganisationId, bool>();
         var place = PlaceAt(of ?? Places.Cell, shown);
-        // a person of the case is nobody's post: the case names him
+        // a role that the case itself names is not a post, so no unit can lack its holder
         var without = directory.Roles.IsCasePerson(role)
             ? 0
             : cells.Select(cell => PlaceAt(of ?? Places.Cell, cell)).Count(at => at is not { } there || !Held(there));

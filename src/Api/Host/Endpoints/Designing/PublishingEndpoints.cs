@@ -114,7 +114,7 @@ internal static class PublishingEndpoints
             ? TypedResults.Ok(new Page<ChangeView>(changes, null))
             : Problems.Of(Refusals.NotFound, http);
 
-    // the move goes on when the browser has gone: what was asked is stored
+    // the migration of cases continues if the browser disconnects, because the request is stored
     private static async Task<Results<Ok<PublicationView>, ProblemHttpResult>> Publish(
         string id,
         PublishRequest request,
@@ -135,7 +135,7 @@ internal static class PublishingEndpoints
         return refusal is null ? TypedResults.Ok(view!) : Problems.Of(refusal, http);
     }
 
-    /// <summary>Nothing for a procedure that was never published here: a draft, or what came with the program.</summary>
+    /// <summary>Returns no content for a procedure that was never published here: a draft, or a shipped procedure.</summary>
     private static async Task<Results<Ok<PublicationView>, NoContent>> Latest(string id, PublishingWork work) =>
         await work.LatestAsync(id) is { } view ? TypedResults.Ok(view) : TypedResults.NoContent();
 

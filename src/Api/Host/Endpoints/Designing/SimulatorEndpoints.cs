@@ -17,11 +17,14 @@ using Procedures.Simulation;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
-/// <summary>Trying a draft out: one story told from its beginning, all stories, one story under two versions. Administrators only; nothing is written but the stories themselves.</summary>
+/// <summary>
+/// Tests a draft: runs one scenario from its start, all scenarios, or one scenario under two versions. For administrators only.
+/// It stores nothing except the scenarios themselves.
+/// </summary>
 internal static class SimulatorEndpoints
 {
-    /// <param name="Definition">a drawing as it stands in the designer; else the version of that id, else the published one</param>
-    /// <param name="From">tell only so many steps: how the case stood before the later ones</param>
+    /// <param name="Definition">the drawing from the designer; if missing, the version with the given id, or else the published one</param>
+    /// <param name="From">run only this many steps, to show the case before the later ones</param>
     public sealed record SimulateRequest(JsonElement? Definition, string? Version, JsonElement? Scenario, int? From);
 
     public sealed record RunRequest(JsonElement? Definition, string? Version);
@@ -51,7 +54,7 @@ internal static class SimulatorEndpoints
 
     public sealed record RunAnswer(IReadOnlyList<RunItemView> Items, CoverageView Coverage);
 
-    /// <param name="Step">the story's step, from 0, after which the two are no longer the same</param>
+    /// <param name="Step">the scenario's step, from 0, after which the two runs differ</param>
     public sealed record PartingView(int Step, IReadOnlyList<string> What, MomentView? Left, MomentView? Right);
 
     public sealed record MomentView(
@@ -156,7 +159,7 @@ internal static class SimulatorEndpoints
         );
     }
 
-    /// <summary>Where the two stand differently: each step whose differences are not those of the step before.</summary>
+    /// <summary>Returns each step at which the differences between the two runs are not the same as at the step before.</summary>
     private static IEnumerable<PartingView> Parts(
         IReadOnlyList<ScenarioMoment> left,
         IReadOnlyList<ScenarioMoment> right
@@ -342,7 +345,7 @@ internal static class SimulatorEndpoints
     }
 }
 
-/// <summary>What every answer of the simulator begins with: the drawing that is tried, and who looks.</summary>
+/// <summary>Prepares what every simulator response needs: the drawing under test and the viewer.</summary>
 internal sealed class SimulatorDesk(
     Simulations simulations,
     DefinitionStore definitions,
@@ -357,7 +360,7 @@ internal sealed class SimulatorDesk(
         "The procedure has no steps to try."
     );
 
-    /// <summary>The drawing as it is in the designer, or a version; with what could not be read of it.</summary>
+    /// <summary>The drawing from the designer or a stored version, with the problems found while reading it.</summary>
     public sealed record Tried(Definition Definition, ImmutableArray<DefinitionProblem> Problems);
 
     public async Task<(Tried? Tried, Refusal? Refusal)> DefinitionAsync(

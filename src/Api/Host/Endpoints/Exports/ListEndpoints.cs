@@ -12,11 +12,11 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Exports;
 
-/// <summary>Every list as a workbook. Asked for by post: names of people stand in no address, and each list that is taken is noted.</summary>
+/// <summary>Exports every list as a workbook. The routes use POST, so that people's names appear in no URL. Each export is logged.</summary>
 internal static class ListEndpoints
 {
-    /// <param name="Filter">by the names that the address of the list's page has: {"procedure": "admission", "state": "running"}; words searched for as "q"</param>
-    /// <param name="Purpose">what a list of many people is for</param>
+    /// <param name="Filter">uses the parameter names of the list's page: {"procedure": "admission", "state": "running"}; "q" is the search text</param>
+    /// <param name="Purpose">the reason for exporting a list of many people</param>
     public sealed record TakeListRequest(Dictionary<string, JsonElement>? Filter = null, string? Purpose = null);
 
     public static void MapLists(this IEndpointRouteBuilder routes)
@@ -69,7 +69,7 @@ internal static class ListEndpoints
         return file is not null ? file : Problems.Of(refusal!, http);
     }
 
-    /// <summary>The filter stands in the address, as on the list's own page; what is missing is asked for on a page between.</summary>
+    /// <summary>Exports a list with the filter from the URL, as on the list's own page. An intermediate page asks for missing input.</summary>
     private static async Task<IResult> OfPage(
         string list,
         [FromForm] string? purpose,
@@ -84,7 +84,7 @@ internal static class ListEndpoints
             return file;
         if (refusal == Refusals.NotFound)
             return TypedResults.NotFound();
-        // whoever has not been asked yet has done nothing wrong
+        // show no error if the user has not been asked for the purpose yet
         var wrong = refusal == TakenLists.PurposeMissing && purpose is null ? null : refusal!.Code;
         return TypedResults.LocalRedirect(
             Addresses.With(

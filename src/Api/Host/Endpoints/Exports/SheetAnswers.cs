@@ -4,10 +4,13 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Exports;
 
-/// <summary>Workbooks as answers of the host.</summary>
+/// <summary>Sends workbooks as HTTP responses.</summary>
 internal static class SheetAnswers
 {
-    /// <summary>Written to a file of its own first, which goes with the answer: a workbook is complete only at its end, and a large one does not belong into memory.</summary>
+    /// <summary>
+    /// Writes the workbook to a temporary file that is deleted after the response.
+    /// A workbook is valid only when it is complete, and a large one should not be held in memory.
+    /// </summary>
     /// <param name="write">gives the file's name, or why there is none</param>
     public static async Task<(FileStreamHttpResult? File, Refusal? Refusal)> DownloadAsync(
         Func<Stream, Task<(string? Name, Refusal? Refusal)>> write

@@ -9,12 +9,12 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Host.Endpoints.Figures;
 
-/// <summary>The board over HTTP. Everybody may ask; counted is his own organisation and below.</summary>
+/// <summary>The board over HTTP. Every user gets the figures of their own organisation and those below.</summary>
 internal static class FigureEndpoints
 {
     /// <param name="Kind">target or typed</param>
     /// <param name="Period">2027, 2027-H1, 2027-01-01..2027-11-20</param>
-    /// <param name="Number">null takes back what stands there</param>
+    /// <param name="Number">null removes the current value</param>
     /// <param name="Source">where it comes from</param>
     public sealed record FigureEntryRequest(
         int Unit,

@@ -12,7 +12,7 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Host.Endpoints.Figures;
 
-/// <summary>The forms of the level above over HTTP. Everybody may ask; shown is his own organisation and below.</summary>
+/// <summary>The report forms for the level above, over HTTP. Every user sees their own organisation and those below.</summary>
 internal static class FormEndpoints
 {
     public static void MapForms(this IEndpointRouteBuilder routes)
@@ -27,7 +27,7 @@ internal static class FormEndpoints
             .Describe("DownloadHalfYearReportAsPdf", "The figures of a half-year as a PDF file");
         forms.MapPost("lock", Lock).Describe("LockFigures", "Lock the figures of a period");
         forms.MapPost("reopen", Reopen).Describe("ReopenFigures", "Reopen locked figures");
-        // whoever takes it is noted: a link that a browser follows by itself takes nothing
+        // each download is logged, so it needs a POST: a link that a browser prefetches must download nothing
         routes
             .MapPost("/figures/forms/file", ExcelOfPage)
             .RequireAuthorization(Policies.SignedIn)
@@ -42,7 +42,7 @@ internal static class FormEndpoints
 
     /// <param name="Unit">an organisation; none: one's own</param>
     /// <param name="Period">2026, 2026-H1, 2026-01-01..2026-11-20</param>
-    /// <param name="ForThoseBelow">also for organisations below that have not locked themselves</param>
+    /// <param name="ForThoseBelow">also lock the organisations below that have not locked their own figures</param>
     public sealed record FormLockRequest(int? Unit, string Period, bool ForThoseBelow = false);
 
     public sealed record FormFileRequest(int? Unit = null, string? Period = null);
@@ -146,7 +146,7 @@ internal static class FormEndpoints
             ? Problems.Of(refusal, http)
         : TypedResults.NoContent();
 
-    /// <summary>Whose forms of which period; null where there are none.</summary>
+    /// <summary>Resolves the requested organisation and period. Returns null if there are no such forms.</summary>
     private static (OrganisationId Unit, FigurePeriod Period)? Asked(
         int? unit,
         string? period,

@@ -8,7 +8,7 @@ using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Figures;
 
-/// <summary>What the cases say together. Everybody may ask; counted is what he may see.</summary>
+/// <summary>Statistics of cases over HTTP. Every user gets the counts of the cases that they may see.</summary>
 internal static class StatisticsEndpoints
 {
     public static void MapStatistics(this IEndpointRouteBuilder routes)

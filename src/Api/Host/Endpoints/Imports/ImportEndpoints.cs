@@ -13,7 +13,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Imports;
 
-/// <summary>Lists on their way into the register, over HTTP: upload, look, answer, confirm, undo.</summary>
+/// <summary>Imports into the register over HTTP: upload, preview, answer, confirm, undo.</summary>
 internal static class ImportEndpoints
 {
     private static readonly Refusal UnknownKind = Refusal.At(
@@ -24,7 +24,7 @@ internal static class ImportEndpoints
 
     public sealed record AnswersRequest(Dictionary<string, string>? Answers);
 
-    /// <param name="Version">of the preview that was looked at; another one is refused</param>
+    /// <param name="Version">the version of the preview that the user saw; any other version is refused</param>
     public sealed record ConfirmRequest(int? Version);
 
     public static void MapImports(this IEndpointRouteBuilder routes)
@@ -167,7 +167,7 @@ internal static class ImportEndpoints
             ? TypedResults.Ok(page)
             : Problems.Of(Refusals.NotFound, http);
 
-    /// <summary>The lines with errors as a workbook, to be mended and dropped again.</summary>
+    /// <summary>Returns the lines with errors as a workbook, which the user can correct and upload again.</summary>
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Errors(
         int number,
         Asking asking,

@@ -8,10 +8,10 @@ using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Host.Endpoints.Imports;
 
-/// <summary>The list of members under its first address; it is <c>/api/lists/members/excel</c> like every other.</summary>
+/// <summary>The original route for exporting members. It is the same as <c>/api/lists/members/excel</c>, the route that all lists have.</summary>
 internal static class MemberListEndpoints
 {
-    /// <param name="Purpose">what a list of many people is for</param>
+    /// <param name="Purpose">the reason for exporting a list of many people</param>
     public sealed record MemberListRequest(
         int? Organisation = null,
         string? State = null,

@@ -8,7 +8,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Imports;
 
-/// <summary>The files to start from, over HTTP.</summary>
+/// <summary>The sample files for imports, over HTTP.</summary>
 internal static class SampleFileEndpoints
 {
     public static void MapSampleFiles(this IEndpointRouteBuilder routes)

@@ -5,7 +5,7 @@ using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Host.Endpoints.Meetings;
 
-/// <summary>How cells keep their meetings. Everybody may ask; counted is what he may see.</summary>
+/// <summary>Figures about the meetings of cells. Every user gets the counts of what they may see.</summary>
 internal static class MeetingEndpoints
 {
     public static void MapMeetings(this IEndpointRouteBuilder routes) =>

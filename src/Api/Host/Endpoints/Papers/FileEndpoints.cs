@@ -10,7 +10,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Papers;
 
-/// <summary>Files of cases: staged as they come, linked by the step that names them, given back as attachments and never shown in place.</summary>
+/// <summary>The files of cases. An upload is staged, then linked by the step that names it. Files are sent as attachments, never inline.</summary>
 internal static class FileEndpoints
 {
     public static readonly Refusal Empty = new("empty-file", "Tệp này trống.", "The file is empty.");

@@ -16,7 +16,7 @@ using Procedures.Papers;
 
 namespace Procedures.Api.Host.Endpoints.Papers;
 
-/// <summary>Every paper that a page shows, as a Word or PDF file: who sees the one may have the other.</summary>
+/// <summary>Downloads any paper as a Word or PDF file. Whoever may see a paper on a page may download it.</summary>
 internal static class PaperFileEndpoints
 {
     public static void MapPaperFiles(this IEndpointRouteBuilder routes)
@@ -76,7 +76,7 @@ internal static class PaperFileEndpoints
     internal static IResult NotFound(HttpContext http) =>
         http.IsApi() ? Problems.Of(Refusals.NotFound, http) : TypedResults.NotFound();
 
-    /// <summary>The papers that a step would issue as it is typed.</summary>
+    /// <summary>Returns the papers that a step would issue with the values typed so far.</summary>
     private static async Task<IResult> OfDraft(
         string id,
         Asking asking,
@@ -93,7 +93,7 @@ internal static class PaperFileEndpoints
             : PaperFiles.Download(http, printed[0].FileName, [.. printed.Select(paper => paper.ForFile())]);
     }
 
-    /// <summary>What is taken to a meeting on paper.</summary>
+    /// <summary>Returns the printed pack that is taken to a meeting.</summary>
     private static async Task<IResult> OfMeeting(string id, Asking asking, WorkItemQueries work, HttpContext http)
     {
         if (
@@ -109,7 +109,10 @@ internal static class PaperFileEndpoints
         );
     }
 
-    /// <summary>A template that somebody is writing, as he tries it. While there are mistakes in it there is no paper, and his page stays as it is.</summary>
+    /// <summary>
+    /// Returns a trial paper from a template that is being edited.
+    /// If the template has mistakes, there is no file and the page stays unchanged.
+    /// </summary>
     private static async Task<IResult> OfTemplate(
         IFormCollection form,
         string? key,

@@ -8,7 +8,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Papers;
 
-/// <summary>Papers as answers of the host.</summary>
+/// <summary>Sends papers as HTTP responses.</summary>
 internal static partial class PaperFiles
 {
     public static FileContentHttpResult Download(HttpContext http, PaperPdf pdf)
@@ -35,8 +35,8 @@ internal static partial class PaperFiles
         return Download(http, title, WordPaper.On(printed));
     }
 
-    /// <summary>Written to a file of its own first, which goes with the answer.</summary>
-    /// <param name="title">what the paper is called; the file is called so too, without marks</param>
+    /// <summary>Writes the papers to a temporary file that is deleted after the response.</summary>
+    /// <param name="title">the paper's title; without diacritics it is also the file name</param>
     public static FileStreamHttpResult Download(HttpContext http, string title, IReadOnlyList<WordPaper> papers)
     {
         http.Response.Headers.CacheControl = "private, no-store";

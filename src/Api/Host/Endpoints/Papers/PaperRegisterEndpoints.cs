@@ -11,7 +11,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Papers;
 
-/// <summary>Registers of issued papers over HTTP, for those who keep them. A body names the book by issuer, series and, for an earlier one, its beginning.</summary>
+/// <summary>
+/// Registers of issued papers over HTTP, for the people who keep them.
+/// A request names the book by issuer and series, and an earlier book also by its beginning.
+/// </summary>
 internal static class PaperRegisterEndpoints
 {
     /// <param name="Numbers">"30", "28a" or "19–21"</param>
@@ -34,7 +37,7 @@ internal static class PaperRegisterEndpoints
 
     public sealed record HoldRequest(int Organisation, string? Series, string? Reason);
 
-    /// <param name="Version">of the line as it was shown; without it nobody looks whether it has changed</param>
+    /// <param name="Version">the version of the line that the user saw; without it, concurrent changes are not checked</param>
     public sealed record NumberRequest(
         int Organisation,
         string? Series,

@@ -6,7 +6,7 @@ using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Host.Endpoints.Papers;
 
-/// <summary>Where the code of a paper leads.</summary>
+/// <summary>Redirects from the QR code of a paper.</summary>
 internal static class PaperWays
 {
     public static void MapPaperWays(this IEndpointRouteBuilder routes) =>
@@ -16,8 +16,8 @@ internal static class PaperWays
             .ExcludeFromDescription();
 
     /// <summary>
-    /// With signing on, a numbered paper leads to its status. Any other leads to the step's form while that waits for the viewer, else to what was recorded there.
-    /// Whoever may not know the case reads that it does not exist.
+    /// If signing is on, redirects a numbered paper to its status page. Any other paper leads to the step's form if that waits for the
+    /// viewer, or else to the step's recorded content. A viewer who may not know the case gets "not found".
     /// </summary>
     private static async Task<IResult> ToStep(
         string id,

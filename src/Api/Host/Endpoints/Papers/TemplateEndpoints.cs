@@ -7,11 +7,11 @@ using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Papers;
 
-/// <param name="Text">the template as it is being written; null: as it stands</param>
-/// <param name="Case">a case that has such a paper; null: one that never was</param>
+/// <param name="Text">the template text that is being edited; null for the stored text</param>
+/// <param name="Case">a case that has such a paper; null for a simulated case</param>
 public sealed record TemplateTrialRequest(string? Text, string? Case);
 
-/// <summary>Trying a template before it is entered. What is entered, and from which day, goes over the routes of all that an office writes.</summary>
+/// <summary>Previews a template before it is saved. Saving it, with its first day, uses the general routes for overrides.</summary>
 internal static class TemplateEndpoints
 {
     public static void MapTemplates(this IEndpointRouteBuilder routes)

@@ -8,7 +8,7 @@ using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Ratings;
 
-/// <summary>Ratings over HTTP. Everybody may ask; counted and listed is what lies in his own units and below.</summary>
+/// <summary>Ratings over HTTP. Every user gets the counts and lists of their own units and those below.</summary>
 internal static class RatingEndpoints
 {
     public static void MapRatings(this IEndpointRouteBuilder routes)

@@ -7,7 +7,7 @@ using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Records;
 
-/// <summary>The records of an office's kinds. Everybody may ask, and gets what he may know.</summary>
+/// <summary>The records of the kinds that an office defines. Every user gets those that they may see.</summary>
 internal static class RecordEndpoints
 {
     public static void MapRecords(this IEndpointRouteBuilder routes)

@@ -13,7 +13,7 @@ namespace Procedures.Api.Host.Endpoints.Register;
 /// <summary>Proposed corrections of the register over HTTP.</summary>
 internal static class ProposalEndpoints
 {
-    /// <param name="Reason">why it is not followed</param>
+    /// <param name="Reason">why the proposal is declined</param>
     public sealed record DeclineRequest(string? Reason = null);
 
     /// <param name="Detail">what would change, or has changed: old → new</param>

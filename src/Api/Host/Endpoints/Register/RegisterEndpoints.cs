@@ -12,8 +12,8 @@ using Procedures.Organisations;
 namespace Procedures.Api.Host.Endpoints.Register;
 
 /// <summary>
-/// Acts on the register over HTTP, with the rights and refusals of the pages. A body names the fields as the pages do, each a text: days as 05/02/2026 or
-/// 2026-02-05, a birth date also as 1961.
+/// Changes to the register over HTTP, with the same rights and refusals as the pages.
+/// A request body uses the pages' field names, and every value is text. Dates are 05/02/2026 or 2026-02-05. A birth date may also be 1961.
 /// </summary>
 internal static class RegisterEndpoints
 {

@@ -14,17 +14,17 @@ using Procedures.Own;
 
 namespace Procedures.Api.Host.Endpoints.Rules;
 
-/// <param name="Fields">as forms of steps have them</param>
-/// <param name="Filled">what holds on the day</param>
+/// <param name="Fields">in the same format as the fields of a step's form</param>
+/// <param name="Filled">the values that are valid on the day</param>
 public sealed record OverrideFormView(IReadOnlyList<FieldView> Fields, JsonElement? Filled);
 
-/// <summary>A file as text with its name, whose ending says what it is.</summary>
+/// <summary>A file's text and name. The name's extension gives the format.</summary>
 /// <param name="Chosen">the lines to take; null: everything that is new</param>
 public sealed record OverrideFileRequest(string? Name, string? Text, IReadOnlyList<int>? Chosen, string? Reason);
 
 public sealed record OverridesImported(int Taken);
 
-/// <summary>What an office may write over, over HTTP: everybody reads it; the administrator and the provincial organisation head write.</summary>
+/// <summary>Overrides over HTTP. Everybody can read them. The administrator and the provincial organisation head can write them.</summary>
 internal static class OverrideEndpoints
 {
     public static void MapOverrides(this IEndpointRouteBuilder routes)

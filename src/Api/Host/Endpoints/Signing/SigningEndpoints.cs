@@ -8,7 +8,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Signing;
 
-/// <summary>The switch of an organisation, and the way of a draft to its signer and back.</summary>
+/// <summary>Switches signing on or off for an organisation, and sends drafts to their signer and back.</summary>
 internal static class SigningEndpoints
 {
     public sealed record SwitchSigningRequest(bool? On);

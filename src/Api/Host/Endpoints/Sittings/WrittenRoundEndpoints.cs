@@ -7,7 +7,7 @@ using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Host.Endpoints.Sittings;
 
-/// <summary>A vote in writing. Each call answers with the work item as it stands then.</summary>
+/// <summary>A vote in writing. Each call returns the updated work item.</summary>
 internal static class WrittenRoundEndpoints
 {
     public static void MapWrittenRounds(this IEndpointRouteBuilder routes)

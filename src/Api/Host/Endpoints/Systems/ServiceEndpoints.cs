@@ -77,7 +77,7 @@ internal static class ServiceEndpoints
             new StandardWebhook(secret).Verify(body, headers);
             return true;
         }
-        // the library throws the second for an empty signature
+        // the library throws ArgumentException for an empty signature
         catch (Exception wrong) when (wrong is WebhookVerificationException or ArgumentException)
         {
             return false;

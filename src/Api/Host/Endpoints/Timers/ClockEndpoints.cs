@@ -21,7 +21,7 @@ internal static partial class ClockEndpoints
 
     public sealed record ClockAnswer(DateTimeOffset Now, Ran Ran);
 
-    /// <summary>The hour at which a day that is named alone begins: office hours.</summary>
+    /// <summary>The hour that is used when a request gives only a day: the start of office hours.</summary>
     private const int Morning = 8;
     private const int MostYears = 30;
 
@@ -43,7 +43,7 @@ internal static partial class ClockEndpoints
     {
         if (!demo.On || !clock.IsMovable)
             return Problems.Of(Refusals.NotFound, http);
-        // read once: "today" means this very moment, and the clock ticks on
+        // read the clock once: it keeps running, and "today" must mean this exact moment
         var now = clock.Now;
         if (Target(request.Advance, request.To, now) is not { } to)
             return Problems.Of(
@@ -87,7 +87,7 @@ internal static partial class ClockEndpoints
         );
     }
 
-    /// <summary>Where a request wants the clock to be: "P31D", "P1Y2M3DT4H5M" with calendar months, a day (its morning), or a time.</summary>
+    /// <summary>Parses the target time: a duration ("P31D", or "P1Y2M3DT4H5M" with calendar months), a day (its morning) or a time.</summary>
     internal static Instant? Target(string? advance, string? to, Instant now)
     {
         if (to is not null && advance is null)

@@ -9,7 +9,7 @@ using Procedures.Api.Storage.Access;
 
 namespace Procedures.Api.Host.Endpoints.WorkItems;
 
-/// <summary>Many work items at once over HTTP. The answer lists what came of each, in the order asked.</summary>
+/// <summary>Acts on many work items at once over HTTP. The response lists the result of each, in the order of the request.</summary>
 internal static class BulkEndpoints
 {
     public sealed record HandOverRequest(IReadOnlyList<string>? Items, JsonElement To, string? Reason);

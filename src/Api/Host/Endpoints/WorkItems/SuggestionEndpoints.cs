@@ -8,7 +8,7 @@ using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.WorkItems;
 
-/// <summary>Suggestions over HTTP. Everybody may ask; he is told of what is suggested to his own posts.</summary>
+/// <summary>Suggestions over HTTP. Every user gets the suggestions for their own posts.</summary>
 internal static class SuggestionEndpoints
 {
     /// <param name="Reason">why it is not done</param>

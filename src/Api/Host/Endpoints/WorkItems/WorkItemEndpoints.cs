@@ -23,8 +23,8 @@ internal static class WorkItemEndpoints
     /// <param name="Part">the entry of a finished part: <c>sheet.finished[].entry</c></param>
     public sealed record VoidRequest(int Part, string? Reason);
 
-    /// <summary>As <see cref="InboxQuery"/>, from an address.</summary>
-    // properties, not a constructor: what binds requests at compile time cannot name a constructor whose parameters may be null
+    /// <summary>An <see cref="InboxQuery"/> that is read from the query string.</summary>
+    // it has properties, because the compile-time request binder cannot use a constructor with nullable parameters
     public sealed record InboxFilter
     {
         [FromQuery(Name = "box")]
@@ -65,7 +65,7 @@ internal static class WorkItemEndpoints
 
     public sealed record CompleteAnswer(string? Outcome, string? Explanation, CaseView Case, ConfirmView? Confirm)
     {
-        /// <summary>Of a meeting: the ticked lines of its agenda whose work stays open.</summary>
+        /// <summary>For a meeting: the ticked lines of its agenda whose work stays open.</summary>
         public IReadOnlyList<UnrecordedLineView> Unrecorded { get; init; } = [];
     }
 
@@ -92,7 +92,7 @@ internal static class WorkItemEndpoints
     {
         var items = routes.MapGroup("/api/work-items").RequireAuthorization(Policies.SignedIn).WithTags("Work items");
         items.MapGet("", Box).Describe("GetInbox", "One tab of the caller's inbox");
-        // names are searched for by post, so that they stand in no address
+        // the search uses POST, so that names appear in no URL
         items
             .MapPost("search", async (InboxQuery query, Asking asking, InboxQueries reads) =>
                 TypedResults.Ok(await reads.InboxAsync(asking.Viewer, query, asking.Language))
@@ -188,7 +188,7 @@ internal static class WorkItemEndpoints
         items.MapPost("{id}/delegate", Delegate).Describe("DelegateWorkItem", "Lend a work item to a colleague");
     }
 
-    /// <summary>A shared sheet with the rows that the viewer has; one without any is not there.</summary>
+    /// <summary>Returns a shared sheet with the viewer's rows. A sheet without such rows is not found.</summary>
     private static async Task<Results<Ok<BulkCompletionView>, ProblemHttpResult>> Sheet(
         string sheet,
         Asking asking,
@@ -237,7 +237,7 @@ internal static class WorkItemEndpoints
         );
         if (result.Refusal is { } refusal)
             return Problems.Of(refusal, http);
-        // his part in a restricted case may have ended with this step
+        // the viewer's access to a restricted case may have ended with this step
         if (await reads.CaseAsync(asking.Viewer, key.Case, asking.Language) is not { } after)
             return TypedResults.NoContent();
         var confirm =
@@ -286,7 +286,7 @@ internal static class WorkItemEndpoints
             )
             : Problems.Of(People.Unknown, http);
 
-    /// <summary>Does it and shows the work item as it stands then; the case when the item is not there any more (taken back).</summary>
+    /// <summary>Runs the act and returns the updated work item. Returns the case if the item no longer exists (it was taken back).</summary>
     internal static async Task<Results<Ok<WorkItemView>, Ok<CaseView>, NoContent, ProblemHttpResult>> Act(
         string id,
         Asking asking,
