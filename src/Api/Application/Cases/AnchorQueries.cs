@@ -7,6 +7,6 @@ public sealed class AnchorQueries(AnchorStore anchors)
 {
     public Task<AnchorListing> ListAsync(string? cursor) => anchors.ListAsync(cursor);
 
-    /// <summary>Looks whether the seals still hold.</summary>
+    /// <summary>Checks that the seals are still valid.</summary>
     public Task<AnchorReport> CheckAsync() => anchors.CheckAsync();
 }

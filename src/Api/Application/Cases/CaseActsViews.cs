@@ -9,12 +9,15 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>
-/// Which verbs a page offers a viewer for the case as a whole. The engine has the last word on every one of them; this only keeps buttons away
-/// from people for whom they would always be refused.
+/// Decides which actions on the whole case a page offers to a viewer. The engine makes the final decision on each action. This class only
+/// hides the buttons that would always be refused.
 /// </summary>
 internal static class CaseActsViews
 {
-    /// <summary>Somebody with a part in the case: an administrator, who has work in it now, or who holds a post that may start such a case there or above.</summary>
+    /// <summary>
+    /// Whether the viewer has a part in the case: as an administrator, with open work in it, or through a post that may start such a case
+    /// there or above.
+    /// </summary>
     public static bool Steers(CaseState @case, Definition definition, ViewContext context) =>
         @case.Subject.Person != context.Viewer.Person
         && (context.Viewer.Administrator || HasWork(@case, context) || Starters.Include(@case, definition, context));

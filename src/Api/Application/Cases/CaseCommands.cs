@@ -12,7 +12,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>What came of an act: an answer, or a refusal. <c>Other</c> is the case that stands in the way of opening another, <c>Known</c> the person who may be the applicant.</summary>
+/// <summary>
+/// The result of an action: an answer or a refusal. <c>Other</c> is the existing case that prevents opening a new one. <c>Known</c> is a
+/// known person who may be the applicant.
+/// </summary>
 public sealed record ActResult(
     Answer? Answer,
     Refusal? Refusal,
@@ -23,7 +26,7 @@ public sealed record ActResult(
 {
     public bool IsDone => Refusal is null;
 
-    /// <summary>Of a sitting: the items whose counts were refused.</summary>
+    /// <summary>For a sitting: the items whose vote counts were refused.</summary>
     public IReadOnlyList<UnrecordedLine> Unrecorded { get; init; } = [];
 
     public static ActResult No(Refusal refusal) => new(null, refusal, null);
@@ -32,8 +35,9 @@ public sealed record ActResult(
 /// <param name="BirthDate">as a date field of a form: "1998-05-17", or as people write it</param>
 public sealed record SubjectRequest(string? Kind, int? Id, string? Name, string? BirthDate);
 
-/// <param name="Period">of a procedure that recurs: id of the period ("2027-01"); without it the running one</param>
-/// <param name="SamePerson">the answer to a 409 about somebody of the applicant's name and birthday: false opens a case for another person</param>
+/// <param name="Period">for a recurring procedure, the id of the period ("2027-01"); the default is the current period</param>
+/// <param name="SamePerson">answers a 409 about a person with the applicant's name and birth date; false opens a case for a different
+/// person</param>
 public sealed record OpenCaseRequest(
     string? Procedure,
     int? Organisation,
@@ -43,7 +47,7 @@ public sealed record OpenCaseRequest(
     string? Period = null
 );
 
-/// <summary>Acts on cases for pages and the API alike. Whether the case exists for the viewer is asked before anything else.</summary>
+/// <summary>Runs commands on cases, for pages and the API. Each command first checks that the viewer may see the case.</summary>
 public sealed class CaseCommands(
     CaseRunner runner,
     CaseDryRun dryRuns,
@@ -94,7 +98,10 @@ public sealed class CaseCommands(
         return Result(await runner.OpenAsync(definition.Id, command, idempotency, request.SamePerson));
     }
 
-    /// <summary>Gives a command to a case that the viewer sees. <paramref name="may"/> says whether he may at all; the engine says whether it is possible.</summary>
+    /// <summary>
+    /// Sends a command to a case that the viewer can see. <paramref name="may"/> checks the viewer's right. The engine checks whether the
+    /// command is possible.
+    /// </summary>
     public async Task<ActResult> DoAsync(
         Viewer viewer,
         CaseId id,
@@ -107,7 +114,7 @@ public sealed class CaseCommands(
             : ActResult.No(refusal!);
 
     /// <summary>Ticks the lines of the dossier that can be ticked, in one entry.</summary>
-    /// <returns>those that could not: a wrong date, or all of them where he may not</returns>
+    /// <returns>the lines that were not ticked: those with a wrong date, or all of them if the viewer has no right</returns>
     public async Task<IReadOnlySet<string>> TickAsync(
         Viewer viewer,
         CaseId id,
@@ -129,7 +136,7 @@ public sealed class CaseCommands(
         return left;
     }
 
-    /// <summary>Why the command would be refused now; null when it would be accepted. Nothing is done.</summary>
+    /// <summary>Returns why the command would be refused now, or null if it would be accepted. Changes nothing.</summary>
     public async Task<Refusal?> CheckAsync(
         Viewer viewer,
         CaseId id,
@@ -140,7 +147,7 @@ public sealed class CaseCommands(
             ? await dryRuns.RefusalOfAsync(found!.State, command(by!))
             : refusal;
 
-    /// <summary>Whose open work the command would end, as far as the viewer may know of it.</summary>
+    /// <summary>Returns the open work that the command would end, as far as the viewer may see it.</summary>
     public async Task<IReadOnlyList<EndedWorkView>> EndsAsync(
         Viewer viewer,
         CaseId id,
@@ -159,7 +166,9 @@ public sealed class CaseCommands(
             )
             : [];
 
-    /// <summary>Which drawn interrupt the command would be now, with what it asks for; null when none fits, or none for these eyes.</summary>
+    /// <summary>
+    /// Returns the interrupt that the command would raise now, with its fields. Null if none fits or the viewer may not see it.
+    /// </summary>
     public async Task<InterruptView?> InterruptAsync(
         Viewer viewer,
         CaseId id,
@@ -189,7 +198,7 @@ public sealed class CaseCommands(
         var definition = found.Drawing;
         if (found.State.Subject.Person == viewer.Person)
             return (null, null, Refusal.PersonConcerned);
-        // where the case's state forbids the act the engine says so; the right is asked only where it would allow it
+        // the right is checked only for a running case; in other states the engine says why it refuses the action
         if (
             found.State.Status == CaseStatus.Running
             && !may(CaseActsViews.Of(found.State, definition, context))
@@ -199,7 +208,7 @@ public sealed class CaseCommands(
         return (found, Actor(viewer, found.State.Organisation, context), null);
     }
 
-    /// <summary>Through which post somebody acts on a case: the one nearest to its organisation.</summary>
+    /// <summary>Returns the viewer as an actor, with the post that is nearest to the case's organisation.</summary>
     internal static Actor Actor(Viewer viewer, OrganisationId organisation, ViewContext context)
     {
         var path = context.Organisations.PathAt(organisation, viewer.Today);

@@ -9,7 +9,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>Cases as a workbook, newest first: where each waits and with whom, or how it ended.</summary>
+/// <summary>Exports cases as a workbook, newest first. Each row shows the waiting step and its assignees, or how the case ended.</summary>
 internal sealed class CaseList(
     CaseStore cases,
     CaseQueries queries,
@@ -115,7 +115,7 @@ internal sealed class CaseList(
     private async Task<Page<Line>?> PageAsync(Viewer viewer, CaseQuery query, CancellationToken cancel)
     {
         var page = await cases.ListAsync(viewer.ForReads(), CaseQueries.FilterOf(query), cancel);
-        // who has a secret step is as secret as the step
+        // the assignees of a secret step are secret too
         var holders = await inbox.AssigneesAsync(
             page.Items.Where(row => row.Waits is { IsSecret: false }).Select(row => (row.Id, row.Waits!.Item)),
             cancel

@@ -38,7 +38,7 @@ public sealed record CaseQuery(
 /// <summary>What a list of deadlines is narrowed to. <c>State</c>: late or open.</summary>
 public sealed record DeadlineQuery(int? Organisation = null, string? State = null, string? Cursor = null, int Size = 50)
 {
-    /// <summary>Only of the organisation's own cases, not of those below.</summary>
+    /// <summary>Lists only the deadlines of the organisation's own cases, not of the organisations below it.</summary>
     public bool Itself { get; init; }
 }
 
@@ -54,7 +54,7 @@ public sealed record CaseEntryView(
     JsonElement Events
 );
 
-/// <summary>Reads cases for one viewer. Every read goes through storage's gate; this turns what came through into views.</summary>
+/// <summary>Reads cases for one viewer. Storage checks access on every read, and this class turns the results into views.</summary>
 public sealed class CaseQueries(
     CaseStore cases,
     DeadlineStore deadlines,
@@ -74,14 +74,14 @@ public sealed class CaseQueries(
         return view.Votes.Count == 0 ? view : view with { Votes = await ComparedAsync(view.Votes, found.State) };
     }
 
-    /// <summary>Whoever has acted in the case, by name. A helper holds no post, so the directory does not know him.</summary>
+    /// <summary>Returns the names of everybody who has acted in the case. A helper holds no post, so is not in the directory.</summary>
     private static Dictionary<PersonId, string> ActorsOf(FoundCase found) =>
         found
             .Entries.Where(entry => entry.Person is not null)
             .DistinctBy(entry => entry.Person)
             .ToDictionary(entry => entry.Person!.Value, entry => entry.PersonName);
 
-    /// <summary>Marks each vote of a cell whose base the register has changed since.</summary>
+    /// <summary>Marks each vote of a cell whose base has changed in the register since the vote.</summary>
     private async Task<IReadOnlyList<VoteResultView>> ComparedAsync(
         IReadOnlyList<VoteResultView> votes,
         CaseState @case
@@ -114,7 +114,7 @@ public sealed class CaseQueries(
         );
     }
 
-    /// <summary>With the names of the members of whom the history speaks and who hold no post.</summary>
+    /// <summary>Adds to the context the names of members who appear in the history and hold no post.</summary>
     private async Task<ViewContext> NamingAsync(FoundCase found, ViewContext context)
     {
         var events = found.Entries.SelectMany(entry => entry.Events).ToArray();
@@ -191,7 +191,7 @@ public sealed class CaseQueries(
         if (!@case.Deadlines.TryGetValue(row.Deadline, out var deadline) || deadline.Reminder is not null)
             return null;
         var definition = views.Definition(@case);
-        // a time that runs over several steps waits for whoever has the case now
+        // a deadline over several steps is shown with the assignees of the case's current work
         var item = deadline.WorkItem is { } id
             ? @case.WorkItems.GetValueOrDefault(id)
             : @case.WorkItems.Values.FirstOrDefault();
@@ -286,7 +286,7 @@ public sealed class CaseQueries(
             _ => null,
         };
 
-    /// <summary>Whether the hashes of the case's entries still form a chain; null when the viewer may not see the case.</summary>
+    /// <summary>Checks that the hashes of the case's entries still form a chain. Null if the viewer may not see the case.</summary>
     public async Task<bool?> IsChainWholeAsync(Viewer viewer, CaseId id) =>
         (await cases.VerifyChainAsync(viewer.ForReads(), id))?.Whole;
 }

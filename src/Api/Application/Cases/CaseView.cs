@@ -5,7 +5,7 @@ using Procedures.Api.Application.WorkItems;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>A case as one viewer may see it: the answer of GET /api/cases/{id} and the whole of the case page.</summary>
+/// <summary>A case as one viewer may see it. It is the response of GET /api/cases/{id} and all the data of the case page.</summary>
 public sealed record CaseView
 {
     public required string Id { get; init; }
@@ -31,7 +31,7 @@ public sealed record CaseView
     public required DateOnly? ClosedOn { get; init; }
     public required IReadOnlyList<OpenWorkItemView> OpenWorkItems { get; init; }
 
-    /// <summary>What is going on where no work is shown to this viewer, in words; null otherwise.</summary>
+    /// <summary>Describes what is happening when the viewer is shown no open work; null otherwise.</summary>
     public string? Meanwhile { get; init; }
     public required IReadOnlyList<DossierLineView> Dossier { get; init; }
     public required int DossierChecked { get; init; }
@@ -52,7 +52,7 @@ public sealed record CaseView
     public required IReadOnlyList<ProgressView> Progress { get; init; }
     public required IReadOnlyList<VoteResultView> Votes { get; init; }
 
-    /// <summary>It is a sitting whose agenda was sent.</summary>
+    /// <summary>The case is a sitting whose agenda was sent.</summary>
     [JsonIgnore]
     public bool HasAgenda { get; init; }
 
@@ -60,11 +60,11 @@ public sealed record CaseView
     [JsonIgnore]
     public bool HasSentData { get; init; }
 
-    /// <summary>Only those who need to may know it: GET /api/cases/{id}/circle says who.</summary>
+    /// <summary>The case is need-to-know. GET /api/cases/{id}/circle lists who may know it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasCircle { get; init; }
 
-    /// <summary>How many corrections wait for an officer: GET /api/cases/{id}/corrections says which.</summary>
+    /// <summary>The number of corrections that wait for an officer. GET /api/cases/{id}/corrections lists them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int WaitingCorrections { get; init; }
 
@@ -85,7 +85,7 @@ public sealed record OpenWorkItemView(
     bool AwaitsSecondPerson
 )
 {
-    /// <summary>What is due of a step that is done in parts: a meeting is convened, then held. Null: the whole step.</summary>
+    /// <summary>The part that is due, if the step is done in parts (a meeting is convened, then held). Null: the whole step.</summary>
     public string? Part { get; init; }
 
     /// <summary>False for a step that runs by itself, and while the members are asked in writing.</summary>
@@ -121,10 +121,10 @@ public sealed record ProgressView(
 /// <param name="Title">"II. Thẩm tra"</param>
 public sealed record PhaseReference(int Number, string Title);
 
-/// <param name="Id">of its case; null: the viewer does not see the committee's cases</param>
+/// <param name="Id">id of the sitting's case; null if the viewer may not see the committee's cases</param>
 public sealed record SittingReference(string? Id, string Number);
 
-/// <summary>What a vote found, in words with its arithmetic.</summary>
+/// <summary>The result of a vote, in words and with its calculation.</summary>
 public sealed record VoteResultView(
     string Step,
     string Name,
@@ -138,16 +138,18 @@ public sealed record VoteResultView(
     bool Lapsed
 )
 {
-    /// <summary>The register says otherwise of that day by now; the vote stands as it was counted.</summary>
+    /// <summary>The register gives a different base for that day than when the vote was counted. The vote stays valid as counted.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool BaseChanged { get; init; }
 
-    /// <summary>The sitting at which it was taken.</summary>
+    /// <summary>The sitting at which the vote was taken.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public SittingReference? Sitting { get; init; }
 }
 
-/// <summary>The verbs that a page offers and the API accepts from this viewer. TakeBack is the work item that he may take back.</summary>
+/// <summary>
+/// The actions that a page offers and the API accepts from this viewer. TakeBack is the work item that the viewer may take back.
+/// </summary>
 public sealed record CaseActsView(
     bool Withdraw,
     bool Suspend,
@@ -162,28 +164,28 @@ public sealed record CaseActsView(
     IReadOnlyList<InterruptView> Interrupts
 )
 {
-    /// <summary>What a withdrawal asks for now; null: it asks for nothing beside reason and date.</summary>
+    /// <summary>The fields that a withdrawal asks for now; null if it asks only for a reason and a date.</summary>
     public InterruptView? Withdrawal { get; init; }
 
-    /// <summary>What a move may be now: the first one that fits where it goes is taken.</summary>
+    /// <summary>The interrupts that a move can raise now. The first one that fits the destination is used.</summary>
     public IReadOnlyList<InterruptView> Moves { get; init; } = [];
 
-    /// <summary>It ended because nothing had been entered in time, and may be entered later.</summary>
+    /// <summary>The case ended because nothing was entered in time. The viewer may reopen it to enter the data late.</summary>
     public bool Reopen { get; init; }
 
-    /// <summary>Give the case up, so that it counts nowhere.</summary>
+    /// <summary>The viewer may discard the case, so that it counts nowhere.</summary>
     public bool Discard { get; init; }
 
-    /// <summary>The finished steps that he may correct, or propose to correct.</summary>
+    /// <summary>The finished steps that the viewer may correct, or propose to correct.</summary>
     public IReadOnlyList<StepReference> Correct { get; init; } = [];
 
-    /// <summary>The finished steps from which he may reopen the case.</summary>
+    /// <summary>The finished steps from which the viewer may reopen the case.</summary>
     public IReadOnlyList<StepReference> ReopenFrom { get; init; } = [];
 
-    /// <summary>Put photos and scans on the line of a paper, also when the case has ended.</summary>
+    /// <summary>The viewer may attach photos and scans to a paper's line, even after the case has ended.</summary>
     public bool Scan { get; init; }
 
-    /// <summary>He may say how a fault of a need-to-know case is repaired; an administrator lets it be done.</summary>
+    /// <summary>The viewer may propose a repair for a fault in a need-to-know case. An administrator then approves it.</summary>
     [JsonIgnore]
     public bool AskRepair { get; init; }
 }

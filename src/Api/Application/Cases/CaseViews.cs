@@ -15,7 +15,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>Shows a case to a viewer. Pure: what storage let through, the drawing and the day go in.</summary>
+/// <summary>Builds the view of a case for a viewer. Pure: the inputs are the data that storage allowed, the drawing and the day.</summary>
 internal static class CaseViews
 {
     public static CaseView Of(FoundCase found, ViewContext context)
@@ -129,7 +129,7 @@ internal static class CaseViews
             About = @case.Title is null ? null : context.CaseName(@case.Subject.Name, @case.Organisation),
         };
 
-    /// <summary>Closed cases about organisations that were opened without a name are called by the organisation's.</summary>
+    /// <summary>A case about an organisation that has no name of its own takes the organisation's name.</summary>
     private static string NameOf(CaseState @case, ViewContext context) =>
         @case.Name.Length > 0 || @case.Subject.Kind != Procedures.Running.Subject.OrganisationKind
             ? context.CaseName(@case.Name, @case.Subject.Organisation ?? @case.Organisation)
@@ -247,7 +247,7 @@ internal static class CaseViews
             Procedures.Rules.Confidence.Assumed => "assumed",
         };
 
-    /// <summary>Every vote that was counted, the lapsed and repeated ones too, in the order in which they were entered.</summary>
+    /// <summary>Returns the sitting at which a vote was taken. It has an id only if the viewer may see that committee's cases.</summary>
     private static SittingReference? SittingOf(WorkItemCompleted vote, ViewContext context)
     {
         if (vote is not { Sitting: { } sitting, Body: { } body })
@@ -256,6 +256,7 @@ internal static class CaseViews
         return new(seesIt ? sitting.Case.ToString() : null, sitting.Number);
     }
 
+    /// <summary>Returns every counted vote, including lapsed and repeated ones, in the order in which they were entered.</summary>
     private static VoteResultView[] Votes(
         CaseState @case,
         IReadOnlyList<CaseEntry> entries,
@@ -303,7 +304,7 @@ internal static class CaseViews
         ];
     }
 
-    /// <summary>The visit has the counts of a step that was corrected since.</summary>
+    /// <summary>Takes the counts from the visit, because the step may have been corrected after it was completed.</summary>
     private static WorkItemCompleted AsCorrected(WorkItemCompleted done, CaseEntry entry, CaseState @case) =>
         @case.Visits.GetValueOrDefault(done.Step) is { } visit && visit.Number == entry.Number
             ? done with
@@ -314,7 +315,7 @@ internal static class CaseViews
             }
             : done;
 
-    /// <summary>Who counts, how many must be present, how many votes are needed and what the result got; null: nobody voted.</summary>
+    /// <summary>Returns the base, the quorum, the votes needed and the votes for the result. Null if there was no vote.</summary>
     private static (int Base, int PresentNeeded, int Needed, int For)? CountsOf(WorkItemCompleted done)
     {
         if (done.Vote is { } vote)

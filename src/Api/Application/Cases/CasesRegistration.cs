@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Cases;
 
 internal static class CasesRegistration
 {
-    /// <summary>Queries and acts that pages and the API share.</summary>
+    /// <summary>Registers the queries and commands that pages and the API share.</summary>
     public static IServiceCollection AddCases(this IServiceCollection services) =>
         services
             .AddSingleton<Views>()

@@ -9,8 +9,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>
-/// The circle of a case: for those in it, and for who heads the body that handles the case. He also reads who has looked at it, and may ask to be let in, as may who can take the
-/// case over. For everybody else there is no such case.
+/// Shows the circle of a case to its members and to the head of the body that handles the case. The head also reads the access log and may
+/// ask to join the circle. A person who can take the case over may ask too. For everybody else the case does not exist.
 /// </summary>
 public sealed class CircleQueries(
     CaseStore cases,
@@ -97,7 +97,10 @@ public sealed class CircleQueries(
         ];
     }
 
-    /// <summary>Lets who heads the handling body into the circle for a time. Whoever does not is answered as of a number that nobody has given.</summary>
+    /// <summary>
+    /// Adds the head of the handling body, or an inspection head above it, to the circle for a limited time. Anybody else gets the same
+    /// answer as for a case that does not exist.
+    /// </summary>
     public async Task<ActResult> AskAsync(Viewer viewer, CaseId id, string? reason, Idempotency? idempotency = null)
     {
         if (

@@ -2,10 +2,10 @@ using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>Who may know a need-to-know case, and who has looked at it.</summary>
+/// <summary>The people who may know a need-to-know case, and the people who have opened it.</summary>
 /// <param name="Inside">the viewer may open the case itself</param>
-/// <param name="Looks">for who heads the body that handles the case; null for all others</param>
-/// <param name="MayAsk">he may be let in when he says why</param>
+/// <param name="Looks">the access log, for the head of the body that handles the case; null for everybody else</param>
+/// <param name="MayAsk">the viewer can join the circle by giving a reason</param>
 public sealed record CircleView(
     string Case,
     string Number,
@@ -18,9 +18,9 @@ public sealed record CircleView(
 );
 
 /// <param name="Part">handles, named, asked or inspects</param>
-/// <param name="For">what he has to do with it, in words</param>
-/// <param name="Until">null: as long as the work is his</param>
-/// <param name="By">whose act brought him in</param>
+/// <param name="For">the person's part in the case, in words</param>
+/// <param name="Until">null: as long as the person has the work</param>
+/// <param name="By">whose action added the person to the circle</param>
 public sealed record KnowerView(
     string Name,
     string? Post,
@@ -32,5 +32,5 @@ public sealed record KnowerView(
     string By
 );
 
-/// <summary>Somebody's looks within an hour.</summary>
+/// <summary>The times that one person opened the case within an hour.</summary>
 public sealed record AccessLogEntryView(string Name, DateTimeOffset First, DateTimeOffset Last, int Times);

@@ -14,7 +14,7 @@ internal static class DeadlineViews
         Waiting = "waiting",
         Reached = "reached";
 
-    /// <summary>From this many working days on a deadline is near.</summary>
+    /// <summary>A deadline is near when this many working days, or fewer, are left.</summary>
     private const int NearFrom = 2;
 
     public static DeadlineView Of(Deadline deadline, CaseState @case, Definition definition, ViewContext context)
@@ -38,7 +38,7 @@ internal static class DeadlineViews
                     : Late
             : left <= NearFrom ? Soon
             : Running;
-        // late over a stretch of days off alone is still late: the day after the due day is the first late one
+        // the day after the due day is late, even if only days off have passed since
         if (state == Late && left >= 0)
             left = -1;
         var mayExtend =
@@ -57,7 +57,7 @@ internal static class DeadlineViews
                     $"Paused, still on {context.Day(deadline.Due)}"
                 )
                 : Words(state, left, deadline.Due, context);
-        // the law's day stands, but nobody has let this case lie for all those days
+        // the legal due day still applies, but the text says that it passed before the case or the work existed
         if (state == Late && definition.Start.OpensByItself && deadline.Due < @case.OpenedAt.Day)
             words = context.Say(
                 $"Hạn {context.Day(deadline.Due)} đã qua trước khi mở hồ sơ",
@@ -91,7 +91,7 @@ internal static class DeadlineViews
         );
     }
 
-    /// <summary>The deadline of a row of a list: its day and what is left in few words, without the how and why.</summary>
+    /// <summary>Returns a deadline for a row of a list: the due day and the time left, without the explanation.</summary>
     public static DeadlineView? OfRow(
         DateOnly? due,
         bool statutory,

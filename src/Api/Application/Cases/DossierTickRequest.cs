@@ -11,7 +11,7 @@ public sealed record DossierTickRequest(
     string? Scan = null
 )
 {
-    /// <summary>States that a person may give; expired and lapsed come of themselves.</summary>
+    /// <summary>The states that a person may set. Expired and lapsed are set automatically.</summary>
     private static readonly string[] Given = [DossierState.None, DossierState.Have, DossierState.Checked];
 
     public DossierTick ToTick() => new(State!, PaperDate, ValidUntil, KeptAt, Scan);

@@ -20,7 +20,7 @@ internal static class DossierViews
     public static DossierLineView Line(DossierLine line, CaseState @case, ViewContext context)
     {
         var state = @case.Dossier.GetValueOrDefault(line.Code) ?? new DossierState(DossierState.None);
-        // a paper whose day has passed is shown as expired from that day on, whether or not an event has said so yet
+        // a paper is shown as expired once its last valid day has passed, even if no event has recorded that yet
         var shown =
             state.State is DossierState.Checked or DossierState.Have && state.ValidUntil < context.Today
                 ? DossierState.Expired

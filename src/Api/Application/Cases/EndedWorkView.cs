@@ -4,10 +4,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>Open work of others that an act would end without its being done.</summary>
+/// <summary>Other people's open work that an action would close unfinished.</summary>
 public sealed record EndedWorkView(string Step, IReadOnlyList<AssigneeView> Assignees)
 {
-    /// <param name="before">the case as the viewer sees it; of what he may not know nothing is said</param>
+    /// <param name="before">the case as the viewer sees it, so hidden work is not listed</param>
     /// <param name="done">the work item that is completed; null when the act is one on the whole case</param>
     internal static IReadOnlyList<EndedWorkView> Of(
         Decision decision,

@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>Tells a case's history: one entry for each accepted act that says something to a reader.</summary>
+/// <summary>Builds the history of a case: one entry for each accepted action that has something to show.</summary>
 internal static class History
 {
     public static HistoryView Of(
@@ -45,7 +45,7 @@ internal static class History
             ? $"{context.Role(role)}, {context.Organisations.NameOf(at, context.English)}"
             : context.Role(role);
 
-    /// <summary>What the person did comes first, what followed from it after.</summary>
+    /// <summary>Orders the lines of an entry: first what the person did, then its consequences.</summary>
     private static int Rank(string kind) =>
         kind switch
         {

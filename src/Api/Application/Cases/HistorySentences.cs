@@ -9,16 +9,16 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>The sentences of each entry; nothing for events that only move tokens or remember facts.</summary>
-/// <param name="versions">the version of an id; null when it is not here</param>
+/// <summary>Writes the sentences of each entry. Events that only move tokens or store facts get no sentence.</summary>
+/// <param name="versions">finds a version by its id; returns null if the version is not available</param>
 internal sealed class HistorySentences(Definition latest, Func<string, Definition?> versions, ViewContext context)
 {
     private readonly Dictionary<int, string> stepOf = [];
 
-    // what a step was called is said by the version on which the case ran then
+    // step names come from the version on which the case ran at that time
     private Definition definition = latest;
 
-    /// <summary>The sentences of one accepted act. Papers found right together are told in one.</summary>
+    /// <summary>Returns the sentences of one accepted action. Papers ticked together with the same state and date share one sentence.</summary>
     public IEnumerable<HistoryLineView> Describe(CaseEntry entry)
     {
         var ticks = entry.Events.OfType<DossierTicked>().ToLookup(ticked => (ticked.Line.State, ticked.Line.PaperDate));
@@ -374,10 +374,10 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
         };
     }
 
-    /// <summary>The day of the moment before: whose time ends at midnight knows it through the day before.</summary>
+    /// <summary>Returns the last day of access. If access ends at midnight, that is the day before.</summary>
     private static DateOnly LastDay(Instant until) => new Instant(until.Milliseconds - 1).Day;
 
-    /// <summary>Who came or left, why, since when and by which paper.</summary>
+    /// <summary>Describes a change of scope: who was added or removed, why, from which day and by which paper.</summary>
     private Text Of(ScopeChange change)
     {
         var (ground, paper) = (
@@ -390,7 +390,7 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
         );
     }
 
-    /// <summary>The version on which the case runs from here on; null: as before.</summary>
+    /// <summary>Returns the version on which the case runs after this event; null if it does not change.</summary>
     internal static string? VersionIn(CaseEvent @event) =>
         @event switch
         {
@@ -509,7 +509,10 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
         return Line("work-item-assigned", vi, en, assigned.Reason, stepOf.GetValueOrDefault(assigned.WorkItem));
     }
 
-    /// <summary>Back to all who may do it; what was lent goes back to who lent it, who may also fetch it himself.</summary>
+    /// <summary>
+    /// Describes a release. Claimed work goes back to the queue. Delegated work goes back to the person who delegated it, who may also take
+    /// it back.
+    /// </summary>
     private static (string, string) Released(WorkItemAssigned released, string step, CaseEntry entry) =>
         released.ClaimedBy is not { } holder
             ? (
@@ -559,10 +562,10 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
     private HistoryLineView? Changed(DeadlineChanged changed)
     {
         var deadline = changed.Deadline;
-        // a step that came back to itself, or went on with its next part, has the deadline it had
+        // a step that returned to itself, or continued with its next part, keeps its deadline
         if (changed.Change == "kept")
             return null;
-        // a step's own deadline begins with the step; only the spans' beginnings are worth a line
+        // a step's internal deadline starts with the step, so its start needs no line
         if (changed.Change == "started" && !deadline.IsSpan && !deadline.Statutory)
             return deadline.IsWait ? Wait(deadline) : null;
         var (vi, en) = changed.Change switch

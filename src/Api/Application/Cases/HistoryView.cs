@@ -3,9 +3,9 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>A case's history as sentences, oldest first; one entry is one accepted act.</summary>
 public sealed record HistoryView(IReadOnlyList<HistoryEntryView> Entries);
 
-/// <param name="On">when it happened on paper; <paramref name="EnteredLater"/> when it was typed on a later day</param>
+/// <param name="On">the day it happened on paper; <paramref name="EnteredLater"/> is true if it was entered on a later day</param>
 /// <param name="By">the person, or "Hệ thống"</param>
-/// <param name="Post">the post through which he acted; null for the clock</param>
+/// <param name="Post">the post through which the person acted; null for the clock</param>
 /// <param name="Lines">what happened, the main thing first</param>
 public sealed record HistoryEntryView(
     int Number,

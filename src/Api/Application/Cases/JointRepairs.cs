@@ -9,13 +9,13 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>A need-to-know case that has a fault, as an administrator sees it.</summary>
-/// <param name="Mark">the same each time, and nothing that leads to the case</param>
-/// <param name="IsAsked">who heads the body that handles it has said what to do</param>
+/// <param name="Mark">a stable identifier that does not reveal the case</param>
+/// <param name="IsAsked">the head of the handling body has proposed a repair</param>
 public sealed record RestrictedFault(string Mark, bool IsAsked);
 
 /// <summary>
-/// A need-to-know case with a fault is got going by two people together: who heads the body that handles it says on its page what to do; an administrator, who sees a mark
-/// and nothing else, lets it be done.
+/// Repairs a fault in a need-to-know case, which takes two people. The head of the handling body proposes a repair on the case page. An
+/// administrator, who sees only a mark, approves it.
 /// </summary>
 public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, CaseRunner runner, Views views)
 {
@@ -31,17 +31,17 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
         "It could not be repaired. Who asked for it can see why on the page of the case."
     );
 
-    /// <summary>Whether somebody who knows the case may say how it is repaired.</summary>
+    /// <summary>Whether a viewer who knows the case may propose a repair.</summary>
     internal static bool MayAsk(CaseState @case, Viewer viewer) =>
         @case.Class.IsNeedToKnow() && @case.Subject.Person != viewer.Person && viewer.HoldsAny(Heads);
 
-    /// <summary>What an administrator has to see to; nothing for anybody else.</summary>
+    /// <summary>Lists the faults for an administrator. Everybody else gets an empty list.</summary>
     public async Task<IReadOnlyList<RestrictedFault>> ListAsync(Viewer viewer, CancellationToken cancel = default) =>
         viewer.Administrator
             ? [.. (await faults.ListAsync(cancel)).Select(fault => new RestrictedFault(fault.Mark, fault.IsAsked))]
             : [];
 
-    /// <summary>Says what is to be done with a parked token. It is done when an administrator lets it be.</summary>
+    /// <summary>Proposes a repair for a parked token. The repair runs when an administrator approves it.</summary>
     public async Task<Refusal?> AskAsync(Viewer viewer, CaseId id, int token, RepairAct act, string? to, string? reason)
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { State: var state })
@@ -68,7 +68,7 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
         return null;
     }
 
-    /// <summary>Does what was asked for. The act is that of who asked: the administrator comes to know nothing of the case.</summary>
+    /// <summary>Runs the proposed repair in the name of the person who proposed it. The administrator learns nothing about the case.</summary>
     public async Task<Refusal?> DoAsync(Viewer administrator, string mark)
     {
         if (!administrator.Administrator)

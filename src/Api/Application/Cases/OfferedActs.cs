@@ -5,10 +5,12 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>Takes from a page the acts that the engine would refuse. Only the engine knows today's conditions and competent bodies.</summary>
+/// <summary>
+/// Removes from a page the actions that the engine would refuse. Only the engine knows today's conditions and competent bodies.
+/// </summary>
 public sealed class OfferedActs(CaseDryRun dryRuns)
 {
-    /// <summary>The engine asks for a reason before it asks for the right.</summary>
+    /// <summary>A dummy reason for dry runs, because the engine checks the reason before the right.</summary>
     private const string TrialReason = "–";
 
     internal async Task<CaseActsView> NarrowAsync(CaseActsView offered, FoundCase found, ViewContext context)
@@ -34,7 +36,7 @@ public sealed class OfferedActs(CaseDryRun dryRuns)
         if (keepsRight)
             return offered with { Interrupts = events };
 
-        // a drawing may give a withdrawal or an event to more people than those who steer the case
+        // a drawing may allow a withdrawal or an event to more people than those who steer the case
         var mayWithdraw = offered.Withdraw && await HasRightAsync(new Withdraw(TrialReason, today) { By = by }, found);
         return offered with
         {

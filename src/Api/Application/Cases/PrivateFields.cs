@@ -31,7 +31,9 @@ internal static class PrivateFields
             ? data
             : JsonSerializer.SerializeToElement(Without(data, fields));
 
-    /// <summary>An event without private values, wherever it holds them: what was sent, what a form began with, and the case before something was taken back.</summary>
+    /// <summary>
+    /// Removes private values from an event: from sent data, from prefilled forms, and from saved earlier states of the case.
+    /// </summary>
     public static CaseEvent Visible(CaseEvent @event, Definition definition, PersonId viewer, CaseState @case) =>
         @event switch
         {

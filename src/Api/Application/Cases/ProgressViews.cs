@@ -6,7 +6,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>The progress list: what is done, what waits, what the straight way still brings.</summary>
+/// <summary>Builds the progress list: finished steps, waiting steps, and the steps still ahead on the normal path.</summary>
 internal static class ProgressViews
 {
     public static IReadOnlyList<ProgressView> Of(
@@ -101,7 +101,9 @@ internal static class ProgressViews
                 : null;
     }
 
-    /// <summary>Several phases may lead to one lettered step. It counts to the phase from which the case came.</summary>
+    /// <summary>
+    /// Assigns the rows to phases. Several phases may lead to one lettered step, so it belongs to the phase that the case came from.
+    /// </summary>
     private static IEnumerable<ProgressView> InPhases(List<ProgressView> rows, Layout layout, ViewContext context)
     {
         var drawn = layout
@@ -148,7 +150,10 @@ internal static class ProgressViews
         return times;
     }
 
-    /// <summary>The steps that lie ahead if every step takes its first outcome, in the order in which they come. A decision's ways are both followed: nobody knows yet.</summary>
+    /// <summary>
+    /// Returns, in order, the steps ahead if every step takes its first outcome. All paths of a decision are followed, because its result
+    /// is not known yet.
+    /// </summary>
     private static List<HumanStep> Ahead(CaseState @case, Definition definition)
     {
         var seen = new HashSet<string>(@case.Tokens.Values.Select(token => token.Node));

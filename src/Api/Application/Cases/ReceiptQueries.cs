@@ -5,8 +5,8 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>What came of the step that somebody has just sent.</summary>
-/// <param name="Explanation">the result with its arithmetic, where it was computed</param>
+/// <summary>The result of the step that somebody has just sent.</summary>
+/// <param name="Explanation">the result with its calculation, if it was computed</param>
 /// <param name="Opened">other cases that the step has opened, as far as the viewer may know them</param>
 /// <param name="HasLaunched">sub-cases are being opened; the campaign's board lists them</param>
 public sealed record Receipt(
@@ -21,7 +21,7 @@ public sealed class ReceiptQueries(CaseStore cases, CaseQueries lists, Views vie
 {
     private static readonly TimeSpan LongestCommit = TimeSpan.FromSeconds(10);
 
-    /// <summary>Of the last step that the viewer completed in a case; null when there is none.</summary>
+    /// <summary>Returns the receipt of the last step that the viewer completed in a case; null if there is none.</summary>
     public async Task<Receipt?> LastAsync(Viewer viewer, CaseId id, Language language)
     {
         var found = await cases.FindAsync(viewer.ForReads(), id);
@@ -40,7 +40,10 @@ public sealed class ReceiptQueries(CaseStore cases, CaseQueries lists, Views vie
         );
     }
 
-    /// <summary>An entry does not keep the ids of the cases that it opened. They have its subjects, and began in its commit.</summary>
+    /// <summary>
+    /// Finds the cases that an entry opened. The entry does not store their ids, so they are matched by subject and by the time of its
+    /// commit.
+    /// </summary>
     private async Task<IReadOnlyList<CaseRowView>> OpenedByAsync(CaseEntry entry, ViewContext context)
     {
         var filters = entry

@@ -4,17 +4,17 @@ using Procedures.Records;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>What a change of the register says to a reader of the history.</summary>
+/// <summary>Describes changes to the register for the history of a case.</summary>
 internal static class RegisterSentences
 {
-    /// <summary>Whose names the sentence of an effect needs.</summary>
+    /// <summary>Returns the people whose names the sentence of an effect needs.</summary>
     public static IEnumerable<PersonId> PeopleIn(RegisterEffect effect) =>
         new[] { effect.Of, (effect as HelperAssigned)?.Helper }.OfType<PersonId>();
 
     public static Text Of(RegisterEffect effect, ViewContext context) =>
         effect switch
         {
-            // of somebody else than the case's subject it is said of whom
+            // an effect on somebody other than the case's subject starts with that person's name
             MemberEffect { Of: { } person } => Of(effect, context, $"{context.NameOf(person)}: "),
             TreeEffect tree => Of(tree, context),
             RecordEffect record => Of(record, context),
@@ -23,7 +23,7 @@ internal static class RegisterSentences
 
     private static Text Of(TreeEffect effect, ViewContext context)
     {
-        // a preview speaks of an organisation before it is founded
+        // a preview can mention an organisation that is not founded yet
         var at = context.Organisations.Find(effect.Organisation ?? default)?.Name
             ?? context.Say("tổ chức mới", "the new organisation");
         var from = context.Day(effect.From);

@@ -9,7 +9,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>Where a viewer is among those who may start a procedure. The engine has the last word; this says what to offer him.</summary>
+/// <summary>Finds where a viewer may start a procedure. This only decides what is offered; the engine makes the final decision.</summary>
 internal static class Starters
 {
     private static readonly HashSet<PersonId> Nobody = [];
@@ -27,13 +27,17 @@ internal static class Starters
                 .ToLookup(held => held.Person, held => held.At)
     );
 
-    /// <summary>To learn that somebody has no place or only one, the whole tree below him is walked. So it is kept.</summary>
+    /// <summary>
+    /// Caches a person's first two places. Finding that a person has no place, or only one, needs a walk of the whole tree below.
+    /// </summary>
     private static readonly DirectoryCache<PersonId, ConcurrentDictionary<Grounds, OrganisationId[]>> FirstPlaces = new(
         (_, _, _) => []
     );
 
-    /// <summary>The cells (for a case about an organisation: the organisations) at which he may open a case. They are found as far as they are asked for.</summary>
-    /// <param name="only">no other organisation is looked at</param>
+    /// <summary>
+    /// Returns the cells where the viewer may open a case (organisations, for a case about an organisation). The result is computed lazily.
+    /// </summary>
+    /// <param name="only">checks this organisation only</param>
     public static IEnumerable<OrganisationId> PlacesOf(
         Definition definition,
         ViewContext context,
@@ -79,7 +83,7 @@ internal static class Starters
                 : [];
         }
 
-        // a condition about a person waits until he is chosen
+        // a condition about a person cannot be checked until the person is chosen
         bool Applies(Who who, OrganisationId id) =>
             who.When is null
             || definition.SubjectKind != Subject.OrganisationKind
@@ -92,7 +96,7 @@ internal static class Starters
             ? definition.Start.For.IsEmpty || definition.Start.For.Contains(type)
             : OrganisationTypes.IsCell(type);
 
-    /// <summary>Whether he might have opened this very case.</summary>
+    /// <summary>Whether the viewer is among those who could have opened this case.</summary>
     public static bool Include(CaseState @case, Definition definition, ViewContext context) =>
         definition.Start.Who.Any(who =>
         {
@@ -110,7 +114,10 @@ internal static class Starters
             return context.Viewer.Holds(role, at) || holders.Any(holder => holder.Person == context.Viewer.Person);
         });
 
-    /// <summary>Who has last handled the case as its decider or proposer; before anybody has, the one for most people.</summary>
+    /// <summary>
+    /// Returns the organisation that last handled the case as decider or proposer. If none has yet, returns the one that is competent for
+    /// most people.
+    /// </summary>
     private static OrganisationId? Competent(
         string place,
         CaseState @case,
@@ -142,7 +149,7 @@ internal static class Starters
             InCircle ? directory.HoldersWithin(Role, id, day, Nobody) : directory.Holders(Role, id, day);
     }
 
-    /// <summary>An organisation in the part that a drawing gives it, such as "grassroots" or "decider".</summary>
+    /// <summary>An organisation in the role that a drawing gives it, such as "grassroots" or "decider".</summary>
     private sealed record Seat(
         OrganisationId At,
         string Place,
@@ -151,14 +158,14 @@ internal static class Starters
         bool IsAboutMember
     )
     {
-        /// <summary>Whether it has that part in a case at another organisation.</summary>
+        /// <summary>Whether this organisation has that role for a case at the given organisation.</summary>
         public bool Serves(OrganisationId id, OrganisationDirectory directory, DateOnly day)
         {
             if (!IsByTable(Place))
                 return directory.Place(Place, id, day) == At;
             if (!IsAboutMember)
                 return Named(Table.Find(Matter, id, day, directory), Place) == At;
-            // whom the case will be about is not known yet, and for some another body is competent
+            // the subject is not known yet and the competent body depends on the subject, so try every competence target
             return OrganisationTypes.IsCell(directory.TypeAt(id, day))
                 && CompetenceTargets.All.Any(target =>
                     Named(Table.Find(Matter, id, day, directory, target.Equals), Place) == At

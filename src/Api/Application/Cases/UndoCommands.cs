@@ -23,7 +23,7 @@ public sealed record UndoPreview(
     IReadOnlyList<EndedWorkView> Ends
 );
 
-/// <summary>Discards cases and reopens them from a step, for pages and the API alike. The engine says who may.</summary>
+/// <summary>Discards cases and reopens them from a step, for pages and the API. The engine checks the rights.</summary>
 public sealed class UndoCommands(
     CaseRunner runner,
     CaseDryRun dryRuns,
@@ -47,7 +47,7 @@ public sealed class UndoCommands(
         return CaseCommands.Result(await runner.HandleAsync(id, command, idempotency));
     }
 
-    /// <summary>Writes nothing. It tells only of what the viewer may know of the case.</summary>
+    /// <summary>Previews the undo without storing anything. It shows only what the viewer may know of the case.</summary>
     public async Task<(UndoPreview? Preview, Refusal? Refusal)> PreviewAsync(
         Viewer viewer,
         CaseId id,

@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>The words of states, kinds and reasons that are ids on disk.</summary>
+/// <summary>Display texts for states, kinds and reasons that are stored as ids.</summary>
 internal static class Words
 {
     public static string State(CaseStatus status, ViewContext context) =>
@@ -46,7 +46,7 @@ internal static class Words
             ? new StepReference(id, "interrupt", context.Say(interrupt.Name))
         : new StepReference(id, "unknown", id);
 
-    /// <summary>What is due, or was done, of a step that is done in parts.</summary>
+    /// <summary>Returns the name of one part of a step that is done in parts.</summary>
     public static string? Part(string step, string? part, Definition definition, ViewContext context) =>
         part is not null
         && definition.Nodes.GetValueOrDefault(step) is HumanStep human
@@ -54,7 +54,7 @@ internal static class Words
             ? context.Say(named.Label)
             : null;
 
-    /// <summary>A rule id becomes the rule's words and source; anything else is text already.</summary>
+    /// <summary>Turns a rule id into the rule's text and source. Any other value is already text and is returned unchanged.</summary>
     public static string? Basis(string? basis, DateOnly on, ViewContext context)
     {
         if (basis is null || !context.Rules.Knows(basis))

@@ -14,10 +14,10 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
     private const int MostShownWhole = 45;
     private const int ShownOfLongList = 20;
 
-    /// <summary>Words that fit more cells than this, such as "thôn", name none.</summary>
+    /// <summary>Words that match more cells than this, such as "thôn", are not treated as a cell's name.</summary>
     private const int MostCellsNamed = 500;
 
-    /// <summary>Among the viewer's own organisations and those below.</summary>
+    /// <summary>Searches the viewer's own organisations and those below.</summary>
     public Task<Choices> InReachAsync(Viewer viewer, bool cellsOnly, string? words, Language language)
     {
         string[] types = cellsOnly ? [OrganisationTypes.Cell, OrganisationTypes.GrassrootsCell] : [];
@@ -30,7 +30,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
         );
     }
 
-    /// <summary>In the whole province, the neighbours of <paramref name="centre"/> first.</summary>
+    /// <summary>Searches the whole province, with the neighbours of <paramref name="centre"/> first.</summary>
     /// <param name="types">empty: all</param>
     public Task<Choices> AroundAsync(
         Viewer viewer,
@@ -49,7 +49,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
         );
     }
 
-    /// <summary>Of an organisation beyond his reach the viewer reads only the name and the parents.</summary>
+    /// <summary>Searches the given organisations. For one outside the viewer's reach, only the name and the parents are shown.</summary>
     public async Task<Choices> OrganisationsAsync(
         Viewer viewer,
         IEnumerable<OrganisationId> among,
@@ -63,14 +63,14 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
         return new Choices(await DescribeAsync(shown, context), found.Length);
     }
 
-    /// <summary>Each with its parents, its secretary and its size.</summary>
+    /// <summary>Describes each organisation with its parents, its secretary and its size.</summary>
     internal async Task<Choice[]> DescribeAsync(OrganisationId[] organisations, ViewContext context)
     {
         var sizes = await members.SizesAsync(organisations);
         return [.. organisations.Select(id => Organisation(id, sizes.GetValueOrDefault(id), context))];
     }
 
-    /// <summary>Among the members in the viewer's reach. The last words may name the cell: "Nam thôn 3".</summary>
+    /// <summary>Searches the members in the viewer's reach. The last words may name the cell: "Nam thôn 3".</summary>
     public async Task<Choices> PeopleAsync(Viewer viewer, MemberFilter filter, Language language)
     {
         var context = views.Context(viewer, language);
@@ -87,7 +87,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
         return Choices.None;
     }
 
-    /// <summary>First all words as a name, then as many of the last ones as possible as a cell.</summary>
+    /// <summary>Returns the filters to try: first all words as a name, then with as many of the last words as possible as the cell.</summary>
     private static IEnumerable<MemberFilter> Readings(MemberFilter filter, ViewContext context)
     {
         yield return filter;

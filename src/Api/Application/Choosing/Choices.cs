@@ -2,8 +2,8 @@ namespace Procedures.Api.Application.Choosing;
 
 /// <summary>An organisation or a person in the chooser.</summary>
 /// <param name="Place">the organisation itself, or the person's cell</param>
-/// <param name="Parent">what stands above it, by name</param>
-/// <param name="Note">what else tells it from its namesakes</param>
+/// <param name="Parent">the names of the organisations above it</param>
+/// <param name="Note">details that distinguish it from others with the same name</param>
 public sealed record Choice(int Id, OrganisationId Place, string Name, string Parent, string Note)
 {
     /// <summary>The id of a row that leaves the field empty.</summary>
@@ -17,7 +17,7 @@ public sealed record Choice(int Id, OrganisationId Place, string Name, string Pa
 public sealed record Hindrance(string Words, CaseId? Case = null);
 
 /// <summary>What a search of the chooser has found.</summary>
-/// <param name="Total">how many fit; null when more fit than are shown and nobody has counted them</param>
+/// <param name="Total">the number of matches; null if there are more than are shown and they were not counted</param>
 public sealed record Choices(IReadOnlyList<Choice> Items, int? Total)
 {
     public static readonly Choices None = new([], 0);

@@ -20,7 +20,7 @@ internal static class OrganisationSearch
         (directory, day, id) => [.. directory.WithinAt(id, day)]
     );
 
-    /// <summary>Those whose own name has all the words stand first. Otherwise the order is kept.</summary>
+    /// <summary>Finds the matching organisations. Those whose own name has all the words come first. Otherwise the order is kept.</summary>
     public static IEnumerable<OrganisationId> Find(
         IEnumerable<OrganisationId> among,
         string? typed,
@@ -37,7 +37,7 @@ internal static class OrganisationSearch
             .OrderByDescending(id => words.AreIn(OwnWords.Get(directory, today, id)));
     }
 
-    /// <summary>The names above an organisation up to its commune. Above a commune stands the province.</summary>
+    /// <summary>Returns the names above an organisation, up to its commune. For a commune, returns the province.</summary>
     public static string ParentsOf(OrganisationId id, ViewContext context)
     {
         var directory = context.Organisations;

@@ -18,11 +18,11 @@ public enum DemoWait
 
 public sealed record DemoBarView(CaseId Case, DemoWait Wait, DemoSeat? Seat = null);
 
-/// <summary>Tells a visitor of the demo who acts next in a case. It names only work that he may see.</summary>
+/// <summary>Shows a visitor of the demo who acts next in a case. It names only work that the visitor may see.</summary>
 public sealed class DemoBarQueries(CaseStore cases, OpenCaseStore wholeCases, DemoSeats seats)
 {
-    /// <param name="isFollowed">the demo has signed the viewer in for this case, so he may go on where he sees no work</param>
-    /// <returns>null: there is nothing to tell this viewer</returns>
+    /// <param name="isFollowed">the demo signed the viewer in for this case, so the viewer may continue even where no work is visible</param>
+    /// <returns>null if there is nothing to show this viewer</returns>
     public async Task<DemoBarView?> OfAsync(Viewer viewer, CaseId id, bool isFollowed, Language language)
     {
         var seen = (await cases.StatesAsync(viewer.ForReads(), [id])).GetValueOrDefault(id);

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Demo;
 /// <summary>Lets a visitor of the demo watch a reminder fire.</summary>
 public sealed class DemoClock(CaseClock clock, IClockAdvance advance, Outbox outbox, OutboxPreview preview, Views views)
 {
-    /// <summary>How far the door of the start page moves the clock.</summary>
+    /// <summary>The number of days by which the start page's button moves the clock.</summary>
     public const int Days = 3;
 
     public bool IsMovable => clock.IsMovable;

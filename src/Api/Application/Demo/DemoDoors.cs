@@ -26,7 +26,7 @@ public enum DemoDoor
 public sealed record DemoShowcase(DemoDoor Door, string Procedure, OrganisationId Cell, string? Subject = null);
 
 /// <summary>What waits behind a door now.</summary>
-/// <param name="Seat">null: nobody has an account to go on with</param>
+/// <param name="Seat">null if none of the people who could continue has an account</param>
 public sealed record DemoDoorView(DemoDoor Door, DemoSeat? Seat)
 {
     /// <summary>Null: no case waits, so the door leads to a new one.</summary>

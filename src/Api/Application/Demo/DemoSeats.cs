@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Demo;
 
-/// <summary>An account in which a visitor of the demo goes on, and the page on which he lands.</summary>
+/// <summary>An account with which a visitor of the demo continues, and the page that opens.</summary>
 /// <param name="Post">as a sentence names it: "cell secretary"</param>
 public sealed record DemoSeat(string UserName, string Name, string Post, string Address)
 {
@@ -50,7 +50,7 @@ public sealed class DemoSeats(AccountStore accounts, ReferenceDataCache referenc
         return null;
     }
 
-    /// <summary>The post that the drawing names first usually does the step.</summary>
+    /// <summary>Ranks assignees by the order of their posts in the drawing, because the first post usually does the step.</summary>
     private int RankOf(Assignee assignee, WorkItem item, CaseState state)
     {
         var step = referenceData.Current.Definitions.Find(state.DefinitionVersion)!.Step(item.Step);

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Procedures.Api.Application.Exports;
 
-/// <summary>What a list is narrowed to, by the names that stand in the address of its page; the words searched for are "q".</summary>
+/// <summary>The filters of a list, by the parameter names in its page's URL. The search text is "q".</summary>
 public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> given)
 {
     public const string Words = "q";
@@ -18,7 +18,7 @@ public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> given)
 
     public string? this[string name] => given.GetValueOrDefault(name);
 
-    /// <summary>Null also for what is no number.</summary>
+    /// <summary>Returns a parameter as a number; null if it is missing or not a number.</summary>
     public int? Number(string name) =>
         int.TryParse(this[name], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             ? number

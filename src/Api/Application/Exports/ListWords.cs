@@ -2,10 +2,10 @@ using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.Exports;
 
-/// <summary>What several lists say of themselves alike.</summary>
+/// <summary>Texts that several lists share.</summary>
 internal static class ListWords
 {
-    /// <summary>Whose list it is: the organisation that is asked for, else the highest in which he has a post.</summary>
+    /// <summary>Returns the name of the list's organisation: the requested one, or else the highest in which the viewer has a post.</summary>
     public static Text? OfWhom(ViewContext context, int? asked)
     {
         var organisation = asked is { } id
@@ -16,14 +16,14 @@ internal static class ListWords
             : null;
     }
 
-    /// <summary>The same words in both languages: the protocol keeps the Vietnamese ones, whoever took the list.</summary>
+    /// <summary>Builds a text in both languages, because the audit log keeps the Vietnamese one whatever the viewer's language.</summary>
     public static Text Both(this ViewContext context, Func<ViewContext, string> words) =>
         new(
             words(context with { Language = Language.Vietnamese }),
             words(context with { Language = Language.English })
         );
 
-    /// <summary>"bí thư chi bộ Trần Thị Bình", as lists of work name who has it; several follow each other.</summary>
+    /// <summary>Names the assignees for a list of work: "bí thư chi bộ Trần Thị Bình". Several are separated by semicolons.</summary>
     public static string Holders(IEnumerable<AssigneeView> assignees) =>
         string.Join(
             "; ",

@@ -6,8 +6,8 @@ using Procedures.Api.Storage.History;
 namespace Procedures.Api.Application.Exports;
 
 /// <summary>
-/// Counts the different members about whom each person reads in a day, on pages or over the API. Every
-/// <see cref="PerEntry"/> make an entry in the audit log, which counts towards the alarm of <see cref="TakenPeople"/>.
+/// Counts the distinct members whose data each person reads in a day, on pages or through the API. Every <see cref="PerEntry"/> members add
+/// an entry to the audit log, which counts towards the alarm of <see cref="TakenPeople"/>.
 /// </summary>
 public sealed class MemberReads(IDatabase database, CaseClock clock)
 {
@@ -34,7 +34,7 @@ public sealed class MemberReads(IDatabase database, CaseClock clock)
         );
     }
 
-    /// <summary>How many people are due for the log now: 0, or a multiple of <see cref="PerEntry"/>.</summary>
+    /// <summary>Returns how many people must be logged now: 0, or a multiple of <see cref="PerEntry"/>.</summary>
     private int CountNew(PersonId reader, IEnumerable<int> members)
     {
         lock (readBy)

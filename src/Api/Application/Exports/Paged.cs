@@ -3,13 +3,16 @@ using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Exports;
 
-/// <summary>Reads a list to its end, by the cursors with which its page goes on. While one page is written the next is read; no more of it lies in memory.</summary>
+/// <summary>
+/// Reads all pages of a list by following its cursors. The next page is read while the current one is written, so at most two are in
+/// memory.
+/// </summary>
 internal static class Paged
 {
-    /// <summary>So many lines are read at once.</summary>
+    /// <summary>The number of rows that are read at once.</summary>
     public const int Size = 200;
 
-    /// <param name="read">by the cursor of a page; null: there is nothing</param>
+    /// <param name="read">reads the page at a cursor; returns null if there is nothing</param>
     public static async IAsyncEnumerable<T> AllAsync<T>(
         Func<string?, Task<Page<T>?>> read,
         [EnumeratorCancellation] CancellationToken cancel = default
@@ -27,7 +30,7 @@ internal static class Paged
         }
         finally
         {
-            // whoever stops early leaves no read behind
+            // if the caller stops early, wait for the read that is still running
             if (coming is not null)
                 await ((Task)coming).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }

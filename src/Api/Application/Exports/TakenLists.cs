@@ -11,13 +11,16 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Exports;
 
-/// <summary>Gives out every list the same way: whose it is, what it is narrowed to, as of when and who took it stand above its lines, and in the protocol.</summary>
+/// <summary>
+/// Exports every list in the same way. Its owner, its filters, the date and who exported it are written above the rows and in the audit
+/// log.
+/// </summary>
 public sealed partial class TakenLists
 {
-    /// <summary>As the protocol names it.</summary>
+    /// <summary>The action's name in the audit log.</summary>
     public const string Act = "list-exported";
 
-    /// <summary>More people than these are given out for a purpose only.</summary>
+    /// <summary>Exporting more people than this requires a stated purpose.</summary>
     public const int WithoutPurpose = 50;
 
     private const int LongestPurpose = 500;
@@ -49,7 +52,10 @@ public sealed partial class TakenLists
 
     public ITakenList? Find(string id) => lists.GetValueOrDefault(id);
 
-    /// <summary>The list as it leaves the house: what only a circle may know stands in none, not even in one of somebody who is in it. Null: there is none for him.</summary>
+    /// <summary>
+    /// Opens a list for export. It never contains need-to-know data, even for a member of the circle. Null if the viewer may not have the
+    /// list.
+    /// </summary>
     public static ValueTask<TakenList?> OpenAsync(
         ITakenList list,
         Viewer viewer,
@@ -58,7 +64,7 @@ public sealed partial class TakenLists
         CancellationToken cancel
     ) => list.OpenAsync(viewer with { IsOpenOnly = true }, filter, language, cancel);
 
-    /// <summary>Writes the workbook and notes in the protocol who took it.</summary>
+    /// <summary>Writes the workbook and records in the audit log who exported it.</summary>
     /// <param name="purpose">what a list of many people is for</param>
     /// <returns>the name of the file, or why there is none</returns>
     public async Task<(string? Name, Refusal? Refusal)> WriteAsync(
@@ -145,7 +151,7 @@ public sealed partial class TakenLists
     public static string TitleOf(ITakenList list, TakenList taken, Language language) =>
         Capital((taken.Title ?? list.Name).In(language));
 
-    /// <summary>Whose it is and what it is narrowed to.</summary>
+    /// <summary>Returns the list's owner and its filters, in words.</summary>
     public static IEnumerable<string> Words(TakenList taken, Language language) =>
         taken.Narrowed.Prepend(taken.Of).OfType<Text>().Select(words => words.In(language));
 

@@ -3,16 +3,16 @@ using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Exports;
 
-/// <summary>What somebody has taken of the register in one day.</summary>
-/// <param name="People">in all his lists together</param>
+/// <summary>What one person has exported from the register in one day.</summary>
+/// <param name="People">the total over all of that person's lists</param>
 public sealed record TakenInADay(PersonId Person, string Name, DateOnly Day, int People, int Lists);
 
-/// <summary>Sums up how many people the lists name that somebody takes in a day: administrators are told of more than <see cref="Many"/>.</summary>
+/// <summary>Adds up the people in the lists that each person exports in a day. Administrators are alerted above <see cref="Many"/>.</summary>
 public sealed class TakenPeople(ExportLogStore exports, ReferenceDataCache referenceData)
 {
     public const int Many = 20_000;
 
-    /// <summary>Who took too many, the latest day first.</summary>
+    /// <summary>Lists those who exported too many people, the latest day first.</summary>
     public async Task<IReadOnlyList<TakenInADay>> ManySinceAsync(DateOnly since, CancellationToken cancel = default)
     {
         var taken = (await exports.SinceAsync(since, cancel)).Select(export => new TakenInADay(
@@ -39,7 +39,7 @@ public sealed class TakenPeople(ExportLogStore exports, ReferenceDataCache refer
         ];
     }
 
-    /// <summary>The working day before: who works today has not seen yet what came after it.</summary>
+    /// <summary>Returns the previous working day. People who work today have not yet seen what happened since then.</summary>
     public DateOnly LastWorkingDay(DateOnly today) =>
         referenceData.Current.Calendars.Province.LastWorkingDayOnOrBefore(today.AddDays(-1));
 }

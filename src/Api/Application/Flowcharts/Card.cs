@@ -5,18 +5,19 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Flowcharts;
 
 /// <summary>
-/// The card of a node: its size, and where lines leave it. The designer draws the same (<c>canvas/card.ts</c>); both are held to <c>tests/Examples/drawings</c>.
+/// The card of a node: its size, and where lines leave it. The designer draws the same card (<c>canvas/card.ts</c>). Both are tested
+/// against <c>tests/Examples/drawings</c>.
 /// </summary>
 /// <param name="Face">The height above the ports.</param>
-/// <param name="IsPlain">One way on that needs no words.</param>
-/// <param name="Ports">The ways on under the card, the straight way first; a way that opens when the step is overdue leaves it at the side.</param>
+/// <param name="IsPlain">The card has at most one port, which needs no label.</param>
+/// <param name="Ports">The ports under the card, the normal path first. The overdue port is at the side.</param>
 internal sealed record Card(double Width, double Height, double Face, ImmutableArray<string> Ports, bool IsPlain)
 {
     public const double Usual = 260;
     private const double PortWidth = 104;
 
-    /// <summary>A card is as high as its words need.</summary>
-    /// <param name="room">the caption gets fewer lines where the card would be higher</param>
+    /// <summary>Builds a card that is as high as its text needs.</summary>
+    /// <param name="room">the available height; the caption gets fewer lines if the card would be higher</param>
     public static Card Of(
         Node node,
         string name,
@@ -39,20 +40,23 @@ internal sealed record Card(double Width, double Height, double Face, ImmutableA
         return new(width, face + portsHeight, face, ports, plain);
     }
 
-    /// <summary>A step forgets the optional outcomes that have no line. The designer shows them, and the layout counts on their room.</summary>
+    /// <summary>
+    /// A parsed step drops the optional outcomes that have no line. They are added back, because the designer shows them and the layout
+    /// reserves room for them.
+    /// </summary>
     private static IEnumerable<string> DrawnPorts(Node node) =>
         StepWords.KindOf(node) is { } kind && kind.Outcomes.Any(outcome => outcome.Optional)
             ? kind.Outcomes.Select(outcome => outcome.Id).Union(node.Ports)
             : node.Ports;
 
-    /// <summary>Says where the way goes; nobody works there.</summary>
+    /// <summary>Whether the node only controls the flow. Nobody works at such a node.</summary>
     public static bool IsControl(Node node) =>
         node is StartNode or EndNode or FinishNode or FlowDecision or FlowSwitch or FlowFork or FlowJoin;
 
-    /// <summary>Its upper left corner: a card wider than usual grows to both sides of its middle.</summary>
+    /// <summary>Returns the upper left corner. A card that is wider than usual grows equally to both sides.</summary>
     public Spot At(Spot drawn) => new(drawn.X + (Usual - Width) / 2, drawn.Y);
 
-    /// <summary>Where a line leaves, from the upper left corner.</summary>
+    /// <summary>Returns where a line leaves the card, relative to its upper left corner.</summary>
     public Spot Port(string port) =>
         port == HumanStep.Overdue ? new(Width, 30)
         : Ports.IndexOf(port) is >= 0 and var index ? new(Width / Ports.Length * (index + 0.5), Height)

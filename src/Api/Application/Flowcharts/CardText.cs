@@ -18,7 +18,9 @@ public static class CardText
 
     public static IReadOnlyList<string> Port(string words, double width) => Wrapped(words, width, letterWidth: 6.5);
 
-    /// <summary>The lines of a caption for which the card has room. An ellipsis ends them where cards stand too close.</summary>
+    /// <summary>
+    /// Returns the lines of the caption that fit on the card. If cards are too close together, the last line ends with an ellipsis.
+    /// </summary>
     public static IReadOnlyList<string> CaptionOn(FlowchartNode card)
     {
         var lines = Caption(card.Told.Line, card.Width);

@@ -8,19 +8,21 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Flowcharts;
 
-/// <summary>Draws a procedure as its administrator drew it: same places, same cards, same lines. What stands on the cards is the page's.</summary>
+/// <summary>
+/// Draws a procedure as its administrator drew it, with the same positions, cards and lines. Each page supplies the text on the cards.
+/// </summary>
 internal static class Flowchart
 {
     private const double Margin = 32;
 
-    /// <summary>Between two cards, for a line with its arrow.</summary>
+    /// <summary>The smallest gap between two cards. It leaves room for a line with its arrow.</summary>
     private const double LeastGap = 28;
 
-    /// <summary>The procedure alone.</summary>
+    /// <summary>Draws the procedure without a case.</summary>
     public static FlowchartView Of(Definition definition, ViewContext context) =>
         Draw(definition, context, node => new("ahead", "", StepWords.Caption(node, context), context.Say(node.Label)));
 
-    /// <summary>With the way a case took, where it waits and for whom, and the working days used.</summary>
+    /// <summary>Draws the procedure with the path that a case took, where it waits and for whom, and the working days used.</summary>
     public static FlowchartView Of(
         CaseState @case,
         IReadOnlyList<CaseEntry> entries,
@@ -81,7 +83,10 @@ internal static class Flowchart
         );
     }
 
-    /// <summary>The drawing with what <paramref name="tell"/> says of each node, the lines that were taken, and the returns that were: nobody draws those.</summary>
+    /// <summary>
+    /// Draws the flowchart with the note from <paramref name="tell"/> on each node, and marks the lines that were taken. Returns that were
+    /// taken are added as lines, because the drawing has none for them.
+    /// </summary>
     public static FlowchartView Draw(
         Definition definition,
         ViewContext context,
@@ -205,7 +210,7 @@ internal static class Flowchart
         return (card, card.At(spot));
     }
 
-    /// <summary>A token knows by which node it came, and an act by which outcome it ended: that is the way.</summary>
+    /// <summary>Reconstructs the path of a case from the node that each token came from and the outcome of each completed step.</summary>
     private static (HashSet<string> Reached, Func<Line, bool> Taken, Line[] Returned) Way(
         IReadOnlyList<CaseEntry> entries,
         Definition definition

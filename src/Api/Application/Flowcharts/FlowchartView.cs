@@ -2,7 +2,9 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Flowcharts;
 
-/// <summary>A procedure as it was drawn, with what a page tells at each step. Coordinates are the drawing's own; the picture begins at Left, Top.</summary>
+/// <summary>
+/// A procedure as it was drawn, with a page's note at each step. Coordinates are the drawing's own; the picture begins at Left, Top.
+/// </summary>
 public sealed record FlowchartView(
     double Left,
     double Top,
@@ -29,11 +31,11 @@ public sealed record FlowchartNode(
     FlowchartNote Told
 );
 
-/// <summary>A way on under the card, its words, and whether a case took it.</summary>
+/// <summary>A port under the card, its label, and whether a case took it.</summary>
 public sealed record FlowchartPort(string Id, string Label, bool Taken);
 
-/// <summary>What a page tells at a step.</summary>
-/// <param name="State">done, waiting, ahead, faulted; of times: none, seldom, sometimes, often</param>
+/// <summary>What a page shows at a step.</summary>
+/// <param name="State">done, waiting, ahead or faulted; in time statistics: none, seldom, sometimes or often</param>
 /// <param name="Note">a few words in the card's corner</param>
 /// <param name="Line">the card's last line</param>
 /// <param name="Words">for a screen reader: "Biểu quyết chi bộ: đang chờ"</param>
@@ -49,7 +51,7 @@ public sealed record FlowchartNote(string State, string Note, string Line, strin
 }
 
 /// <param name="Points">corner points of the line, at least two</param>
-/// <param name="Back">goes back without being drawn: an outcome returned the case</param>
+/// <param name="Back">an outcome returned the case along this line, which is not in the drawing</param>
 public sealed record FlowchartLine(
     string From,
     string To,

@@ -5,16 +5,19 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Flowcharts;
 
-/// <summary>How a line runs from a port to the top of a card. The designer draws the same (<c>canvas/path.ts</c>); both are held to <c>tests/Examples/drawings</c>.</summary>
+/// <summary>
+/// Computes the route of a line from a port to the top of a card. The designer draws the same route (<c>canvas/path.ts</c>). Both are
+/// tested against <c>tests/Examples/drawings</c>.
+/// </summary>
 public static class LineRoute
 {
     private const double Corner = 10;
 
     /// <param name="sideways">it leaves the card at its side</param>
-    /// <param name="lane">which of the lines to the same card it is</param>
+    /// <param name="lane">the index of this line among the lines to the same card</param>
     public static ImmutableArray<Spot> Of(Spot start, Spot end, ImmutableArray<Spot> bends, bool sideways, int lane)
     {
-        // a card without its restricted outcomes has its ports elsewhere than the layout saw them
+        // hiding a card's restricted outcomes moves its ports, so the first bend is moved to the port
         if (!sideways && bends is { IsDefault: false } and [var first, var second, ..] && first.Y == second.Y)
             bends = bends.SetItem(0, first with { X = start.X });
         if (!bends.IsDefaultOrEmpty)
@@ -40,7 +43,7 @@ public static class LineRoute
         return [start, start with { Y = y }, end with { Y = y }, end];
     }
 
-    /// <summary>Upwards: around the right side of both.</summary>
+    /// <summary>Routes a line that goes upwards around the right side of both cards.</summary>
     private static ImmutableArray<Spot> Back(Spot start, Spot end, int lane, bool sideways)
     {
         var x = Math.Max(start.X, end.X) + 170 + lane % 6 * 12;
@@ -88,7 +91,7 @@ public static class LineRoute
         if (length == 0)
             return point;
         var share = Math.Min(Corner, length / 2) / length;
-        // plus zero: there is no minus zero in a path
+        // adding 0.0 turns -0 into 0, so that the path contains no "-0"
         return new(Math.Round(point.X + dx * share, 1) + 0.0, Math.Round(point.Y + dy * share, 1) + 0.0);
     }
 }

@@ -7,7 +7,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Flowcharts;
 
-/// <summary>What pictures and descriptions say of a drawn step.</summary>
+/// <summary>Texts about a step for flowcharts and descriptions.</summary>
 internal static class StepWords
 {
     private static readonly Dictionary<string, StepKind> Kinds = StepKinds.All.ToDictionary(kind =>
@@ -28,7 +28,7 @@ internal static class StepWords
             }
         );
 
-    /// <summary>Who, and in what time, as it is drawn.</summary>
+    /// <summary>Returns who does the step and in what time, according to the drawing.</summary>
     public static string Caption(Node node, ViewContext context) =>
         node switch
         {

@@ -13,9 +13,10 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Occasions;
 
 /// <summary>
-/// Every morning at six: opens the cases that the register calls for. For each procedure with a daily start, one for every member for whom its condition
-/// holds and whose day has come, once per member and the values that the procedure names. Who was imported, or whose day passed while the host was down,
-/// is found like everybody else. What recurs is opened by <see cref="PeriodOpenings"/>. Before a procedure's first day (<see cref="FirstDayStore"/>), and without one, it opens nothing.
+/// Opens the cases that the register calls for, every morning at six. For each procedure with a daily start, it opens a case for every
+/// member who meets the condition and whose day has come. It does so once per member and per the values that the procedure names. This
+/// includes imported members and those whose day passed while the host was down. <see cref="PeriodOpenings"/> opens recurring cases.
+/// Nothing is opened before a procedure's first day (<see cref="FirstDayStore"/>), or if it has none.
 /// </summary>
 public sealed class DailyOpenings(
     IDatabase database,
@@ -34,10 +35,10 @@ public sealed class DailyOpenings(
     private static readonly TimeSpan Morning = TimeSpan.FromHours(6);
     private static readonly JsonElement NothingGiven = JsonSerializer.SerializeToElement(new { });
 
-    /// <summary>When it is next; null before the first time, which is at once.</summary>
+    /// <summary>Returns the time of the next run. Null before the first run, which is due at once.</summary>
     public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
 
-    /// <summary>How many were opened; 0 when it is not yet time.</summary>
+    /// <summary>Opens the cases that are due and returns their number; 0 if it is not yet time.</summary>
     public Task<int> RunDueAsync(Instant now, CancellationToken cancel = default) => RunDueAsync(now, now.Day, cancel);
 
     /// <summary>The same for a clock that is being moved on to the day <paramref name="goal"/>.</summary>
@@ -61,7 +62,7 @@ public sealed class DailyOpenings(
             await SuggestAsync(current, now, cancel);
         if (opened >= Block)
             await database.MeasureAsync(cancel);
-        // Only now: a host that dies before does it again, and the keys in the database keep it from opening anything twice.
+        // Move the schedule last. If the host dies earlier, the run is repeated, and the database keys prevent duplicate cases.
         var today = Instant.StartOf(now.Day) + Morning;
         var next = now < today ? today : Instant.StartOf(now.Day.AddDays(1)) + Morning;
         if (due is { } was)
@@ -72,13 +73,13 @@ public sealed class DailyOpenings(
     }
 
     /// <summary>
-    /// Suggestions read the whole register, and nobody sees them before a moved clock has stopped.
-    /// So a clock that is more than a week from its goal looks for them on Mondays only.
+    /// Finding suggestions reads the whole register, and nobody sees them while the clock is being moved. So a clock that is more than a
+    /// week from its goal looks for them only on Mondays.
     /// </summary>
     private static bool LooksForSuggestions(DateOnly today, DateOnly goal) =>
         today.DayOfWeek == DayOfWeek.Monday || goal <= today.AddDays(7);
 
-    /// <summary>Nobody is surprised by what he may leave undone, so suggestions need no first day.</summary>
+    /// <summary>Suggestions need no first day, because they are optional and so surprise nobody.</summary>
     private async Task SuggestAsync(ReferenceData current, Instant now, CancellationToken cancel)
     {
         foreach (var definition in current.Definitions.Published)
@@ -86,7 +87,7 @@ public sealed class DailyOpenings(
                 await suggesting.RunAsync(definition, now, cancel);
     }
 
-    /// <summary>How many cases a procedure would open on the morning of a day, as the register stands now.</summary>
+    /// <summary>Counts the cases that a procedure would open on the morning of a day, with the register as it is now.</summary>
     /// <param name="rollout">null: the whole province begins on that day</param>
     public async Task<int> ForecastAsync(
         Definition definition,
@@ -107,7 +108,7 @@ public sealed class DailyOpenings(
         return count;
     }
 
-    /// <summary>A rule that has no value today keeps back its own procedure alone.</summary>
+    /// <summary>Opens the recurring cases of a procedure. A rule without a value for today stops only this procedure.</summary>
     private async Task<int> OpenPeriodsAsync(
         Definition definition,
         Rollout rollout,
@@ -197,7 +198,7 @@ public sealed class DailyOpenings(
         {
             if (result is RunResult.Done)
                 opened++;
-            // somebody else was quicker: that is as it should be; anything else an administrator may want to know
+            // an existing case is normal and is not logged; an administrator may want to know of any other refusal
             else if (result is RunResult.Refused { Other: null } refused)
                 log.LogWarning(
                     "No case of {Procedure} was opened for person {Person} in organisation {Organisation}: {Reason}",
@@ -210,7 +211,9 @@ public sealed class DailyOpenings(
         return opened;
     }
 
-    /// <summary>The state of the register that the condition asks for, so that not the whole register has to be read; null when it asks for none.</summary>
+    /// <summary>
+    /// Returns the member state that the condition requires, or null if there is none. With it, only part of the register has to be read.
+    /// </summary>
     internal static string? StateAskedBy(Condition condition) =>
         condition switch
         {

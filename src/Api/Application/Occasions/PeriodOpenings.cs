@@ -15,8 +15,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Occasions;
 
 /// <summary>
-/// Opens the cases of a period for every organisation or member in scope, in blocks. Each is written with the key of its occasion: a host that dies in the middle leaves
-/// whole blocks behind, and the next run opens the others.
+/// Opens the cases of a period for every organisation or member in scope, in blocks. Each case is stored with the key of its occasion. If a
+/// host dies midway, the finished blocks stay and the next run opens the rest.
 /// </summary>
 public sealed class PeriodOpenings(
     IDatabase database,
@@ -28,7 +28,7 @@ public sealed class PeriodOpenings(
     ILogger<PeriodOpenings> log
 )
 {
-    // small: officials are at work on the morning on which thousands of meetings open, and each of their steps waits for a block
+    // kept small: officials are working on the morning when thousands of meetings open, and each of their steps waits for a block
     private const int Block = 8;
     private static readonly JsonElement NothingGiven = JsonSerializer.SerializeToElement(new { });
 
@@ -54,7 +54,7 @@ public sealed class PeriodOpenings(
         return opened + (block.Count > 0 ? await OpenAsync(definition, block, noted, cancel) : 0);
     }
 
-    /// <summary>How many it would open on the morning of a day, as the register stands now.</summary>
+    /// <summary>Counts the cases that it would open on the morning of a day, with the register as it is now.</summary>
     public async Task<int> CountAsync(
         Definition definition,
         Rollout rollout,
@@ -68,7 +68,7 @@ public sealed class PeriodOpenings(
         return count;
     }
 
-    /// <param name="noted">is given what was read of all organisations, for whoever opens their cases</param>
+    /// <param name="noted">receives the facts read for all organisations, which the caller reuses to open their cases</param>
     private async IAsyncEnumerable<OpenCase> DueAsync(
         Definition definition,
         Rollout rollout,
@@ -147,7 +147,10 @@ public sealed class PeriodOpenings(
         }
     }
 
-    /// <summary>Who has had his case of the periods around today. He is not asked about again; where other values than the period count, they are looked up when the block is written.</summary>
+    /// <summary>
+    /// Finds the subjects that already have a case for the periods around today, so that they are not checked again. If values other than
+    /// the period matter, they are looked up when the block is written.
+    /// </summary>
     private async Task<Had> HadAsync(
         Definition definition,
         bool ofOrganisations,
@@ -163,12 +166,12 @@ public sealed class PeriodOpenings(
         return new(opened, open);
     }
 
-    /// <param name="Open">the periods of which a case may be due today, whoever it is about; null where that depends on whom</param>
+    /// <param name="Open">the periods for which a case may be due today for any subject; null if that depends on the subject</param>
     private sealed record Had(Dictionary<string, HashSet<int>> Opened, ImmutableArray<string>? Open)
     {
         public bool Of(string period, int subject) => Opened.GetValueOrDefault(period)?.Contains(subject) == true;
 
-        /// <summary>Nothing can be due for him today.</summary>
+        /// <summary>Whether the subject has a case for every open period, so that nothing can be due today.</summary>
         public bool All(int subject) => Open is { } open && open.All(period => Of(period, subject));
     }
 
@@ -193,7 +196,10 @@ public sealed class PeriodOpenings(
                 yield return member;
     }
 
-    /// <summary>Whom the openings may mean: where all of them ask for posts, who holds one; the whole register is not read for some hundred leaders.</summary>
+    /// <summary>
+    /// Returns the members to check. If every opening requires a post, only the holders are returned, so that the whole register is not
+    /// read for a few hundred leaders.
+    /// </summary>
     private async IAsyncEnumerable<MemberRecord> AskedAsync(
         Definition definition,
         OrganisationDirectory directory,
@@ -231,7 +237,7 @@ public sealed class PeriodOpenings(
                 yield return record;
     }
 
-    /// <summary>The posts of which a condition asks for one; null when it asks for none.</summary>
+    /// <summary>Returns the posts of which the condition requires one; null if it requires none.</summary>
     private static string[]? PostsAskedBy(Condition condition) =>
         condition switch
         {
@@ -245,7 +251,9 @@ public sealed class PeriodOpenings(
             _ => null,
         };
 
-    /// <summary>Which members to look through, each once, whichever openings mean him: those of every state asked for, or everybody when one opening asks for none.</summary>
+    /// <summary>
+    /// Returns the member states to read, each once. If any opening names no state, returns only null, which means everybody.
+    /// </summary>
     private static string?[] StatesAsked(Definition definition)
     {
         string?[] states =
@@ -258,7 +266,7 @@ public sealed class PeriodOpenings(
         return states.Contains(null) ? [null] : states;
     }
 
-    /// <summary>What is only suggested is not opened here.</summary>
+    /// <summary>Returns the openings that open cases, without those that only suggest them.</summary>
     private static IEnumerable<Opening> Own(Definition definition) =>
         definition.Start.Openings.Where(opening => opening.Suggest is null);
 

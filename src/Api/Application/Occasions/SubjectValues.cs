@@ -8,13 +8,13 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Occasions;
 
-/// <summary>What a daily opening's condition and day see: a member of the register before there is a case about him.</summary>
+/// <summary>The values for a daily opening's condition and day. They describe a member of the register before there is a case.</summary>
 internal sealed class SubjectValues(Subject subject, ReferenceData referenceData, DateOnly today) : IValues
 {
     public static Subject Of(MemberRecord record) =>
         new(Subject.Member, record.Id, null, record.Name) { Facts = SubjectFacts.Of(record) };
 
-    /// <summary>What stands beside his state; not known to who asks for dates alone.</summary>
+    /// <summary>The member's marks. Callers that need only dates leave this empty.</summary>
     public ImmutableArray<string> Marks { get; init; } = [];
 
     public Value At(string path) =>

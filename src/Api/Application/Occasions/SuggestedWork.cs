@@ -10,7 +10,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Occasions;
 
-/// <summary>Something that it is time to do, if somebody thinks so.</summary>
+/// <summary>A suggestion: a case that is due, but opens only if somebody decides so.</summary>
 /// <param name="Procedure">name of the procedure whose case would be opened</param>
 /// <param name="Words">why: "Đồng chí A: 5 năm liền hoàn thành xuất sắc nhiệm vụ"</param>
 public sealed record SuggestionView(
@@ -21,7 +21,9 @@ public sealed record SuggestionView(
     DateOnly Since
 );
 
-/// <summary>What is suggested to the holders of a post: one tap opens the case, or somebody says why not.</summary>
+/// <summary>
+/// The suggestions for the holders of a post. A holder opens the case with one tap, or dismisses the suggestion with a reason.
+/// </summary>
 public sealed class SuggestedWork(
     SuggestionStore suggestions,
     CaseRunner runner,
@@ -30,7 +32,7 @@ public sealed class SuggestedWork(
     Views views
 )
 {
-    /// <summary>So many on a page.</summary>
+    /// <summary>The page size.</summary>
     public const int Size = 50;
 
     private static readonly Refusal Gone = new(
@@ -79,7 +81,7 @@ public sealed class SuggestedWork(
     public Task<int> CountAsync(Viewer viewer, CancellationToken cancel = default) =>
         viewer.Posts.IsEmpty ? Task.FromResult(0) : suggestions.CountAsync(viewer.Person, PostsOf(viewer), cancel);
 
-    /// <summary>Opens the case for which it was made.</summary>
+    /// <summary>Opens the suggested case.</summary>
     public async Task<ActResult> OpenAsync(
         Viewer viewer,
         long id,
@@ -101,8 +103,8 @@ public sealed class SuggestedWork(
         return CaseCommands.Result(await runner.OpenAsync(found.Procedure, command, idempotency, cancel: cancel));
     }
 
-    /// <summary>Not now and not again for the same occasion.</summary>
-    /// <returns>why not; null: done</returns>
+    /// <summary>Dismisses a suggestion. It is not made again for the same occasion.</summary>
+    /// <returns>the refusal, or null on success</returns>
     public async Task<Refusal?> DismissAsync(Viewer viewer, long id, string? why, CancellationToken cancel = default)
     {
         if (Remarks.TooLong(why) is { } tooLong)
@@ -116,7 +118,7 @@ public sealed class SuggestedWork(
             : Gone;
     }
 
-    /// <summary>Null for the person concerned, and for whoever does not hold the post: for him there is none.</summary>
+    /// <summary>Finds a suggestion. Returns null if the viewer does not hold its post or is the person concerned.</summary>
     private async Task<StoredSuggestion?> FindAsync(Viewer viewer, long id, CancellationToken cancel) =>
         await suggestions.FindAsync(id, cancel) is { } found
         && viewer.Holds(found.Role, found.Organisation)

@@ -14,8 +14,9 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Occasions;
 
 /// <summary>
-/// Every morning: finds the cases that a procedure suggests and nobody has opened, for every organisation or member of the register. What is noted of members is read a
-/// block at a time; nobody is looked at on days on which nothing can be due, or while nothing has been noted since the last morning.
+/// Finds, every morning, the cases that a procedure suggests and nobody has opened, for every organisation or member of the register.
+/// Members' records are read in blocks. The search is skipped on days when nothing can be due, or when nothing was recorded since the last
+/// morning.
 /// </summary>
 public sealed class Suggesting(
     IDatabase database,
@@ -28,10 +29,10 @@ public sealed class Suggesting(
 {
     private const int Block = 500;
 
-    // while nothing is noted of anybody, what was found on the last morning is so today; once a month all are looked at again
+    // the last morning's result is reused while nothing new is recorded; once a month everybody is checked again
     private readonly ConcurrentDictionary<string, (string State, DateOnly Day, int Count)> mornings = [];
 
-    /// <returns>how many there are now</returns>
+    /// <returns>the number of suggestions after the run</returns>
     public async Task<int> RunAsync(Definition definition, Instant now, CancellationToken cancel = default)
     {
         try
@@ -62,7 +63,7 @@ public sealed class Suggesting(
         }
     }
 
-    /// <summary>The suggestions that lose their ground when these effects annul records. Nothing is written.</summary>
+    /// <summary>Returns the suggestions that would no longer apply if these effects annulled their records. Nothing is stored.</summary>
     public Task<List<StoredSuggestion>> GroundlessAsync(ImmutableArray<RegisterEffect> effects, Instant now) =>
         GroundlessAsync(
             effects,
@@ -70,7 +71,7 @@ public sealed class Suggesting(
             now
         );
 
-    /// <summary>After a correction, nobody waits for the next morning to be rid of a wrong suggestion.</summary>
+    /// <summary>Removes the suggestions that a correction has made wrong, without waiting for the next morning.</summary>
     public async Task DropGroundlessAsync(ImmutableArray<RegisterEffect> effects, Instant now)
     {
         if (await GroundlessAsync(effects, annulled: [], now) is { Count: > 0 } groundless)
@@ -218,7 +219,7 @@ public sealed class Suggesting(
     private static IReadOnlyCollection<(Subject, OrganisationId)> Subjects(IEnumerable<MemberRecord> block) =>
         [.. block.Select(record => (SubjectValues.Of(record), record.Cell))];
 
-    /// <summary>Where nobody holds the post, or only the person concerned, whoever stands in for it is told.</summary>
+    /// <summary>If nobody but the person concerned holds the post, addresses the suggestion to the post that stands in for it.</summary>
     private static Suggestion PostOf(
         Suggestion suggestion,
         Subject subject,
@@ -247,7 +248,7 @@ public sealed class Suggesting(
                 .Select(reference => reference.Name),
         ];
 
-    /// <summary>What the procedure looks at of these members' records; who has none has none.</summary>
+    /// <summary>Reads these members' records of the kinds that the procedure uses. A member without records gets an empty list.</summary>
     private async Task<Dictionary<FactKey, object?>> NotedAsync(
         Definition definition,
         List<MemberRecord> block,

@@ -10,12 +10,12 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>A paper of a case: issued with a number, or printed from what a step or an interrupt recorded.</summary>
-/// <param name="Id">the step that made it and which of its papers it is: "cell-vote-1". Says nothing of what else happened in the case</param>
-/// <param name="Earlier">its name in addresses of earlier versions: the entry that made it and its place in it</param>
-/// <param name="Entry">number of that entry: the paper says what was known then</param>
-/// <param name="Number">null: no register numbers it</param>
-/// <param name="LapsedOn">the day on which the round that made it was done anew, or its outcome named it as void</param>
-/// <param name="Row">its row, of a step that issues one for each row</param>
+/// <param name="Id">the step that made the paper and its number within that step: "cell-vote-1". It reveals nothing else about the case</param>
+/// <param name="Earlier">its id in the URLs of earlier versions: the entry that made it and its position in that entry</param>
+/// <param name="Entry">the number of that entry; the paper shows what was known then</param>
+/// <param name="Number">null if the paper has no number from a register</param>
+/// <param name="LapsedOn">the day on which the round that made it was repeated, or an outcome voided it</param>
+/// <param name="Row">its row, if the step issues one paper for each row</param>
 public sealed record CasePaper(
     string Id,
     string Earlier,
@@ -29,14 +29,14 @@ public sealed record CasePaper(
     JsonElement? Row
 )
 {
-    /// <summary>Null: it corrects no other paper.</summary>
+    /// <summary>What this paper corrects; null if it is not a correction.</summary>
     public CorrectedPaper? Correction { get; init; }
 }
 
 /// <summary>What a correcting paper is about: a corrected step, or the wording of an issued paper.</summary>
 public sealed record CorrectedPaper(CasePaper Original, string Reason, StepCorrected? Step, PaperAmendment? Amendment);
 
-/// <summary>Finds the papers in a case's history, in the order in which they came about.</summary>
+/// <summary>Finds the papers in a case's history, in the order in which they were made.</summary>
 internal sealed class CasePapers(Definition definition, OrganisationDirectory organisations, CompetenceTable competence)
 {
     private ImmutableList<CasePaper> papers = [];
@@ -147,7 +147,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                             ),
                         ];
                         break;
-                    // what was taken back has not happened: neither its papers nor what they replaced
+                    // taking back undoes both the step's papers and the lapse of the papers that they replaced
                     case TakenBack taken:
                         papers = before.GetValueOrDefault(taken.Before.Version, papers);
                         break;
@@ -157,8 +157,8 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
         return papers;
     }
 
-    /// <param name="handler">the organisation whose post did it; null: the case's own, or the history does not say</param>
-    /// <param name="isPart">a part of the step was finished: only a paper that is drawn for it is printed</param>
+    /// <param name="handler">the organisation whose post did the step; null if it is the case's own, or the history does not record it</param>
+    /// <param name="isPart">only a part of the step was finished, so only papers that are defined for that part are printed</param>
     private void Print(
         CaseEntry entry,
         string step,
@@ -170,7 +170,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
         bool isPart = false
     )
     {
-        // the paper that the step issues is told by its own event
+        // the paper that the step issues has its own event, so it is skipped here
         var issued = (definition.Nodes.GetValueOrDefault(step) as HumanStep)?.Issues?.Code;
         foreach (
             var drawn in definition.Papers.Where(paper =>
@@ -242,7 +242,8 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
             )
         );
 
-    /// <param name="handler">the issuer as the history has it: the table alone does not know whom the case is about, nor what was voted</param>
+    /// <param name="handler">the issuer recorded in the history; the competence table alone knows neither the case's subject nor the vote's
+    /// result</param>
     private OrganisationId IssuerOf(
         PrintedPaper drawn,
         CaseEntry entry,

@@ -7,8 +7,8 @@ using Procedures.Own;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>
-/// Words the legal grounds of a paper. A rule value names the text in which it was read, and often outlives that text.
-/// A paper cites the generation of the regulation that is in force on its own day.
+/// Writes the legal grounds of a paper. A rule value names its source text, and often stays valid after that text is replaced. A paper
+/// cites the generation of the regulation that is in force on the paper's date.
 /// </summary>
 public sealed partial class Citations(Shipped shipped)
 {
@@ -30,8 +30,8 @@ public sealed partial class Citations(Shipped shipped)
             ),
     ];
 
-    /// <summary>The texts that a legal basis names, without the remarks that are meant for the screen.</summary>
-    /// <param name="on">null: the texts stay those that are named</param>
+    /// <summary>Returns the texts that a legal basis names, without the remarks that are meant for the screen.</summary>
+    /// <param name="on">the day whose texts are cited; null: the texts that the basis names</param>
     public IEnumerable<string> Of(string basis, DateOnly? on)
     {
         var texts = NextText()
@@ -40,7 +40,7 @@ public sealed partial class Citations(Shipped shipped)
         return on is { } day ? texts.Select(text => InForce(text, day)).Where(text => !IsDatedAfter(text, day)) : texts;
     }
 
-    /// <summary>Each text once, with all its articles.</summary>
+    /// <summary>Joins citations so that each text appears once, with all its articles.</summary>
     public static List<string> Joined(IEnumerable<string> cited) =>
         [
             .. from citation in cited.Distinct()
@@ -49,7 +49,10 @@ public sealed partial class Citations(Shipped shipped)
             select text.Key + string.Concat(text),
         ];
 
-    /// <summary>Another generation numbers its articles differently, so it is cited as a whole.</summary>
+    /// <summary>
+    /// Returns the generation that is in force on the day. A different generation numbers its articles differently, so it is cited as a
+    /// whole.
+    /// </summary>
     private string InForce(string text, DateOnly day)
     {
         var inForce = regulations
@@ -75,7 +78,10 @@ public sealed partial class Citations(Shipped shipped)
     private static string WithSlashes(Match date) =>
         string.Join('/', date.Value.Split('-').Select(part => part.PadLeft(2, '0')));
 
-    /// <summary>A remark ends the basis. It begins with a small letter, after a colon or a semicolon or in brackets, and is no article.</summary>
+    /// <summary>
+    /// Matches a remark at the end of a basis. It starts with a lower-case letter after a colon, semicolon or bracket, and is not an
+    /// article.
+    /// </summary>
     [GeneratedRegex(@"([:;] | \()(?!điều |điểm |khoản )\p{Ll}[^;]*$")]
     private static partial Regex Remark();
 

@@ -6,7 +6,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers;
 
-/// <summary>Prints a correction (đính chính): what stood there, what is right, and why. Head and signature are the office's own.</summary>
+/// <summary>
+/// Prints a correction (đính chính): the old text, the right text and the reason. It uses the office's own head and signature.
+/// </summary>
 internal static class CorrectionSheet
 {
     private const string Name = "correction-sheet";
@@ -27,7 +29,7 @@ internal static class CorrectionSheet
         </div>
         """;
 
-    /// <param name="words">as any paper of the case has them</param>
+    /// <param name="words">the merge fields that every paper of the case has</param>
     public static string Print(
         CasePaper paper,
         Dictionary<string, object?> words,
@@ -38,7 +40,7 @@ internal static class CorrectionSheet
     {
         var (original, reason, step, amendment) = paper.Correction!;
         var number = original.Number is null ? "" : $" số {original.Number}";
-        // whoever reads the corrected paper reads this one
+        // everybody who reads the corrected paper also reads this one, so private fields are left out
         var changes = amendment is null
             ? FormChanges.Of(step!, definition, seesPrivate: false, context)
             : [new FormChange("Nội dung", amendment.Wrong, amendment.Right)];

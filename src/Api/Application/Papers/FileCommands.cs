@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers;
 
-/// <summary>Takes the files that people upload. A file belongs to nobody's case until a step names it.</summary>
+/// <summary>Stores the files that people upload. A file belongs to no case until a step refers to it.</summary>
 public sealed class FileCommands(FileStore files, IConfiguration configuration)
 {
     private const long DefaultMost = 20 * 1024 * 1024;
@@ -31,6 +31,6 @@ public sealed class FileCommands(FileStore files, IConfiguration configuration)
             _ => (null, WrongType),
         };
 
-    /// <summary>What the files of a case are called. The caller has found the case for its viewer.</summary>
+    /// <summary>Returns the names of a case's files. The caller has already checked that its viewer may see the case.</summary>
     public Task<IReadOnlyDictionary<string, string>> NamesAsync(CaseId @case) => files.NamesAsync(@case);
 }

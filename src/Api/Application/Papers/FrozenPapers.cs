@@ -13,8 +13,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>
-/// Stores each paper once, and gives it out as it is stored. A job freezes a numbered paper right after its step.
-/// Any paper that is read before that, or has no number, is frozen when it is first read.
+/// Stores each paper once, and returns it as stored. A job freezes a numbered paper right after its step. A paper that is read before that,
+/// or has no number, is frozen when it is first read.
 /// </summary>
 public sealed class FrozenPapers(
     FrozenPaperStore store,
@@ -26,7 +26,9 @@ public sealed class FrozenPapers(
 {
     private const int Block = 200;
 
-    /// <summary>The stored paper. Whoever may not know all that it says gets an extract, printed from what he may know.</summary>
+    /// <summary>
+    /// Returns the stored paper. A reader who may not know all of it gets an extract, printed from what that reader may know.
+    /// </summary>
     /// <param name="seen">the case as the reader may know it</param>
     public async Task<PaperContent> ReadAsync(CasePaper paper, FoundCase seen, Viewer reader)
     {
@@ -44,7 +46,9 @@ public sealed class FrozenPapers(
             : await printer.PrintAsync(paper, seen, reader, stored);
     }
 
-    /// <summary>Freezes the papers of all cases that wait for it. It may stop anywhere, and run on several hosts at once.</summary>
+    /// <summary>
+    /// Freezes the papers of all cases that wait for it. It is safe to stop it at any point, and to run it on several hosts at once.
+    /// </summary>
     public async Task FreezeWaitingAsync(CancellationToken cancel = default)
     {
         while (await store.WaitingAsync(Block, cancel) is { Count: > 0 } waiting)
@@ -75,7 +79,7 @@ public sealed class FrozenPapers(
         }
     }
 
-    /// <summary>Null: the paper exists only in what this reader is told of the case.</summary>
+    /// <summary>Freezes a paper. Returns null if the paper exists only in this reader's view of the case.</summary>
     private async Task<FrozenPaper?> FreezeAsync(CasePaper seenPaper, FoundCase seen, CancellationToken cancel)
     {
         var (holder, key) = (HolderOf(seenPaper, seen), KeyOf(seenPaper));
@@ -98,7 +102,7 @@ public sealed class FrozenPapers(
         );
     }
 
-    /// <summary>Whether somebody outside the circle of the case would print the same.</summary>
+    /// <summary>Whether the paper would print the same for somebody outside the case's circle.</summary>
     private async Task<bool> IsOpenAsync(PaperContent content, string key, FoundCase whole, Viewer anybody)
     {
         if (cases.ForOutsiders(whole) is not { } redacted)
@@ -119,7 +123,7 @@ public sealed class FrozenPapers(
     private ImmutableList<CasePaper> PapersOf(FoundCase found) =>
         CasePapers.Of(found.Entries, found.Drawing, views.Context(views.ProvinceReader(), Language.Vietnamese));
 
-    /// <summary>A list without a number is a working sheet: it grows with every case that comes to its step.</summary>
+    /// <summary>A list without a number is a working sheet and is not final. It grows with every case that reaches its step.</summary>
     private static bool IsFinal(CasePaper paper) => paper.Number is not null || !paper.Drawn.List;
 
     private static CaseId HolderOf(CasePaper paper, FoundCase found) =>

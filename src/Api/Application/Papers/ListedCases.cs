@@ -15,13 +15,19 @@ using Procedures.Votes.Grades;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>One row of a paper that lists many cases.</summary>
-/// <param name="Step">from which the paper is printed in that case</param>
+/// <param name="Step">the step of that case from which the paper is printed</param>
 public sealed record ListedCase(CaseState State, Definition Drawing, string Step);
 
-/// <summary>Finds which cases stand on a paper: those of the same campaign below who issues it, for which the same paper came about. Who may not know of a case finds no row of it.</summary>
+/// <summary>
+/// Finds the cases that a paper lists: those of the same campaign, below the issuer, that have the same paper. A reader gets no row for a
+/// case that the reader may not know.
+/// </summary>
 public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryRun dryRuns)
 {
-    /// <summary>Who below gets no case of the campaign, with the reason. Only for who sees all of the unit.</summary>
+    /// <summary>
+    /// Returns the subjects below the issuer that were excluded from the campaign, with the reasons. Empty unless the viewer sees the whole
+    /// unit.
+    /// </summary>
     public async Task<IReadOnlyList<(string Name, string Reason)>> WithoutAsync(
         CasePaper paper,
         CaseState of,
@@ -46,7 +52,7 @@ public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryR
         return rows;
     }
 
-    /// <param name="of">the case in which the paper is printed, as it stood then</param>
+    /// <param name="of">the case in which the paper is printed, as it was at that time</param>
     public async Task<ImmutableArray<ListedCase>> OnAsync(
         CasePaper paper,
         CaseState of,
@@ -84,8 +90,11 @@ public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryR
                 .ThenBy(row => NameOrder.Of(row.State.Subject.Name), StringComparer.Ordinal),
         ];
 
-    /// <summary>How each group stands to its places at the best grade, as the last ballot before the paper has it: "Nhóm ngoài hệ thống chính trị: 12/12 chỉ tiêu xuất sắc …".</summary>
-    /// <param name="of">the case in which the paper is printed, as it stood then</param>
+    /// <summary>
+    /// Describes each group's use of its quota for the best grade, according to the last ballot before the paper: "Nhóm ngoài hệ thống
+    /// chính trị: 12/12 chỉ tiêu xuất sắc …".
+    /// </summary>
+    /// <param name="of">the case in which the paper is printed, as it was at that time</param>
     public async Task<IReadOnlyList<string>> QuotasAsync(
         CasePaper paper,
         CaseState of,
@@ -133,7 +142,10 @@ public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryR
         ];
     }
 
-    /// <summary>The steps of a case that stand on a list. Merged cells may have given the same number on the same day.</summary>
+    /// <summary>
+    /// Returns the steps of a case that are on a list. The issuer is compared too, because merged cells may have used the same number on
+    /// the same day.
+    /// </summary>
     internal static IEnumerable<string> StepsOn(CasePaper paper, CaseState state, Definition drawing) =>
         drawing
             .Papers.Where(drawn => drawn.List && drawn.Code == paper.Drawn.Code)
@@ -150,7 +162,7 @@ public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryR
                             && issued.Date == paper.Date
                             && !issued.Lapsed
                         )
-                        // what has no day of its own (the ballots that are printed beforehand) is not told apart by the day it was typed
+                        // a step without an event date (ballots that are printed in advance) matches whatever day it was typed
                         : drawing.Step(step).EventDate is null || visit.EventDate == paper.Date
                 )
             );

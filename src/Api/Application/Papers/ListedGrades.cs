@@ -13,7 +13,7 @@ internal static class ListedGrades
     /// <summary>The merge field that only the row of an organisation has.</summary>
     private const string Grades = "grades";
 
-    /// <summary>Gives a row its <c>name</c> and <c>grade</c>: that of the paper's own ballot, else of the latest one.</summary>
+    /// <summary>Sets a row's <c>name</c> and <c>grade</c>. The grade is from the paper's own ballot, or else from the latest one.</summary>
     public static void AddTo(Dictionary<string, object?> row, CaseState state, Definition definition, string step)
     {
         var ballots = state
@@ -32,7 +32,7 @@ internal static class ListedGrades
             return;
         }
 
-        // an organisation is graded twice, itself and its leadership: the row says which
+        // an organisation and its leadership are graded separately, so the row's name says which one it is
         row["name"] = $"{row["cell"]}: {LabelOf(lastStep ?? step)}";
         row[Grades] = string.Join(
             "; ",
@@ -44,7 +44,7 @@ internal static class ListedGrades
         string? LabelOf(string id) => definition.Nodes.GetValueOrDefault(id)?.Label.Vi;
     }
 
-    /// <summary>How many have each grade. An organisation that stands on the list of its members is not one of them.</summary>
+    /// <summary>Counts the rows of each grade. An organisation that is on the list of its members is not counted.</summary>
     public static List<Dictionary<string, object?>> Totals(IReadOnlyList<Dictionary<string, object?>> rows)
     {
         var members = rows.Where(row => !row.ContainsKey(Grades)).ToList();

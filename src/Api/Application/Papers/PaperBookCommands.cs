@@ -14,20 +14,22 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>A series in which a body numbers papers: QĐ/ĐU.</summary>
-/// <param name="Papers">which papers of the procedures in force bear it</param>
+/// <param name="Papers">the papers of the procedures in force that use this series</param>
 /// <param name="Last">the last number used in the open book; 0: none</param>
 /// <param name="Next">the number that the next paper gets, as it is printed</param>
 public sealed record PaperBookView(string Series, string Papers, int Last, string Next);
 
-/// <summary>An office that begins in the middle of a term or a year says which numbers it has used already; its papers go on from there.</summary>
+/// <summary>
+/// Lets an office that starts in the middle of a term or a year enter the numbers that it has already used. Numbering continues from there.
+/// </summary>
 public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     private const int Most = 99_999;
 
-    /// <summary>What a number of the issuer's own series is called where only a circle may know what stands under it.</summary>
+    /// <summary>The name that is shown for a need-to-know paper in the issuer's series.</summary>
     internal static readonly Text Restricted = new("Văn bản hạn chế", "Restricted paper");
 
-    /// <summary>The series of an organisation's papers; null where there is none such.</summary>
+    /// <summary>Lists the series of an organisation's papers; null if there is no such organisation.</summary>
     public async Task<IReadOnlyList<PaperBookView>?> ListAsync(OrganisationId issuer, Language language)
     {
         if (referenceData.Current.Directory.Find(issuer) is not { } organisation)
@@ -54,7 +56,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
         return books;
     }
 
-    /// <param name="last">by series; those that are not named stay as they are</param>
+    /// <param name="last">the last number used, by series; other series are not changed</param>
     public async Task<Refusal?> SetAsync(ActingUser by, OrganisationId issuer, IReadOnlyDictionary<string, int> last)
     {
         if (!by.Administrator)
@@ -94,7 +96,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
                         clock.Today,
                         organisation.Term?.From
                     );
-                    // whoever says where the term's book stands goes on in it
+                    // once the term has begun, the number is set in the term's book, and numbering continues there
                     var book =
                         organisation.Term is { From: var first } && first <= clock.Today
                             ? open with
@@ -140,7 +142,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
 
     private Task Read(Query[] queries) => database.ReadAsync(default, queries);
 
-    /// <summary>Papers of the procedures in force that a cell, or a committee, numbers.</summary>
+    /// <summary>Returns, by series, the papers that this cell or committee numbers in the procedures in force.</summary>
     internal IEnumerable<IGrouping<string, Text>> SeriesOf(OrganisationId issuer)
     {
         var cell = OrganisationTypes.IsCell(referenceData.Current.Directory.TypeAt(issuer, clock.Today));

@@ -4,8 +4,8 @@ using QRCoder;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>
-/// The code in the upper corner of a paper. Whoever points a telephone at it comes, after the sign-in, to the step to which the paper belongs: to send it, to put the
-/// signed sheet on its line, or to go on. It holds an address and nothing of what the paper says.
+/// Makes the QR code in the upper corner of a paper. Scanning it leads, after sign-in, to the paper's step. There the user can send it,
+/// attach the signed sheet or continue. The code holds only a URL and none of the paper's content.
 /// </summary>
 public sealed class PaperCodes(MailAddresses addresses)
 {
@@ -13,7 +13,9 @@ public sealed class PaperCodes(MailAddresses addresses)
     private static readonly byte[] Black = [0, 0, 0];
     private static readonly byte[] White = [255, 255, 255];
 
-    /// <summary>Null for a ballot: what nobody signs has no way back, and tells nobody whose it is.</summary>
+    /// <summary>
+    /// Returns null for a paper that nobody signs, such as a ballot. It must not lead back to the case or reveal whose it is.
+    /// </summary>
     public byte[]? Of(CaseId @case, string paper, string html)
     {
         if (!html.Contains("class=\"sign\"", StringComparison.Ordinal))

@@ -7,12 +7,12 @@ namespace Procedures.Api.Application.Papers;
 /// <param name="Title">what the file is called</param>
 public sealed record PaperPdf(string Title, byte[] Bytes);
 
-/// <summary>Papers of cases as PDF files, made from their frozen content. A reader gets what the papers' pages show him.</summary>
+/// <summary>Makes PDF files from the frozen papers of cases. A reader gets the same content as on the papers' pages.</summary>
 public sealed class PaperPdfs(PaperQueries papers)
 {
     /// <summary>
-    /// One file, in which each paper begins on a new page. It leaves out what the reader may not know,
-    /// and holds a list that several cases share only once. Null: nothing is left.
+    /// Returns one file in which each paper starts on a new page. Papers that the reader may not know are left out, and a list that several
+    /// cases share appears once. Null if no paper is left.
     /// </summary>
     public async Task<byte[]?> ManyAsync(Viewer viewer, IEnumerable<(CaseId Case, string Paper)> wanted, string title)
     {
@@ -23,7 +23,7 @@ public sealed class PaperPdfs(PaperQueries papers)
         return found.Count > 0 ? Of(found.DistinctBy(printed => printed.Sheet), title) : null;
     }
 
-    /// <summary>All papers of a case behind their table of contents. Null: the reader knows of none.</summary>
+    /// <summary>Returns all papers of a case after a table of contents. Null if the reader may see none.</summary>
     public async Task<PaperPdf?> CaseFileAsync(Viewer viewer, CaseId @case)
     {
         var all = await papers.AllAsync(viewer, @case, Language.Vietnamese);

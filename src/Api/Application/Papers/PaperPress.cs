@@ -7,18 +7,18 @@ using Procedures.Papers;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>
-/// Prints papers by the templates of their day: what the office has written, else what comes with the program. Everything put into one is escaped; what is not known
-/// leaves a dotted line to be filled in by hand.
+/// Prints papers with the templates of their date: the office's own, or else the shipped ones. All merged values are escaped. A missing
+/// value leaves a dotted line to fill in by hand.
 /// </summary>
 public sealed class PaperPress
 {
-    /// <summary>What stands where a value is missing.</summary>
+    /// <summary>The text that replaces a missing value.</summary>
     public const string Blank = "……";
 
-    /// <summary>Each is some hundred kilobytes once papers were printed by it.</summary>
+    /// <summary>The most template sets to cache. Each takes a few hundred kilobytes once it has printed papers.</summary>
     private const int MostKept = 12;
 
-    /// <summary>Compiling templates is slow, so all presses of the same files share it.</summary>
+    /// <summary>Compiling templates is slow, so all presses with the same shipped files share the result.</summary>
     private static readonly ConditionalWeakTable<Shipped, PaperType> Delivered = [];
 
     private readonly Shipped shipped;
@@ -34,10 +34,10 @@ public sealed class PaperPress
 
     public Citations Citations { get; }
 
-    /// <summary>The templates as they stand on a day.</summary>
+    /// <summary>Returns the templates that are valid on a day.</summary>
     public PaperType On(OwnLayer layer, DateOnly day)
     {
-        // the same entries make the same templates, whatever the day
+        // the same overrides give the same templates on any day, so they are the cache key
         var standing = string.Join(
             ' ',
             layer.Keys(TemplateKind.Kind).Select(key => layer.At(TemplateKind.Kind, key, day)?.Number).OfType<int>()
@@ -50,8 +50,10 @@ public sealed class PaperPress
     }
 }
 
-/// <summary>The templates of one day, ready to print. A case is never left without its paper: what the office's own template cannot print, the delivered one does.</summary>
-/// <param name="otherwise">null: there is nothing else</param>
+/// <summary>
+/// The templates of one day, ready to print. If the office's own template fails, the shipped one is used, so a case always gets its paper.
+/// </summary>
+/// <param name="otherwise">the fallback templates; null if there are none</param>
 public sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
 {
     private const int MostWorded = 20;
@@ -60,14 +62,18 @@ public sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
 
     public TemplateTexts Texts => texts;
 
-    /// <summary>The paper as HTML. One whose template is no longer there is printed plainly: a case keeps the drawing it began with.</summary>
+    /// <summary>
+    /// Prints the paper as HTML. A case keeps the drawing that it began with, so its template may be gone. The plain template is used then.
+    /// </summary>
     public string Print(string? template, object words) =>
         engine.Print(NameOf(template), words).Html ?? otherwise?.Print(template, words) ?? "";
 
-    /// <summary>The same with one more template of the program's own.</summary>
+    /// <summary>Returns these templates plus one more that is built into the program.</summary>
     public PaperType With(string name, string text) => new(texts.With(name, text), otherwise?.With(name, text));
 
-    /// <summary>For a paper that is worded in its drawing: the same, with these words in place of its template.</summary>
+    /// <summary>
+    /// If the drawing contains the paper's wording, returns these templates with that wording in place of the paper's template.
+    /// </summary>
     public PaperType For(PrintedPaper paper, Definition definition)
     {
         if (paper.Wording is not { } wording)
@@ -78,10 +84,10 @@ public sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
         return worded.GetOrAdd((NameOf(paper.Template), text), key => With(key.Name, key.Text));
     }
 
-    /// <summary>The template as it is written; the plain one where there is none.</summary>
+    /// <summary>Returns the source of a template, or of the plain template if it does not exist.</summary>
     public string TextOf(string? template) => texts[NameOf(template)] ?? "";
 
-    /// <summary>Whether the template contains a text, or the delivered one that may print in its place.</summary>
+    /// <summary>Whether the template, or its shipped fallback, contains a text.</summary>
     public bool Contains(string? template, string text) =>
         TextOf(template).Contains(text, StringComparison.Ordinal) || otherwise?.Contains(template, text) == true;
 

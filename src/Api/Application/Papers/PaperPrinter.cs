@@ -13,30 +13,35 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers;
 
-/// <summary>What a paper says, and the rule values on which it stands. It is stored as JSON: its names never change.</summary>
-/// <param name="Assumed">values of which no text is known</param>
+/// <summary>
+/// The text of a paper and the rule values that it is based on. It is stored as JSON, so its property names must never change.
+/// </summary>
+/// <param name="Assumed">values that have no known legal text</param>
 public sealed record PaperContent(string Html, ImmutableArray<PaperGround> Grounds, ImmutableArray<PaperGround> Assumed)
 {
-    /// <summary>Null: it was stored without it.</summary>
+    /// <summary>Null if the paper was stored without a signature.</summary>
     public PaperSignature? Signature { get; init; }
 
-    /// <summary>Null: it was stored without it.</summary>
+    /// <summary>Null if the paper was stored without a head.</summary>
     public PaperHead? Head { get; init; }
 }
 
-/// <summary>What the head of a paper takes from the tree. The tree can be changed backwards, so an extract takes it from the stored paper.</summary>
+/// <summary>
+/// The parts of a paper's head that come from the tree. The tree can be changed retroactively, so an extract takes them from the stored
+/// paper.
+/// </summary>
 /// <param name="Above">the organisation above the issuer</param>
 public sealed record PaperHead(string? Above, string? Place);
 
-/// <summary>What stands under a paper. Posts can be changed backwards, so an extract takes it from the stored paper.</summary>
+/// <summary>The signature block of a paper. Posts can be changed retroactively, so an extract takes it from the stored paper.</summary>
 public sealed record PaperSignature(string Post, string? Name);
 
 /// <param name="Cited">false: no text is known for it, so the paper cannot cite it</param>
 public sealed record PaperGround(Text Words, string? Rule, bool Cited);
 
 /// <summary>
-/// Prints a paper from what somebody may know of its case. Templates, names and rule values are those that were
-/// known when the paper came about, whatever was entered since, and from whatever day.
+/// Prints a paper from what a reader may know of its case. It uses the templates, names and rule values that were known when the paper was
+/// made. Later entries do not change it, even if they apply from an earlier day.
 /// </summary>
 public sealed class PaperPrinter(
     MemberStore members,
@@ -47,7 +52,7 @@ public sealed class PaperPrinter(
     ReferenceDataCache referenceData
 )
 {
-    /// <param name="reader">a paper that lists many cases has the rows that he may see</param>
+    /// <param name="reader">a paper that lists many cases has only the rows that this reader may see</param>
     /// <param name="stored">the paper as it was frozen; its head and signature stay</param>
     public async Task<PaperContent> PrintAsync(
         CasePaper paper,
@@ -82,7 +87,7 @@ public sealed class PaperPrinter(
         };
     }
 
-    /// <summary>The words that a template may merge.</summary>
+    /// <summary>Returns the merge fields that a template may use.</summary>
     public async Task<Dictionary<string, object?>> WordsAsync(CasePaper paper, FoundCase found, Viewer reader) =>
         (await PrepareAsync(paper, found, reader)).Writer.Write();
 
@@ -159,7 +164,7 @@ public sealed class PaperPrinter(
             ).AsRow(index + 1);
     }
 
-    /// <summary>The case as it stood after an entry, as far as papers speak of it. Where its tokens and work items were is of no concern here.</summary>
+    /// <summary>Returns the case as it was after an entry, with only the data that papers use. Tokens and work items are ignored.</summary>
     internal static CaseState AsOf(IEnumerable<CaseEntry> entries, int number) =>
         CaseEntry.Fold(
             entries

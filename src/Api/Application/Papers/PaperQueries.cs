@@ -18,7 +18,7 @@ namespace Procedures.Api.Application.Papers;
 /// <summary>A paper as it is printed to be signed.</summary>
 /// <param name="Html">the paper itself, always in Vietnamese</param>
 /// <param name="Grounds">the rule values it cites, in the viewer's language; <c>Rule</c> leads to the rule's page</param>
-/// <param name="Assumed">values it stands on of which no text is known</param>
+/// <param name="Assumed">values that the paper is based on and that have no known legal text</param>
 public sealed record PrintedPaperView(
     PaperView Paper,
     string CaseNumber,
@@ -28,10 +28,10 @@ public sealed record PrintedPaperView(
     IReadOnlyList<AssumedView> Assumed
 )
 {
-    /// <summary>What it is saved as: a browser calls the file as it calls the page, and of what only a circle may know that is the number.</summary>
+    /// <summary>The name of the saved file. A browser takes it from the page's title. For a need-to-know paper it is only the number.</summary>
     public string FileName { get; init; } = "";
 
-    /// <summary>The picture of the code that leads to its step.</summary>
+    /// <summary>The image of the QR code that leads to the paper's step.</summary>
     public byte[]? Code { get; init; }
 
     /// <summary>Photos and scans of it, as it was signed.</summary>
@@ -42,7 +42,7 @@ public sealed record PrintedPaperView(
     public IReadOnlyList<PaperView> Corrections { get; init; } = [];
     public bool MayCorrect { get; init; }
 
-    /// <summary>The sheet as it comes out of the printer: one that has lapsed says so on top.</summary>
+    /// <summary>The sheet as it is printed. A lapsed paper has a notice at the top.</summary>
     public string Sheet =>
         Paper.LapsedOn is { } day ? $"<p class=\"void\">Hết hiệu lực từ ngày {Written.Date(day)}</p>{Html}" : Html;
 
@@ -60,8 +60,8 @@ public sealed record GroundView(string Words, string? Rule, bool Cited);
 public sealed record PaperPreview(IReadOnlyList<PrintedPaperView> Papers, Refusal? Refusal);
 
 /// <summary>
-/// Prints papers through the gate of their case: what the viewer may not know of the case is not there to be printed. A paper says what was known when
-/// it came about, whatever happened since.
+/// Prints papers from the case as the viewer may see it, so hidden data cannot be printed. A paper shows what was known when it was made,
+/// whatever happened later.
 /// </summary>
 public sealed class PaperQueries(
     CaseStore cases,
@@ -72,7 +72,9 @@ public sealed class PaperQueries(
     PaperCodes codes
 )
 {
-    /// <summary>What the last of these papers of a case says, for a template that is tried on it; null: the case has none, or none for these eyes.</summary>
+    /// <summary>
+    /// Returns the merge fields of a case's last matching paper, for trying a template. Null if there is none that the viewer may see.
+    /// </summary>
     public async Task<(PrintedPaper Paper, Dictionary<string, object?> Words, string Case)?> WordsAsync(
         Viewer viewer,
         CaseId id,
@@ -122,7 +124,7 @@ public sealed class PaperQueries(
         };
     }
 
-    /// <summary>Every paper of a case that the viewer may know, in the order in which they came about.</summary>
+    /// <summary>Returns every paper of a case that the viewer may know, in the order in which they were made.</summary>
     public async Task<IReadOnlyList<PrintedPaperView>> AllAsync(Viewer viewer, CaseId id, Language language)
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
@@ -134,7 +136,9 @@ public sealed class PaperQueries(
         return papers;
     }
 
-    /// <summary>Prints what the step's form would issue. Nothing is written; a number may have gone to another paper by the time it is sent.</summary>
+    /// <summary>
+    /// Prints what the step's form would issue. Nothing is stored, so another paper may take the number before the form is sent.
+    /// </summary>
     public async Task<PaperPreview> PreviewAsync(
         Viewer viewer,
         WorkItemKey key,

@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Papers;
 
-/// <summary>Points as a paper names them: <c>points.sum</c>, <c>points.ceiling</c>, <c>points.group.general</c>.</summary>
+/// <summary>The merge fields of points: <c>points.sum</c>, <c>points.ceiling</c>, <c>points.group.general</c>.</summary>
 internal static class PaperScoreWords
 {
     /// <param name="on">the day whose rules name the grades</param>

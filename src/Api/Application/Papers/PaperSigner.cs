@@ -4,7 +4,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>Who signs a paper, with which post, and in whose name. The letters after its number say which body issues it.</summary>
-/// <param name="state">the case as it stood when the paper came about</param>
+/// <param name="state">the case as it was when the paper was made</param>
 internal sealed class PaperSigner(CasePaper paper, CaseState state, OrganisationDirectory organisations)
 {
     private const string Board = "Ban Tổ chức";
@@ -48,7 +48,7 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             _ => "Ban thường vụ",
         };
 
-    /// <summary>T/M for a body, T/L by order. Empty for the head of a board, which is no collective.</summary>
+    /// <summary>T/M (on behalf of a body) or T/L (by order). Empty for the head of a board, because a board is not a collective body.</summary>
     public string Behalf
     {
         get
@@ -62,7 +62,9 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
         }
     }
 
-    /// <summary>The letters after a number that is written by hand. A drawing cannot know which level will issue the paper.</summary>
+    /// <summary>
+    /// The letters after a handwritten number. They are computed here because a drawing cannot know which level will issue the paper.
+    /// </summary>
     public string Series
     {
         get

@@ -15,10 +15,10 @@ using Procedures.Votes;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>
-/// The words of a paper, as its template names them (<see cref="PaperWords"/>): in Vietnamese, as of the entry that made it. What is not known is left
-/// out, so that a line to be filled in by hand stands there.
+/// Builds the merge fields of a paper (<see cref="PaperWords"/>), in Vietnamese and as of the entry that made it. Unknown values are left
+/// out, so that the paper shows a line to fill in by hand.
 /// </summary>
-/// <param name="state">the case as it stood then: visits, subject, organisation</param>
+/// <param name="state">the case as it was at that time: visits, subject, organisation</param>
 /// <param name="people">names of members who hold no post</param>
 public sealed class PaperWriter(
     CasePaper paper,
@@ -47,13 +47,13 @@ public sealed class PaperWriter(
     /// <summary>The rows of a paper that lists many cases.</summary>
     public IReadOnlyList<Dictionary<string, object?>> List { get; init; } = [];
 
-    /// <summary>Who has no row on it, and why.</summary>
+    /// <summary>The subjects that have no row on the paper, with the reasons.</summary>
     public IReadOnlyList<(string Name, string Reason)> Missing { get; init; } = [];
 
-    /// <summary>What was written beside the outcome of a step, by the step.</summary>
+    /// <summary>The comment given with each step's outcome, by step.</summary>
     public IReadOnlyDictionary<string, string> Comments { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>How its groups stand to the places that they have at a grade.</summary>
+    /// <summary>Each group's use of its quota for a grade, as sentences.</summary>
     public IReadOnlyList<string> Quotas { get; init; } = [];
 
     /// <summary>The row of the competence table that fits the case; null: none does, or the paper cites none.</summary>
@@ -64,7 +64,7 @@ public sealed class PaperWriter(
         foreach (var (step, visit) in state.Written)
         {
             var words = OfVisit(step, visit);
-            // a field of this name goes before it
+            // a form field named "comment" takes precedence
             if (Comments.TryGetValue(step, out var remark))
                 words.TryAdd("comment", remark);
             root[step] = words;
@@ -109,7 +109,7 @@ public sealed class PaperWriter(
         return root;
     }
 
-    /// <summary>The remarks with which steps ended last, as far as an entry knew them.</summary>
+    /// <summary>Returns the comment of each step's last completion, up to an entry.</summary>
     public static IReadOnlyDictionary<string, string> CommentsIn(IEnumerable<CaseEntry> entries, int upTo) =>
         entries
             .Where(otherEntry => otherEntry.Number <= upTo)
@@ -120,7 +120,7 @@ public sealed class PaperWriter(
             .Where(pair => pair.Comment is { Length: > 0 })
             .ToDictionary(pair => pair.Key, pair => pair.Comment!);
 
-    /// <summary>The case as one row of such a paper.</summary>
+    /// <summary>Returns the case as one row of a paper that lists many cases.</summary>
     public Dictionary<string, object?> AsRow(int number)
     {
         foreach (var (step, visit) in state.Written)
@@ -133,7 +133,9 @@ public sealed class PaperWriter(
         return root;
     }
 
-    /// <summary>The rule values on which it stands, each as a paper cites it; null for one without a text that we know.</summary>
+    /// <summary>
+    /// Returns the rule values that the paper is based on, each with its citation. The citation is null if no legal text is known.
+    /// </summary>
     public IEnumerable<(string? Cited, Text Words, string? Rule)> Grounds()
     {
         foreach (var id in paper.Drawn.Grounds)
@@ -146,7 +148,10 @@ public sealed class PaperWriter(
                 yield return (rule.Basis?.InFull, new(rule.ViWithSource, rule.EnWithSource), rule.Id);
     }
 
-    /// <summary>The value of the paper's day; one that the drawing binds to another day (the end of the rating year) as the case has used it.</summary>
+    /// <summary>
+    /// Returns the rule value of the paper's date. If the drawing binds the rule to another day (the end of the rating year), returns the
+    /// value that the case used.
+    /// </summary>
     private RuleValue? InForce(string id)
     {
         if (
@@ -158,7 +163,9 @@ public sealed class PaperWriter(
         return vietnamese.Rules.TryAt(id, paper.Date, out var rule) ? rule : null;
     }
 
-    /// <summary>Values without a text behind them: those that it cites, and those by which the votes were measured of which its template speaks.</summary>
+    /// <summary>
+    /// Returns the values that have no legal text: those that the paper cites, and those used in the votes that its template mentions.
+    /// </summary>
     public IEnumerable<(Text Words, string? Rule)> Assumed(string template)
     {
         foreach (var id in paper.Drawn.Grounds)
@@ -189,7 +196,7 @@ public sealed class PaperWriter(
 
     private bool IsOfAnotherDay(string? rule) => rule is not null && definition.RulesOn.Any(bound => bound.Names(rule));
 
-    /// <summary>The people whose names it may need.</summary>
+    /// <summary>Returns the people whose names the paper may need.</summary>
     public static IReadOnlyCollection<PersonId> PeopleIn(
         CasePaper paper,
         CaseState state,
@@ -254,7 +261,7 @@ public sealed class PaperWriter(
             ("post", Signature.Post),
             ("signer", Signature.Name)
         );
-        // the head of a board signs in his own name, and that leaves no dotted line
+        // set even when empty: the head of a board signs in their own name, and a missing value would print a dotted line
         words["body"] = signer.Behalf;
         return words;
     }
@@ -299,7 +306,7 @@ public sealed class PaperWriter(
         return words;
     }
 
-    /// <summary>What the step's kind found, under the names of its paths; a field of the form goes before it.</summary>
+    /// <summary>Adds what the step's kind computed, under the names of its paths. A form field of the same name takes precedence.</summary>
     private void Add(Dictionary<string, object?> words, ImmutableArray<RecordPath> paths, JsonElement found)
     {
         foreach (var path in paths)
@@ -322,7 +329,7 @@ public sealed class PaperWriter(
                 );
     }
 
-    /// <summary>A template names "count.good" as words within words.</summary>
+    /// <summary>Stores a value under a dotted path such as "count.good", in nested dictionaries.</summary>
     internal static void Put(Dictionary<string, object?> words, string path, object value)
     {
         var names = path.Split('.');
@@ -428,7 +435,7 @@ public sealed class PaperWriter(
                     vietnamese.Rules,
                     paper.Date
                 ),
-                // the name of the person concerned, typed anew
+                // the subject's name, typed again
                 FieldType.Text when field.Prefill is PathTerm { Path: "subject.name" } => PersonNames.Written(said),
                 _ => said,
             };
@@ -459,7 +466,7 @@ public sealed class PaperWriter(
         return row;
     }
 
-    /// <summary>The row of an earlier step that a choice from its rows names.</summary>
+    /// <summary>Returns the row of an earlier step that a choice refers to.</summary>
     private (ImmutableArray<Field> Fields, JsonElement Row)? Chosen(Field field, JsonElement value)
     {
         if (
@@ -499,7 +506,7 @@ public sealed class PaperWriter(
             ]
         : [];
 
-    // as it was called when the paper came about, whatever was recorded since
+    // the name at the time when the paper was made, ignoring later changes
     private string Name(OrganisationId id) =>
         vietnamese.Organisations.Find(id)?.Named(entry.At).Name ?? vietnamese.Organisations.NameOf(id);
 
@@ -520,14 +527,14 @@ public sealed class PaperWriter(
 
     private static string? Day(DateOnly? day) => day?.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
 
-    /// <summary>As Party papers are dated: days below 10 and months below 3 with a nought.</summary>
+    /// <summary>Formats a date as Party papers do: days below 10 and months below 3 get a leading zero.</summary>
     private static string LongDay(DateOnly day) =>
         string.Create(
             CultureInfo.InvariantCulture,
             $"ngày {day.Day:00} tháng {(day.Month < 3 ? $"{day.Month:00}" : $"{day.Month}")} năm {day.Year}"
         );
 
-    /// <summary>Only what is known: an empty word is none.</summary>
+    /// <summary>Builds merge fields, leaving out null and empty values.</summary>
     private static Dictionary<string, object?> Words(params ReadOnlySpan<(string Name, object? Value)> words)
     {
         var known = new Dictionary<string, object?>();

@@ -26,7 +26,7 @@ internal sealed class PrintBudget : TextWriter
 
     public override Encoding Encoding => Encoding.Unicode;
 
-    /// <summary>Pays for a repeat before it begins.</summary>
+    /// <summary>Counts the rounds of a repeat against the budget before the repeat starts.</summary>
     public void Repeat(object? rows)
     {
         rounds += rows is IEnumerable list ? list.Cast<object>().Count() : 1;

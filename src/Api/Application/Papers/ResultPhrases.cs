@@ -9,7 +9,7 @@ using Procedures.Votes.Grades;
 
 namespace Procedures.Api.Application.Papers;
 
-/// <summary>Results of votes as a paper says them. The recorded sentences show their arithmetic, which belongs on the screen.</summary>
+/// <summary>Words the results of votes for papers. The recorded sentences include the calculation, which belongs only on the screen.</summary>
 internal static partial class ResultPhrases
 {
     private const string NoMeeting = "hội nghị không đủ điều kiện tiến hành";
@@ -58,7 +58,7 @@ internal static partial class ResultPhrases
         };
     }
 
-    /// <summary>Null: no ballot was held, and the record says why.</summary>
+    /// <summary>Describes an election's result. Null if no ballot was held; the record then says why.</summary>
     private static string? OfElection(JsonElement record)
     {
         var elected = Value

@@ -12,7 +12,7 @@ public sealed record ScannedLine(PaperLine Line, string Name, IReadOnlyList<Scan
 /// <summary>Puts photos and scans on the line of a paper, for pages and the API alike.</summary>
 public sealed class ScanCommands(CaseQueries cases, CaseCommands acts)
 {
-    /// <param name="of">the paper's name in addresses, or the code of a line of the dossier</param>
+    /// <param name="of">the paper's id in URLs, or the code of a line of the dossier</param>
     public static ScannedLine? Find(CaseView @case, string of) =>
         @case.Papers.FirstOrDefault(paper => paper.Id == of) is { } made
             ? new(
@@ -32,7 +32,7 @@ public sealed class ScanCommands(CaseQueries cases, CaseCommands acts)
         Idempotency? idempotency = null
     ) => DoAsync(viewer, id, of, (line, by) => new AddScans(line.Line, [.. files]) { By = by }, idempotency);
 
-    /// <summary>It is taken off the line on which it lies.</summary>
+    /// <summary>Removes a scan from its line.</summary>
     public Task<ActResult> TakeOffAsync(
         Viewer viewer,
         CaseId? id,
@@ -60,7 +60,7 @@ public sealed class ScanCommands(CaseQueries cases, CaseCommands acts)
         id is not { } known || await cases.CaseAsync(viewer, known, Language.Vietnamese) is not { } found
             ? ActResult.No(Refusal.NoSuchCase)
         : Find(found, of) is not { } line ? ActResult.No(Refusals.NotFound)
-        // also of a case that has ended: there the engine asks for no right
+        // checked here, because the engine checks no right once the case has ended
         : !found.May.Scan ? ActResult.No(Refusal.NotAllowed)
         : await acts.DoAsync(viewer, known, by => command(line, by), _ => true, idempotency);
 }

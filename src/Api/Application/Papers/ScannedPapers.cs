@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers;
 
-/// <summary>What lies on the lines of a case's papers, read from its history.</summary>
+/// <summary>The scans on the lines of a case's papers, read from its history.</summary>
 internal sealed class ScannedPapers
 {
     private readonly List<(PaperLine Line, int Entry, ScanView Scan)> scans = [];
@@ -26,7 +26,7 @@ internal sealed class ScannedPapers
                 case ScanTakenOff taken:
                     read.scans.RemoveAll(scan => scan.Line == taken.Line && scan.Scan.Id == taken.File);
                     break;
-                // the paper of a step that was taken back has not come about; the next one has its name
+                // the paper of a step that was taken back does not exist; the next paper gets its id, so the scans are removed
                 case TakenBack back:
                     read.scans.RemoveAll(scan => scan.Line.Step == back.Step && scan.Entry > back.Before.Version);
                     break;
@@ -37,7 +37,7 @@ internal sealed class ScannedPapers
     public ImmutableArray<ScanView> On(PaperLine line) =>
         [.. scans.Where(scan => scan.Line == line).Select(scan => scan.Scan)];
 
-    /// <summary>On a line of the dossier lies also what was scanned of the paper of this code that the case has made.</summary>
+    /// <summary>Returns the scans of a dossier line, including those of the case's own papers with the same code.</summary>
     public ImmutableArray<ScanView> OnDossier(string code) =>
         [.. scans.Where(scan => scan.Line.Code == code).Select(scan => scan.Scan)];
 }

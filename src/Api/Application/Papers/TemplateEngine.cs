@@ -7,13 +7,13 @@ using Procedures.Papers;
 
 namespace Procedures.Api.Application.Papers;
 
-/// <summary>Compiles and prints templates with Handlebars. Whatever an office's text does wrong is a fault, never an exception.</summary>
+/// <summary>Compiles and prints templates with Handlebars. Any error in an office's template is returned as a fault, never thrown.</summary>
 internal sealed partial class TemplateEngine
 {
     /// <summary>The helper through which every repeat gets its rows.</summary>
     private const string CountedRows = "counted-rows";
 
-    /// <summary>Of the paper that is being printed. Handlebars gives a helper no way to its writer.</summary>
+    /// <summary>The budget of the paper that is being printed. Handlebars gives a helper no access to its writer.</summary>
     private static readonly AsyncLocal<PrintBudget?> Budget = new();
 
     private static readonly TemplateFault Unreadable = new(
@@ -30,7 +30,7 @@ internal sealed partial class TemplateEngine
     private readonly ConcurrentDictionary<string, Lazy<Compiled>> ready = [];
     private readonly HashSet<string> parts = [];
 
-    /// <param name="isShipped">these texts print when an office's own cannot, so no budget stops them</param>
+    /// <param name="isShipped">shipped templates are the fallback for an office's own, so they have no budget</param>
     public TemplateEngine(TemplateTexts texts, bool isShipped = false)
     {
         this.texts = texts;
@@ -38,7 +38,7 @@ internal sealed partial class TemplateEngine
         handlebars.RegisterHelper(CountedRows, (_, arguments) => Count(arguments[0]));
     }
 
-    /// <summary>For whatever saves or tries a template: it is then compiled as it will be for printing.</summary>
+    /// <summary>Adds the compile check for code that saves or tries a template. It compiles the template as for printing.</summary>
     public static OwnLook Compiling(OwnLook look) =>
         look with
         {

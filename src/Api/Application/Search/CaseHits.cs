@@ -7,7 +7,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Search;
 
-/// <summary>The cases of a search. They are read as the list of cases reads them, through the gate.</summary>
+/// <summary>Finds the cases of a search, with the same access check as the list of cases.</summary>
 public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore inbox, ReferenceDataCache referenceData)
 {
     /// <summary>Without a prefix, the number is tried with all prefixes.</summary>
@@ -43,7 +43,7 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
         return ofPeriod.Concat(opened);
     }
 
-    /// <summary>What any of the filters finds, in their order.</summary>
+    /// <summary>Returns the cases that any of the filters finds, in the order of the filters.</summary>
     internal async Task<HitGroup> FindAsync(IEnumerable<CaseFilter> filters, int shown, ViewContext context)
     {
         CaseListRow[] found = [];
@@ -52,7 +52,7 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
             var page = await cases.ListAsync(context.Viewer.ForReads(), filter with { Size = HitGroup.Most + 1 });
             found = [.. found.UnionBy(page.Items, row => row.Id)];
         }
-        // who has a secret step is as secret as the step
+        // the assignees of a secret step are secret too
         var waiting = found.Take(shown).Where(row => row.Waits is { IsSecret: false } && !row.Class.IsNeedToKnow());
         var holders = await inbox.AssigneesAsync(waiting.Select(row => (row.Id, row.Waits!.Item)), default);
         var hits = found

@@ -20,7 +20,7 @@ internal static class ProcedureHits
         orderby reading.IsIn(hit.Title) descending, hit.IsAct descending, hit.Title.Length
         select (procedure.Id, hit);
 
-    /// <summary>Null stands for the procedure itself.</summary>
+    /// <summary>Returns the matching situations. A null item means the procedure itself.</summary>
     private static Situation?[] Fitting(Definition procedure, Reading reading)
     {
         Situation[] situations =

@@ -3,13 +3,13 @@ using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.Search;
 
-/// <summary>Tells the words that name a place from the others: "mất thẻ thôn 3" is "mất thẻ" at "thôn 3".</summary>
+/// <summary>Separates the words that name a place from the others: "mất thẻ thôn 3" is "mất thẻ" at "thôn 3".</summary>
 internal static class Readings
 {
     /// <summary>Each reading that is tried costs some queries.</summary>
     private const int Most = 3;
 
-    /// <summary>The place stands at the end or at the beginning. The reading with the longest place comes first.</summary>
+    /// <summary>Returns the readings with a place at the end or at the beginning. The one with the longest place comes first.</summary>
     public static IEnumerable<Reading> WithPlace(string typed, OrganisationId[] among, ViewContext context)
     {
         var words = typed.Split(' ');

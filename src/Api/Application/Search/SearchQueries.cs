@@ -64,7 +64,7 @@ public sealed class SearchQueries(
         return found;
     }
 
-    /// <param name="onlyPlace">the same words as the name of organisations, where they are one</param>
+    /// <param name="onlyPlace">the same words read as the name of organisations; null if they name none</param>
     private async Task<SearchView> ReadAsync(
         Reading reading,
         Asked search,
@@ -76,7 +76,7 @@ public sealed class SearchQueries(
         var members = await findingMembers;
         if (members.Length == 0 && procedures.Length == 0)
             reading = onlyPlace ?? reading;
-        // beside a person or a procedure, an organisation is meant only by the whole words of its own name
+        // if a person or a procedure matches too, an organisation must match by whole words of its own name
         else if (onlyPlace is { Places: { } named })
             onlyPlace = onlyPlace with
             {
@@ -108,7 +108,7 @@ public sealed class SearchQueries(
         var place = onlyPlace ?? (groups.Count > 0 ? reading : null);
         if (place is { Where: not null, Places: { } units })
             groups.Insert(reading == onlyPlace ? 0 : groups.Count, await OrganisationHitsAsync(units, search));
-        // whoever names a time, or a procedure that others start, looks for a case
+        // a user who names a time, or a procedure that only others may start, is looking for a case
         var wantsCases =
             search.Text.When is not null || groups is [{ Kind: HitKind.Procedure, Hits: [{ IsAct: false }, ..] }, ..];
         return search.View(reading, groups.OrderByDescending(group => wantsCases && group.Kind == HitKind.Case));
@@ -128,7 +128,7 @@ public sealed class SearchQueries(
             return [];
         var scope = context.Viewer.ForReads();
         var places = reading.PathsIn(context);
-        // SQLite reads on the thread that asks
+        // SQLite reads synchronously on the calling thread
         var found = await Task.Run(() => names.FindAsync(scope, reading.What, places, HitGroup.Most + 1));
         var ending = $" {Folded.Of(reading.What)}";
         return
@@ -208,7 +208,7 @@ public sealed class SearchQueries(
     /// <summary>One request with its words taken apart.</summary>
     private sealed record Asked(SearchRequest Request, SearchText Text, ViewContext Context)
     {
-        /// <summary>The organisations to which the filter narrows; null where it does not.</summary>
+        /// <summary>The organisations that the filter selects; null if there is no such filter.</summary>
         public OrganisationId[]? FilteredUnits { get; } =
             Request.Unit is { } unit && unit != Context.Organisations.Root
                 ?

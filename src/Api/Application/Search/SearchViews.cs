@@ -14,12 +14,12 @@ public enum HitKind
     Guide,
 }
 
-/// <param name="Lines">what tells it from others of its name</param>
+/// <param name="Lines">details that distinguish it from others with the same name</param>
 public sealed record SearchHit(string Title, string Address, params string?[] Lines)
 {
     public DeadlineView? Deadline { get; init; }
 
-    /// <summary>Its address begins something, so it can be offered with a button.</summary>
+    /// <summary>Its address starts something, so it can be offered as a button.</summary>
     public bool IsAct { get; init; }
 }
 
@@ -32,7 +32,7 @@ public sealed record HitGroup(HitKind Kind, int Count, IReadOnlyList<SearchHit> 
 
 /// <summary>A page that is the same for everybody, such as a part of the guide.</summary>
 /// <param name="Keywords">it is found when all typed words are among these</param>
-/// <param name="FoldedText">or when several typed words stand here in a row</param>
+/// <param name="FoldedText">it is also found when several typed words appear here as a phrase</param>
 public sealed record SearchablePage(HitKind Kind, SearchHit Hit, string Keywords, string FoldedText = "");
 
 /// <summary>The typed words with the filters of the page.</summary>
@@ -44,20 +44,22 @@ public sealed record SearchRequest(string Typed)
 
     public DateOnly? To { get; init; }
 
-    /// <summary>Of this kind all hits are wanted.</summary>
+    /// <summary>The kind for which all hits are wanted.</summary>
     public HitKind? Only { get; init; }
 
     public IReadOnlyList<SearchablePage> Pages { get; init; } = [];
 }
 
-/// <summary>How the words were understood, and what was found. The best group stands first.</summary>
+/// <summary>How the words were understood, and what was found. The best group comes first.</summary>
 public sealed record SearchView(string What, string? Where, string? When, IReadOnlyList<HitGroup> Groups);
 
 /// <summary>One way to understand the words: what is looked for, and where.</summary>
 /// <param name="Places">the organisations that <paramref name="Where"/> or the filter names; null: anywhere</param>
 internal sealed record Reading(string What, string? Where, OrganisationId[]? Places)
 {
-    /// <summary>Of procedures, situations, parts of the guide and organisations. Nothing typed is kept here.</summary>
+    /// <summary>
+    /// Caches the words of procedures, situations, parts of the guide and organisations. Nothing that users type is kept here.
+    /// </summary>
     private static readonly ConcurrentDictionary<string, string[]> WordsOfNames = [];
 
     private readonly string[] words = SearchWords.Split(What);
@@ -65,7 +67,7 @@ internal sealed record Reading(string What, string? Where, OrganisationId[]? Pla
     public string[]? PathsIn(ViewContext context) =>
         Places?.Select(id => context.Organisations.PathAt(id, context.Today)).ToArray();
 
-    /// <summary>Whether all words that are looked for stand whole in the text.</summary>
+    /// <summary>Whether every search word appears in the text as a whole word.</summary>
     public bool IsIn(string text) =>
         words.Length > 0 && words.All(WordsOfNames.GetOrAdd(text, SearchWords.Split).Contains);
 }

@@ -5,7 +5,7 @@ namespace Procedures.Api.Application.Shared;
 /// <summary>Addresses of pages.</summary>
 public static class Addresses
 {
-    /// <summary>An address of this host for coming back to; anything else leads to the inbox.</summary>
+    /// <summary>Returns the address if it is local to this host and so safe to return to. Otherwise returns the address of the inbox.</summary>
     public static string Local(string? address) =>
         address is ['/', ..] and not ['/', '/', ..] and not ['/', '\\', ..] && !address.Any(char.IsControl)
             ? address

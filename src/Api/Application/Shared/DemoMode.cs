@@ -8,13 +8,13 @@ namespace Procedures.Api.Application.Shared;
 /// <param name="LivedIn">it begins with the cases of some months</param>
 public sealed record DemoMode(bool On, bool Full = false, bool LivedIn = false)
 {
-    /// <summary>When a demo begins, unless told otherwise.</summary>
+    /// <summary>The default start time of a demo.</summary>
     public const string Begins = "2026-01-05T08:00";
 
-    /// <summary>Of every account of a demo.</summary>
+    /// <summary>The password of every demo account.</summary>
     public const string Password = "demo";
 
-    /// <summary>Reads "Demo:Enabled" and refuses, in one sentence, what must not be.</summary>
+    /// <summary>Reads "Demo:Enabled". Throws a one-sentence fault for settings that are not allowed together.</summary>
     public static DemoMode Of(IConfiguration configuration)
     {
         var on = configuration.GetValue("Demo:Enabled", false);
@@ -32,7 +32,7 @@ public sealed record DemoMode(bool On, bool Full = false, bool LivedIn = false)
         return new DemoMode(on, full, on && configuration.GetValue("Demo:LivedIn", false));
     }
 
-    /// <summary>Anything but this machine and private networks; what cannot be read counts as public.</summary>
+    /// <summary>Whether an address is outside this machine and private networks. An address that cannot be parsed counts as public.</summary>
     public static bool IsPublic(string address)
     {
         if (!Uri.TryCreate(address, UriKind.Absolute, out var url))

@@ -1,11 +1,14 @@
 namespace Procedures.Api.Application.Shared;
 
-/// <summary>What another room does as days pass. Where the clock runs by itself that room looks after it; whoever moves the clock lets each day have it.</summary>
+/// <summary>
+/// Work that another module does as days pass. With a running clock, that module schedules it. Code that moves the clock calls it for each
+/// day.
+/// </summary>
 public interface IPassingDays
 {
-    /// <summary>The next moment at which the clock has to stop for it; null: nothing is to be done.</summary>
+    /// <summary>Returns the next moment at which the clock must stop for this work; null if there is nothing to do.</summary>
     Task<Instant?> NextAsync(Instant after, CancellationToken cancel = default);
 
-    /// <summary>Does what is due by now (case time), and nothing a second time.</summary>
+    /// <summary>Does what is due by now (case time). It never does the same work twice.</summary>
     Task RunDueAsync(Instant now, CancellationToken cancel = default);
 }

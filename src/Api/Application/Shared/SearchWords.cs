@@ -14,7 +14,9 @@ public sealed partial class SearchWords(string? typed)
 
     public bool IsEmpty => words.Length == 0;
 
-    /// <summary>The words of a text without accents, capitals and leading zeros. Keep them where a text is searched often.</summary>
+    /// <summary>
+    /// Splits a text into words without accents, capitals and leading zeros. Cache the result for a text that is searched often.
+    /// </summary>
     public static string[] Split(string? text) =>
         [.. Word().Matches(Folded.Of(text)).Select(match => match.Groups["word"].Value)];
 

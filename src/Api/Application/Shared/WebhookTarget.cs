@@ -14,7 +14,7 @@ public abstract class WebhookTarget
     public string? Secret { get; set; }
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>It follows no redirect, which would lead to an address that the operator has not set.</summary>
+    /// <summary>Creates a client that follows no redirects, because they would lead to an address that the operator has not set.</summary>
     internal static HttpClient NewClient() =>
         new(
             new SocketsHttpHandler

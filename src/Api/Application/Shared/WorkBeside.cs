@@ -1,12 +1,12 @@
 namespace Procedures.Api.Application.Shared;
 
 /// <summary>
-/// Work beside the requests, as long as the host runs. Whatever leaves a service as a fault stops the whole program, and being told to stop is one where the
-/// host itself goes on: here it ends the work and nothing else.
+/// Background work that runs as long as the host does. Any exception that leaves a service stops the whole program, even a cancellation
+/// while the host keeps running. This class catches that cancellation, so it ends only the work.
 /// </summary>
 public abstract class WorkBeside : BackgroundService
 {
-    /// <summary>Goes on until it is told to stop.</summary>
+    /// <summary>Runs until it is cancelled.</summary>
     protected abstract Task WorkAsync(CancellationToken stopping);
 
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -17,7 +17,7 @@ public abstract class WorkBeside : BackgroundService
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
         {
-            // told to stop
+            // a normal stop
         }
     }
 }

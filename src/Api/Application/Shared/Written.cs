@@ -15,7 +15,7 @@ public static class Written
     public static string Moment(DateTimeOffset at) =>
         at.ToOffset(Here).ToString("HH:mm dd/MM/yyyy", CultureInfo.InvariantCulture);
 
-    /// <summary>"Đã lưu nháp 14:05"; of another day with its date.</summary>
+    /// <summary>"Đã lưu nháp 14:05". For another day, the date is added.</summary>
     public static string Saved(DateTimeOffset at, Language language, DateOnly? today = null)
     {
         var moment = at.ToOffset(Here);
@@ -31,7 +31,7 @@ public static class Written
     /// <summary>89,9</summary>
     public static string Points(decimal points) => points.ToString("#,0.##", Vietnamese);
 
-    /// <summary>"thứ Hai 05/01", as sentences say a day.</summary>
+    /// <summary>Formats a day for a sentence: "thứ Hai 05/01".</summary>
     public static string Day(DateOnly date, Language language) =>
         language == Language.English
             ? date.ToString("dddd dd/MM", CultureInfo.GetCultureInfo("en-GB"))

@@ -7,7 +7,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Signing;
 
-/// <summary>The signer approves or returns drafts. Each act is one transaction, with a remark in every case.</summary>
+/// <summary>Lets the signer approve or return drafts. Each command is one transaction and adds a remark to every case.</summary>
 public sealed class ApprovalCommands(
     ApprovalQueries queries,
     SigningStore signing,

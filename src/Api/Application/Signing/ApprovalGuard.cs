@@ -18,7 +18,7 @@ public sealed class ApprovalGuard(
     public async Task<Refusal?> RefusalOfAsync(Viewer viewer, CaseState @case, Command command) =>
         (await RefusalsOfAsync(viewer, [(@case, command)]))[0];
 
-    /// <summary>Why each command must not be written; null where it may.</summary>
+    /// <summary>Returns the refusal of each command, or null if it may be written.</summary>
     public async Task<IReadOnlyList<Refusal?>> RefusalsOfAsync(
         Viewer viewer,
         IReadOnlyList<(CaseState Case, Command Command)> commands
@@ -49,7 +49,7 @@ public sealed class ApprovalGuard(
     )
     {
         var decision = await dryRuns.TryAsync(@case, completion);
-        // An earlier row of a sheet could remove the reason, and the paper would then pass unchecked.
+        // Refuse it here: an earlier row of the sheet could remove the cause of the refusal, and the paper would then pass unchecked.
         if (decision is Refused refused)
             return completion.OnSheet && completion.By.Organisation is { } office && issuers.Contains(office)
                 ? refused.Refusal

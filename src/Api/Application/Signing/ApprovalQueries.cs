@@ -7,7 +7,7 @@ using Procedures.Api.Storage.WorkItems;
 
 namespace Procedures.Api.Application.Signing;
 
-/// <summary>What waits for a signer, and what a clerk learns of it.</summary>
+/// <summary>Reads the drafts that wait for a signer, and their approval state for the clerk.</summary>
 public sealed class ApprovalQueries(SigningStore signing, WaitingDocuments waiting, PaperDrafts drafts, CaseStore cases)
 {
     public async Task<SigningCounts> CountAsync(Viewer viewer)
@@ -32,7 +32,7 @@ public sealed class ApprovalQueries(SigningStore signing, WaitingDocuments waiti
         return request is not null ? new(ViewOf(request, language), request.Draft.Papers) : null;
     }
 
-    /// <summary>How the viewer's saved form stands. Null: it needs no approval, or issues nothing yet.</summary>
+    /// <summary>Returns the approval state of the viewer's saved form. Null if it needs no approval or issues nothing yet.</summary>
     public async Task<PaperApprovalView?> OfAsync(Viewer viewer, WorkItemView item, Language language)
     {
         if (item is not { Mine: true, Prints: true } || (await signing.IssuersAsync()).Count == 0)
@@ -61,7 +61,7 @@ public sealed class ApprovalQueries(SigningStore signing, WaitingDocuments waiti
         return new(state, ApprovalStates.InWords(state, draft.Signer.Name).In(language), reason);
     }
 
-    /// <summary>The requests that wait for the viewer, as far as he may still see their cases.</summary>
+    /// <summary>Returns the requests that wait for the viewer, in cases that the viewer may still see.</summary>
     internal async Task<List<SigningRequest>> RequestsAsync(Viewer viewer)
     {
         var requests = await signing.WaitingAsync(viewer.Person);

@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Signing;
 
 namespace Procedures.Api.Application.Signing;
 
-/// <summary>How a paper stands with its signer: one of <see cref="SigningStates"/>, or one of these.</summary>
+/// <summary>The approval state of a paper: one of <see cref="SigningStates"/>, or one of the constants here.</summary>
 internal static class ApprovalStates
 {
     public const string NotSubmitted = "not-submitted";

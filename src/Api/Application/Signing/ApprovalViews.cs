@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Signing;
 
 namespace Procedures.Api.Application.Signing;
 
-/// <summary>How a paper stands with its signer.</summary>
+/// <summary>The approval state of a paper.</summary>
 /// <param name="State">not-submitted, waiting, approved, returned or changed</param>
 /// <param name="Reason">why it was returned</param>
 public sealed record PaperApprovalView(string State, string Words, string? Reason)
@@ -13,7 +13,7 @@ public sealed record PaperApprovalView(string State, string Words, string? Reaso
 }
 
 /// <summary>A paper that waits for the viewer's approval.</summary>
-/// <param name="Id">names this very text; a changed text has another id</param>
+/// <param name="Id">identifies this exact text; a changed text has another id</param>
 /// <param name="Votes">"8/9"</param>
 public sealed record PaperToApproveView(
     string Id,

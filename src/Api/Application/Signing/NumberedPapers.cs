@@ -29,7 +29,7 @@ internal sealed record NumberedPaper(CaseState Case, CasePaper Paper, PrintedPap
     public bool MayUpload { get; init; }
 }
 
-/// <summary>Finds an issued paper for a viewer, with its standing and what he may do with it.</summary>
+/// <summary>Finds an issued paper for a viewer, with its status and what the viewer may do with it.</summary>
 public sealed class NumberedPapers(
     CaseStore cases,
     PaperQueries papers,

@@ -14,7 +14,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Signing;
 
-/// <summary>What a Document step would issue, where its signer has to approve it first.</summary>
+/// <summary>What a Document step would issue, if its signer has to approve it first.</summary>
 /// <param name="Case">the case as it would be afterwards</param>
 /// <param name="Digest">changes with the signer and with every word, but not with the number or the date</param>
 public sealed record PaperDraft(
@@ -35,7 +35,7 @@ public sealed class PaperDrafts(
     Views views
 )
 {
-    /// <summary>Null: the viewer may issue it without approval.</summary>
+    /// <summary>Returns the draft that needs approval; null if the viewer may issue the paper without approval.</summary>
     public async Task<PaperDraft?> OfAsync(Viewer viewer, ReadyDocument ready)
     {
         var issuer = ready.Accepted.Events.OfType<PaperIssued>().First().Paper.Issuer;
@@ -57,7 +57,7 @@ public sealed class PaperDrafts(
         return new(ready, after, papers, signer, digests.Of([signer.Person.ToString(), .. texts]));
     }
 
-    /// <param name="drafts">one, or those of all cases of a list</param>
+    /// <param name="drafts">one draft, or the drafts of all cases of a list</param>
     public Task<List<string>> PrintAsync(Viewer viewer, IReadOnlyList<PaperDraft> drafts)
     {
         var organisations = views.Context(viewer, Language.Vietnamese).Organisations;
@@ -98,7 +98,10 @@ public sealed class PaperDrafts(
         return texts;
     }
 
-    /// <summary>Approval opens no case to anybody, and nobody handles his own case. Such a paper is submitted by hand.</summary>
+    /// <summary>
+    /// Whether the signer can approve in the system. Approval gives no access to a case, and nobody handles their own case. If the signer
+    /// cannot, the paper is submitted by hand.
+    /// </summary>
     private async Task<bool> CanApproveAsync(PersonId signer, ReadyDocument ready, ViewContext context)
     {
         var state = ready.Case.State;

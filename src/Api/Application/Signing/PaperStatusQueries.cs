@@ -7,7 +7,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Signing;
 
-/// <summary>What was found when a signed file was uploaded. It is stored as JSON: its names never change.</summary>
+/// <summary>The result of checking an uploaded signed file. It is stored as JSON, so its property names must never change.</summary>
 internal sealed record SignedFileReport(
     string Id,
     Instant CheckedAt,
@@ -15,7 +15,7 @@ internal sealed record SignedFileReport(
     IReadOnlyList<CertificateHolder> Holders
 );
 
-/// <summary>Says how an issued paper stands, to those who may read it.</summary>
+/// <summary>Shows the status of an issued paper to those who may read it.</summary>
 public sealed class PaperStatusQueries(
     NumberedPapers papers,
     SigningStore signing,

@@ -5,7 +5,7 @@ using DiffPlex.Chunkers;
 
 namespace Procedures.Api.Application.Signing;
 
-/// <summary>Words that were replaced, between a few that stayed.</summary>
+/// <summary>A passage of replaced words, with a few unchanged words before and after it.</summary>
 public sealed record ChangedPassage(string Before, string Removed, string Added, string After);
 
 /// <summary>Reads the plain text of printed papers.</summary>

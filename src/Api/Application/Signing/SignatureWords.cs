@@ -63,7 +63,7 @@ internal static class SignatureWords
             ),
         };
 
-    /// <summary>Compares names alone. A certificate may leave out the accents, but must not have other ones.</summary>
+    /// <summary>Compares only names. A certificate may leave out the accents, but must not have different ones.</summary>
     public static PaperSignatureView ViewOf(CertificateHolder holder, NumberedPaper paper, Language language)
     {
         var issuer = paper.Printed.Paper.Issuer;

@@ -20,8 +20,8 @@ public sealed class SubmitCommands(
         "This paper needs no approval in the system."
     );
 
-    /// <param name="items">ids of work items. One case of a list stands for the whole list</param>
-    /// <returns>null: all were submitted; else none was</returns>
+    /// <param name="items">ids of work items; one case of a list selects the whole list</param>
+    /// <returns>null if all papers were submitted; otherwise the refusal, and none was submitted</returns>
     public async Task<Refusal?> SubmitAsync(Viewer viewer, IReadOnlyList<string?> items)
     {
         var (documents, wrongPick) = await waiting.PickAsync(viewer, items);
@@ -43,7 +43,7 @@ public sealed class SubmitCommands(
         return obstacles.Refusal;
     }
 
-    /// <summary>A case of a list that is not ready stays out, and does not hold up the others.</summary>
+    /// <summary>Builds the drafts of a paper. A case of a list that is not ready is left out and does not block the others.</summary>
     private async Task<(List<PaperDraft> Drafts, Refusal? FirstRefusal)> DraftsAsync(
         Viewer viewer,
         WaitingDocument document

@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Application.Signing;
 
-/// <summary>Hashes the texts of papers with the installation's key, so that a stolen table confirms no guess of a text.</summary>
+/// <summary>Hashes the texts of papers with the installation's key, so that a stolen table cannot be used to test guesses of a text.</summary>
 public sealed class TextDigests(SettingStore settings)
 {
     public string Of(params IEnumerable<string> parts) =>

@@ -12,7 +12,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Sittings;
 
 /// <summary>An item of a sitting and the command that records it.</summary>
-/// <param name="Command">null: nothing is given to its case, and the item has its result already</param>
+/// <param name="Command">null if the item already has its result and its case gets no command</param>
 internal sealed record ItemCall(AgendaItem Item, CaseState? Case = null, CompleteWorkItem? Command = null);
 
 /// <summary>Turns the items of a sitting into commands to their cases, and the answers into results.</summary>
@@ -55,7 +55,7 @@ public sealed class ItemCalls(OpenVotes votes, QuotaGuard quota, CaseDryRun dryR
         }
     }
 
-    /// <summary>The results as they would be now. Nothing is written.</summary>
+    /// <summary>Returns the results as they would be now. Nothing is stored.</summary>
     internal async Task<ImmutableArray<AgendaItem>> TryAsync(ItemCall[] calls)
     {
         var given = calls.Where(call => call.Command is not null).Select(call => (call.Case!, (Command)call.Command!));
@@ -68,7 +68,9 @@ public sealed class ItemCalls(OpenVotes votes, QuotaGuard quota, CaseDryRun dryR
         ];
     }
 
-    /// <summary>Writes the items in their order. Whoever confirms the sitting confirms each item that names him.</summary>
+    /// <summary>
+    /// Writes the items in order. The person who confirms the sitting also confirms each item that names them as the second person.
+    /// </summary>
     internal static async Task<ImmutableArray<AgendaItem>> WriteAsync(
         ItemCall[] calls,
         Actor confirmer,
@@ -135,7 +137,7 @@ public sealed class ItemCalls(OpenVotes votes, QuotaGuard quota, CaseDryRun dryR
             Note = answer.Explanation,
         };
 
-    /// <summary>A grade over the quota of its list is refused here as on the list itself.</summary>
+    /// <summary>Refuses a grade that is over the quota of its list, as the list itself would.</summary>
     private async Task HoldToQuotasAsync(ItemCall[] calls, ViewContext context)
     {
         var lists = calls

@@ -12,7 +12,7 @@ internal static class ItemRows
 {
     public static WorkItemKey Key(this AgendaItem item) => new(item.Case, item.WorkItem);
 
-    /// <summary>The rows in their order. A row that names no work item has the default key, which no agenda has.</summary>
+    /// <summary>Returns the rows in order. A row without a work item gets the default key, which is on no agenda.</summary>
     public static OrderedDictionary<WorkItemKey, JsonElement> In(JsonElement? form)
     {
         var rows = new OrderedDictionary<WorkItemKey, JsonElement>();
@@ -24,7 +24,7 @@ internal static class ItemRows
         return rows;
     }
 
-    /// <summary>The entry with the day of the sitting, by which its rules are chosen.</summary>
+    /// <summary>Adds the sitting's day to an item's entry. That day determines the rules for the item.</summary>
     public static JsonElement OnDay(JsonElement? entry, DateOnly day)
     {
         var form = JsonNode.Parse((entry ?? CaseJson.Empty).GetRawText())!.AsObject();

@@ -20,8 +20,8 @@ internal sealed record OpenVote(CaseState Case, WorkItem Item, Definition Defini
 }
 
 /// <summary>
-/// Reads the votes of a sitting. Ordinary votes are read as by somebody of the committee who is in no circle,
-/// so that nothing restricted can get into the sitting's case.
+/// Reads the votes of a sitting. Ordinary votes are read as a person of the committee who is in no circle, so that nothing restricted can
+/// get into the sitting's case.
 /// </summary>
 public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRun dryRun, Views views)
 {
@@ -41,7 +41,7 @@ public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRu
     internal Dictionary<WorkItemKey, OpenVote> StillOpenIn(IReadOnlyDictionary<CaseId, CaseState> states) =>
         In(states.Values).Where(vote => !vote.IsRestricted).ToDictionary(vote => vote.Key);
 
-    /// <summary>The cases whose secrets the viewer knows, and with which the sitting may have to do.</summary>
+    /// <summary>Returns the restricted cases that the viewer may know and that may concern the sitting.</summary>
     internal async Task<IEnumerable<CaseState>> RestrictedCasesAsync(Viewer viewer, Seat seat, DateOnly day)
     {
         var ids = await store.RestrictedAsync(viewer.ForReads(), seat.Organisation, day);

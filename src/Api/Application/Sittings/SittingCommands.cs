@@ -14,10 +14,10 @@ namespace Procedures.Api.Application.Sittings;
 
 /// <param name="Items">work items of votes that wait for the sitting's body</param>
 /// <param name="Reason">needed after the invitation</param>
-/// <param name="Before">of restricted items: the number of the item that follows them; null: they come last</param>
+/// <param name="Before">for restricted items: the number of the item that follows them; null: they come last</param>
 public sealed record AddItemsRequest(IReadOnlyList<WorkItemKey>? Items, string? Reason, int? Before = null);
 
-/// <summary>The acts of a sitting that involve other cases: its agenda and its result. Each is one transaction.</summary>
+/// <summary>The commands of a sitting that affect other cases: its agenda and its result. Each is one transaction.</summary>
 public sealed class SittingCommands(
     SittingQueries sittings,
     OpenVotes votes,
@@ -48,7 +48,7 @@ public sealed class SittingCommands(
 
     /// <summary>What completing a work item does to the agenda.</summary>
     /// <param name="Calls">null: the agenda stays as it is</param>
-    /// <param name="Writes">nobody has to confirm any more, so the items are written into their cases</param>
+    /// <param name="Writes">no confirmation is outstanding, so the items are written into their cases</param>
     private sealed record Plan(ItemCall[]? Calls = null, bool Writes = false, Refusal? Refusal = null);
 
     /// <summary>Completes work in a sitting's case, and with it its agenda or its items.</summary>
@@ -207,7 +207,7 @@ public sealed class SittingCommands(
         return new(await calls.PlanAsync(sitting with { Case = entered }, after.Form, command.By, context), isWritten);
     }
 
-    /// <summary>Null: one of them is no ordinary vote that waits for this body.</summary>
+    /// <summary>Returns the agenda items for these keys. Null if any of them is not an ordinary vote that waits for this body.</summary>
     private async Task<AgendaItem[]?> ChooseAsync(Seat seat, WorkItemKey[] keys)
     {
         if (keys.Length == 0)

@@ -43,7 +43,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
             : view;
     }
 
-    /// <param name="chosen">null: nobody has chosen yet, so the proposed ones are chosen</param>
+    /// <param name="chosen">null if nobody has chosen yet; the proposed items are then selected</param>
     private static SittingItemView[] Chosen(IReadOnlyList<SittingItemView> waiting, List<WorkItemKey>? chosen)
     {
         chosen ??= [.. waiting.Where(item => item.IsProposed).Select(item => item.Id)];
@@ -105,7 +105,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
                 : ItemWays.Own;
     }
 
-    /// <summary>The vote's own form, without what the sitting says for all items.</summary>
+    /// <summary>Adds the vote's own form, without the fields that the sitting supplies for all items.</summary>
     private async Task<ItemFormView> WithCountsAsync(
         ItemFormView item,
         OpenVote vote,

@@ -21,7 +21,7 @@ public sealed class SittingQueries(
     Views views
 )
 {
-    /// <summary>Null: the viewer sees no such case, or it is no sitting.</summary>
+    /// <summary>Finds a sitting. Null if the viewer sees no such case, or if the case is not a sitting.</summary>
     internal async Task<Sitting?> FindAsync(Viewer viewer, CaseId id) =>
         (await cases.StatesAsync(viewer.ForReads(), [id])).GetValueOrDefault(id) is { } state
             ? Sitting.Of(state, views.Definition(state))
@@ -74,7 +74,10 @@ public sealed class SittingQueries(
         }
     }
 
-    /// <summary>Until the agenda is sent, the votes of all bodies that may be chosen. Later, those of its body that are not on it.</summary>
+    /// <summary>
+    /// Lists the waiting votes. Before the agenda is sent: the votes of all bodies that may be chosen. Afterwards: the votes of the
+    /// sitting's body that are not on the agenda.
+    /// </summary>
     public async Task<WaitingVotesView?> WaitingAsync(Viewer viewer, CaseId id, Language language)
     {
         if (await FindAsync(viewer, id) is not { } sitting)
@@ -110,7 +113,7 @@ public sealed class SittingQueries(
         ];
     }
 
-    /// <summary>All that was typed for each item with its own count. The second person confirms it.</summary>
+    /// <summary>Returns the typed values of each item that has its own count, for the second person to confirm.</summary>
     private async Task<Dictionary<WorkItemKey, string>> TypedAsync(
         Sitting sitting,
         Dictionary<WorkItemKey, OpenVote> open,

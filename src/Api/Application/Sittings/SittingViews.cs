@@ -9,7 +9,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Sittings;
 
-/// <summary>A vote that stands on an agenda, or may be put on one.</summary>
+/// <summary>A vote that is on an agenda, or may be put on one.</summary>
 /// <param name="Id">of its work item</param>
 /// <param name="Number">of its case</param>
 /// <param name="Matter">the name of its procedure</param>
@@ -23,10 +23,10 @@ public sealed record SittingItemView(WorkItemKey Id, string Number, string Matte
     public string? Result { get; init; }
     public string? Note { get; init; }
 
-    /// <summary>Of a waiting vote: the bodies that may be chosen to take it.</summary>
+    /// <summary>For a waiting vote: the bodies that may be chosen to take it.</summary>
     public IReadOnlyList<string> Bodies { get; init; } = [];
 
-    /// <summary>A new agenda has it ticked. Ratings come by the hundred and have a list of their own, so they are not.</summary>
+    /// <summary>The item is ticked on a new agenda. Ratings are not, because there are hundreds of them and they have their own list.</summary>
     [JsonIgnore]
     public bool IsProposed { get; init; }
 
@@ -43,7 +43,7 @@ public sealed record SittingItemView(WorkItemKey Id, string Number, string Matte
 }
 
 /// <summary>The agenda of a sitting, as far as the viewer may know it.</summary>
-/// <param name="Restricted">the restricted items in whose circle he is</param>
+/// <param name="Restricted">the restricted items whose circle includes the viewer</param>
 public sealed record SittingAgendaView(
     CaseReference Case,
     string Body,
@@ -58,7 +58,7 @@ public sealed record SittingAgendaView(
     /// <summary>The viewer may add items.</summary>
     public required bool MayAdd { get; init; }
 
-    /// <summary>The invitation is out, so a new item needs a reason.</summary>
+    /// <summary>The invitation was sent, so a new item needs a reason.</summary>
     public required bool NeedsReason { get; init; }
 }
 
@@ -66,7 +66,7 @@ public sealed record SittingAgendaView(
 public sealed record WaitingVotesView(IReadOnlyList<SittingItemView> Items, IReadOnlyList<SittingItemView> Restricted);
 
 /// <summary>What the forms of a sitting show beside their fields.</summary>
-/// <param name="Body">the body that is drawn</param>
+/// <param name="Body">the body that the drawing names</param>
 /// <param name="Typed">the rows of items in the viewer's draft; null: there are none</param>
 public sealed record SittingFormView(string Body, JsonElement? Typed)
 {

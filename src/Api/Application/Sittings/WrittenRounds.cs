@@ -17,7 +17,7 @@ public sealed record WrittenAnswerRequest(string? Answer, string? Remark = null,
 
 public sealed record StopAskingRequest(string? Reason);
 
-/// <param name="Answer">only the member himself and those who keep the round see it</param>
+/// <param name="Answer">visible only to the member and to those who manage the round</param>
 public sealed record AskedMemberView(
     int Person,
     string Name,

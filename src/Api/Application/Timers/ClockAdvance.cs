@@ -5,7 +5,9 @@ using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Application.Timers;
 
-/// <summary>Goes from one due instant to the next, so that everything happens on its own day, in order; then sends what has been written.</summary>
+/// <summary>
+/// Moves the clock from one due instant to the next, so that everything happens in order on its own day. Then sends the outbox.
+/// </summary>
 internal sealed class ClockAdvance(
     IDatabase database,
     CaseClock clock,
@@ -16,7 +18,7 @@ internal sealed class ClockAdvance(
     OutboxSender outbox
 ) : IClockAdvance, IDisposable
 {
-    // what was now when somebody asked is a little past when it comes to be done
+    // a tolerance: the caller's "now" is slightly in the past when the move starts
     private static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
 
     private readonly SemaphoreSlim oneAtATime = new(1);
@@ -34,14 +36,14 @@ internal sealed class ClockAdvance(
             database.Hurry(true);
             try
             {
-                // what began before the clock moves belongs to the day that it leaves
+                // work that began before the move belongs to the day that the clock is leaving
                 await LetPassAsync(cancel);
                 while (await stops.NextAsync(to, cancel) is { } next)
                 {
                     await MoveAsync(next, cancel);
                     run += await work.RunDueAsync(clock.Now, to.Day, cancel);
                     await LetPassAsync(cancel);
-                    // what is written on a day leaves on that day
+                    // mail is sent on the day on which it is written
                     sent += await outbox.SendDueAsync(cancel);
                 }
             }
@@ -72,7 +74,7 @@ internal sealed class ClockAdvance(
             await other.RunDueAsync(clock.Now, cancel);
     }
 
-    // the clock ticks on between two stops, so that the next may already be behind it
+    // the clock keeps running between two stops, so it may already have passed the next one
     private Task MoveAsync(Instant to, CancellationToken cancel) =>
         to > clock.Now ? clock.MoveToAsync(to, settings, cancel) : Task.CompletedTask;
 

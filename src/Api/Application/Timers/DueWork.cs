@@ -19,8 +19,8 @@ public sealed record DueRun(int Deadlines, int Reminders, int Opened, int Rerout
 }
 
 /// <summary>
-/// Acts on everything that fell due. The tables are the truth: it may be called late, twice, or by several hosts at once, and each deadline is acted
-/// on once.
+/// Acts on everything that is due. All state is in the tables, so it may be called late, twice or by several hosts at once. Each deadline
+/// is still handled once.
 /// </summary>
 public sealed class DueWork(
     CaseRunner runner,
@@ -38,7 +38,10 @@ public sealed class DueWork(
     // enough to keep the disk busy, few enough that people's own steps get through
     private const int AtOnce = 8;
 
-    /// <summary>Runs all that is due by <paramref name="now"/> (case time) in the order of a day, until nothing is left: for a clock that is moved.</summary>
+    /// <summary>
+    /// Runs everything that is due by <paramref name="now"/> (case time), in the order of a day, until nothing is left. Used when the clock
+    /// is moved.
+    /// </summary>
     public Task<DueRun> RunDueAsync(Instant now, CancellationToken cancel = default) =>
         RunDueAsync(now, now.Day, cancel);
 
@@ -47,13 +50,16 @@ public sealed class DueWork(
     {
         await anchor.RunDueAsync(now, cancel);
         await count.RunDueAsync(now, cancel);
-        // before all else the day's people: what opens, and whoever is reminded, is routed by the day
+        // re-route first, so that new cases and reminders go to the people who are responsible on this day
         var rerouted = await rerouting.RunDueAsync(now, cancel);
         var opened = await openings.RunDueAsync(now, goal, cancel);
         return new DueRun(0, 0, opened, rerouted) + await PassAllAsync(now, cancel);
     }
 
-    /// <summary>The same without the openings, the anchor and the count: over a whole province these take their time, and on a clock that runs by itself no deadline waits for them.</summary>
+    /// <summary>
+    /// The same without the openings, the anchor and the count. These are slow for a whole province, and with a running clock deadlines
+    /// must not wait for them.
+    /// </summary>
     public async Task<DueRun> RunUrgentAsync(Instant now, CancellationToken cancel = default) =>
         new DueRun(0, 0, 0, await rerouting.RunDueAsync(now, cancel)) + await PassAllAsync(now, cancel);
 
@@ -71,7 +77,7 @@ public sealed class DueWork(
     private async Task<DueRun> PassAllAsync(Instant now, CancellationToken cancel)
     {
         var run = await PassDeadlinesAsync(now, cancel);
-        // last: what passed this morning stands in them, and what a reminder told is not told again
+        // the mails come last, so that they include this morning's deadlines and do not repeat what a reminder has said
         await digests.RunDueAsync(now, cancel);
         return run;
     }
@@ -80,7 +86,7 @@ public sealed class DueWork(
     {
         int passed = 0,
             reminded = 0;
-        // deadlines of one case one after the other, in their order; the cases beside each other
+        // the deadlines of one case run in order; different cases run in parallel
         await Parallel.ForEachAsync(
             due.GroupBy(deadline => deadline.Case),
             new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
@@ -91,7 +97,7 @@ public sealed class DueWork(
                     if (!await PassAsync(deadline, stop))
                         continue;
                     Measures.DeadlinePassed();
-                    // a deadline's own moments begin a day; its reminders leave in the morning
+                    // a deadline itself is due at the start of a day, while its reminders are due in the morning
                     if (deadline.At == Instant.StartOf(deadline.At.Day))
                         Interlocked.Increment(ref passed);
                     else
@@ -102,7 +108,10 @@ public sealed class DueWork(
         return new(passed, reminded, 0, 0);
     }
 
-    /// <summary>False: nothing came of it. What failed stays in hand until it may be taken again, and stops nobody else.</summary>
+    /// <summary>
+    /// Handles one deadline and returns false if that failed. A failed deadline stays claimed until it may be tried again, and does not
+    /// block the others.
+    /// </summary>
     private async Task<bool> PassAsync(DueDeadline due, CancellationToken cancel)
     {
         try

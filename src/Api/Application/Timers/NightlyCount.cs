@@ -9,10 +9,13 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Timers;
 
-/// <param name="Day">the first day on which no cell counts him</param>
+/// <param name="Day">the first day on which no cell counts the member</param>
 public sealed record Uncounted(PersonId Person, string Name, DateOnly Day);
 
-/// <summary>Looks every night whether each member is counted by exactly one cell on each day. Steps, acts by hand and imports refuse what would break it; administrators see what is found all the same.</summary>
+/// <summary>
+/// Checks every night that each member is counted by exactly one cell on each day. Steps, manual actions and imports refuse changes that
+/// would break this. Administrators see any violation that is still found.
+/// </summary>
 public sealed class NightlyCount(
     MemberHistoryStore histories,
     ReferenceDataCache referenceData,
@@ -26,13 +29,13 @@ public sealed class NightlyCount(
     private const int Shown = 100;
     private static readonly TimeSpan Hour = TimeSpan.FromHours(2);
 
-    /// <summary>What the last night found, at most a hundred people.</summary>
+    /// <summary>Returns what the last nightly run found, at most a hundred people.</summary>
     public async Task<ImmutableArray<Uncounted>> FoundAsync(CancellationToken cancel = default) =>
         await settings.GetAsync(Found, cancel) is { } json
             ? JsonSerializer.Deserialize<ImmutableArray<Uncounted>>(json, CaseJson.Options)
             : [];
 
-    /// <summary>Nothing when it is not yet time.</summary>
+    /// <summary>Runs the check if it is due.</summary>
     public async Task RunDueAsync(Instant now, CancellationToken cancel = default)
     {
         var due = await schedules.NextDueAsync(Schedule, cancel);

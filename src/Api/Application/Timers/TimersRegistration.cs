@@ -10,7 +10,9 @@ namespace Procedures.Api.Application.Timers;
 
 public static class TimersRegistration
 {
-    /// <summary>Deadlines, daily openings and the nightly work, with what they drive: mail, digests and working days. Needs the storage.</summary>
+    /// <summary>
+    /// Registers deadlines, daily openings and the nightly work, and what they use: mail, digests and working days. Needs the storage.
+    /// </summary>
     public static IServiceCollection AddTimers(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddProceduresMail(configuration).AddSystems(configuration).AddDigests().AddWorkingDays();

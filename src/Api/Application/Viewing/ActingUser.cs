@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Viewing;
 
-/// <summary>Who acts: an administrator, somebody for himself, or the command line of the server (null).</summary>
+/// <summary>The user who acts: an administrator, a person acting for themselves, or the server's command line (null).</summary>
 public sealed record ActingUser(PersonId? Person, string Name, bool Administrator)
 {
     internal Approval? Approval { get; init; }

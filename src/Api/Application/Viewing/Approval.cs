@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Viewing;
 
-/// <summary>A second person's consent. It travels with the act that it allows.</summary>
+/// <summary>A second person's consent. It is passed along with the action that it allows.</summary>
 /// <param name="Change">what the second person has read</param>
 /// <param name="RecordAsync">closes the request in the transaction of the act</param>
 internal sealed record Approval(AccessChange Change, Func<ITransaction, Task> RecordAsync);

@@ -3,7 +3,7 @@ using Procedures.Api.Application.Cases;
 
 namespace Procedures.Api.Application.Viewing;
 
-/// <summary>An organisation as pages and the API name it; <c>Type</c> is an id of OrganisationTypes on the case clock's day.</summary>
+/// <summary>An organisation as pages and the API name it. <c>Type</c> is an id of OrganisationTypes on the case clock's day.</summary>
 public sealed record OrganisationReference(int Id, string Name, string Type)
 {
     /// <summary>For lists: the name, with its commune where the viewer sees more than one.</summary>
@@ -22,10 +22,10 @@ public sealed record AssigneeView(
 );
 
 /// <summary>Whom a case is about. <c>Id</c> is the person's (or the organisation's) and stays the same when an applicant becomes a member.</summary>
-/// <param name="Name">what names the case: the subject's name, or the title that the drawing gives it</param>
+/// <param name="Name">the case's name: the subject's name, or the title that the drawing gives it</param>
 public sealed record SubjectView(string Kind, int? Id, string Name)
 {
-    /// <summary>The subject's own name where a title names the case.</summary>
+    /// <summary>The subject's own name, if the case is named by a title.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? About { get; init; }
 }
@@ -45,17 +45,19 @@ public sealed record CaseReference(
 
 public sealed record StepReference(string Id, string Kind, string Name)
 {
-    /// <summary>What is asked of who decides there; "{name}" stands for whom the case is about. Null where nobody is asked.</summary>
+    /// <summary>
+    /// The question for the person who decides at the step; "{name}" is a placeholder for the case's subject. Null if there is no question.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Question { get; init; }
 }
 
-/// <summary>A deadline as it stands on the case clock's day.</summary>
+/// <summary>A deadline as of the case clock's day.</summary>
 /// <param name="Id">number within the case, for an extension</param>
 /// <param name="Of">id of the step or span</param>
 /// <param name="State">running, soon (two working days or fewer), late, paused</param>
 /// <param name="DaysLeft">working days left; negative when late; what was left when paused</param>
-/// <param name="DaysAllowed">working days from the start to the due day; <paramref name="DaysUsed"/> of them are gone</param>
+/// <param name="DaysAllowed">working days from the start to the due day; <paramref name="DaysUsed"/> of them have passed</param>
 /// <param name="Words">"Còn 3 ngày làm việc", "Quá hạn 1 ngày làm việc", "Tạm dừng"</param>
 public sealed record DeadlineView(
     int Id,
@@ -96,12 +98,12 @@ public sealed record DossierLineView(
 /// <summary>The dossier as a checklist: how many of the required lines are checked.</summary>
 public sealed record DossierView(IReadOnlyList<DossierLineView> Lines, int Checked, int Required);
 
-/// <summary>A rule value that decided in a case. <c>State</c>: confirmed, reported or assumed.</summary>
+/// <summary>A rule value that was applied in a case. <c>State</c>: confirmed, reported or assumed.</summary>
 public sealed record RuleUsedView(string Id, string Version, string Value, string Basis, string State);
 
 /// <summary>A paper of the case: issued with a number, or printed from what was recorded (minutes, letters). A lapsed one keeps its number.</summary>
-/// <param name="Id">names it in addresses</param>
-/// <param name="Number">null: no register numbers it</param>
+/// <param name="Id">the paper's id in URLs</param>
+/// <param name="Number">null if the paper has no number from a register</param>
 public sealed record PaperView(
     string Id,
     string Code,
@@ -119,5 +121,5 @@ public sealed record PaperView(
     public IReadOnlyList<ScanView>? Scans { get; init; }
 }
 
-/// <summary>A parked token, for an administrator. <c>Step</c> is where it stands.</summary>
+/// <summary>A parked token, for an administrator. <c>Step</c> is the step at which it is parked.</summary>
 public sealed record FaultView(int Token, StepReference Step, string Reason);

@@ -12,7 +12,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Viewing;
 
-/// <summary>What a view is made with beside the case: who looks, in which language, on which day, and what is held in memory.</summary>
+/// <summary>What a view needs besides the case: the viewer, the language, the time and the cached reference data.</summary>
 /// <param name="UserNames">sign-in names of the persons that the view names</param>
 public sealed record ViewContext(
     Viewer Viewer,
@@ -25,7 +25,7 @@ public sealed record ViewContext(
     IReadOnlyDictionary<PersonId, string> UserNames
 )
 {
-    /// <summary>Names of members who hold no post, as far as what is shown speaks of them.</summary>
+    /// <summary>The names of members who hold no post and appear in the view.</summary>
     public IReadOnlyDictionary<PersonId, string> Members { get; init; } = FrozenDictionary<PersonId, string>.Empty;
 
     public DateOnly Today => Now.Day;
@@ -35,7 +35,7 @@ public sealed record ViewContext(
 
     public string Say(string vi, string en) => English ? en : vi;
 
-    /// <summary>The field as this viewer may read it: its label may tell of a sanction.</summary>
+    /// <summary>Returns the field as this viewer may read it, because its label could reveal a sanction.</summary>
     public Field Worded(Field field, CaseState @case, Definition definition) =>
         field.ShownWhen is null || SanctionWords.AreToldTo(Viewer.Person, @case, Organisations, Today)
             ? field
@@ -54,7 +54,9 @@ public sealed record ViewContext(
                 Label = string.Join(", ", WithCommune(id)),
             };
 
-    /// <summary>Every commune has a "Chi bộ thôn 1", so such a viewer needs to read whose it is.</summary>
+    /// <summary>
+    /// Whether the viewer sees several communes. Every commune has a "Chi bộ thôn 1", so such a viewer also needs the commune's name.
+    /// </summary>
     public bool SeesSeveralCommunes =>
         Viewer.Sees(OrganisationDirectory.Everywhere)
         || (Viewer.Posts.Length > 1 && Viewer.Posts.DistinctBy(post => CommuneOf(post.Organisation)).Count() > 1);
@@ -81,7 +83,7 @@ public sealed record ViewContext(
         return saysIt ? [name] : [name, commune];
     }
 
-    /// <summary>The organisation directly below the province to which it belongs.</summary>
+    /// <summary>Returns the organisation directly below the province that contains the given one.</summary>
     private OrganisationId CommuneOf(OrganisationId id) =>
         Organisations.AncestorsAt(id, Today) is [.., var commune, _] ? commune : id;
 

@@ -6,14 +6,20 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Viewing;
 
-/// <summary>A post that a viewer holds on the case clock's day. <c>Path</c> is what the ways of the organisation and of all below start with: "/1/12/345/", "/" for the province.</summary>
+/// <summary>
+/// A post that a viewer holds on the case clock's day. <c>Path</c> is the common prefix of the paths of the organisation and all below it:
+/// "/1/12/345/", or "/" for the province.
+/// </summary>
 public sealed record ViewerPost(string Role, OrganisationId Organisation, string Path)
 {
-    /// <summary>What comes with it.</summary>
+    /// <summary>The rights that come with the post.</summary>
     public ImmutableArray<PostRight> May { get; init; } = [];
 }
 
-/// <summary>Somebody who looks or acts: a person with the posts of the day. Rights follow posts and the tree: your organisation and below.</summary>
+/// <summary>
+/// A person who reads or acts, with the posts held on that day. Rights follow the posts, and cover each post's organisation and those below
+/// it.
+/// </summary>
 public sealed record Viewer(
     string Account,
     PersonId Person,
@@ -24,22 +30,22 @@ public sealed record Viewer(
     DateOnly Today
 )
 {
-    /// <summary>Came in with a one-time password: all he can do is choose his own.</summary>
+    /// <summary>The viewer signed in with a one-time password and can only choose a new password.</summary>
     public bool OneTime { get; init; }
 
-    /// <summary>His post requires a second factor that he does not have: all he can do is set it up.</summary>
+    /// <summary>The viewer's post requires a second factor that is not set up. The viewer can only set it up.</summary>
     public bool LacksSecondFactor { get; init; }
 
-    /// <summary>The session in which he asks. Null in background work, and with a token of a release that kept no sessions.</summary>
+    /// <summary>The session of the request. Null in background work, and for a token from a release that kept no sessions.</summary>
     public Session? Session { get; init; }
 
-    /// <summary>Posts that he held and holds no more.</summary>
+    /// <summary>The posts that the viewer no longer holds.</summary>
     public ImmutableArray<(string Role, OrganisationId Organisation)> Lost { get; init; } = [];
 
-    /// <summary>The case clock's moment at which he asks; none: the end of the day.</summary>
+    /// <summary>The case clock's time of the request. If it is not set, the end of the day is used.</summary>
     public Instant Now { get; init; }
 
-    /// <summary>He is shown nothing that only a circle may know, even where he is in it: for lists that leave the house.</summary>
+    /// <summary>Hides all need-to-know data, even if the viewer is in the circle. Used for exported lists.</summary>
     public bool IsOpenOnly { get; init; }
 
     /// <summary>Set while a second person's approval runs an act in this viewer's name.</summary>
@@ -79,7 +85,7 @@ public sealed record Viewer(
         };
     }
 
-    /// <summary>The ways of the organisations whose work he sees, without those that lie within another.</summary>
+    /// <summary>The paths of the organisations whose work the viewer sees, without those that are inside another.</summary>
     public ImmutableArray<string> Paths
     {
         get
@@ -104,11 +110,11 @@ public sealed record Viewer(
 
     public bool HoldsAny(IEnumerable<string> roles) => Posts.Any(post => roles.Contains(post.Role));
 
-    /// <summary>Whether something comes with one of his posts, wherever he holds it.</summary>
+    /// <summary>Whether any of the viewer's posts, in any organisation, has the right.</summary>
     public bool May(PostRight right) => Posts.Any(post => post.May.Contains(right));
 }
 
-/// <summary>The viewer as storage's gate asks for him.</summary>
+/// <summary>Converts a viewer into the scope with which storage checks access.</summary>
 public static class ViewerForReads
 {
     public static ReadScope ForReads(this Viewer viewer) =>

@@ -8,7 +8,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Viewing;
 
-/// <summary>Gathers what views are made with: the directory, calendar and rules in memory, the case clock, the sign-in names of those who are named.</summary>
+/// <summary>
+/// Builds the context of views from the cached directory, calendar and rules, the case clock, and the sign-in names of the people shown.
+/// </summary>
 public sealed class Views(
     ReferenceDataCache referenceData,
     CaseClock clock,
@@ -37,7 +39,7 @@ public sealed class Views(
 
     public Viewer ProvinceReader() => ReaderOf(referenceData.Current.Directory.Root);
 
-    /// <summary>Somebody who sees a unit and all below it, and belongs to no circle.</summary>
+    /// <summary>Returns a viewer who sees a unit and all below it, and belongs to no circle.</summary>
     public Viewer ReaderOf(OrganisationId unit)
     {
         var post = new ViewerPost("", unit, referenceData.Current.Directory.ReachAt(unit, clock.Today));

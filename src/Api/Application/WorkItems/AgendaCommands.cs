@@ -13,10 +13,13 @@ namespace Procedures.Api.Application.WorkItems;
 /// <param name="Item">what the line is called</param>
 public sealed record UnrecordedLine(WorkItemKey Work, string Item, Refusal Refusal);
 
-/// <summary>What came of completing a work item, and which lines of its agenda could not be recorded with it.</summary>
+/// <summary>The result of completing a work item, with the lines of its agenda that could not be recorded.</summary>
 public sealed record Completion(ActResult Result, IReadOnlyList<UnrecordedLine> Unrecorded);
 
-/// <summary>Completes work. A meeting takes the work that was ticked on its agenda into the same commit: each is an ordinary completion of its own case.</summary>
+/// <summary>
+/// Completes work. For a meeting, the work ticked on its agenda is completed in the same commit, each as an ordinary completion in its own
+/// case.
+/// </summary>
 public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
 {
     public async Task<Completion> CompleteAsync(
@@ -43,7 +46,7 @@ public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
         return new(result, [.. unrecorded, .. result.Unrecorded]);
     }
 
-    /// <summary>Completes with what the draft holds: a confirmation page posts nothing but the draft's version.</summary>
+    /// <summary>Completes the work with the draft's content, because a confirmation page posts only the draft's version.</summary>
     public async Task<Completion> CompleteDraftAsync(
         Viewer viewer,
         WorkItemKey key,
@@ -54,7 +57,7 @@ public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
             ? await CompleteAsync(viewer, key, request, language)
             : new(ActResult.No(Refusal.StaleVersion), []);
 
-    /// <summary>Why ticked lines could not be recorded, by the path of their row.</summary>
+    /// <summary>Returns why ticked lines cannot be recorded, with the path of each row.</summary>
     public async Task<IReadOnlyList<(string Path, Text Sentence)>> WrongAsync(
         Viewer viewer,
         WorkItemView meeting,
@@ -79,7 +82,7 @@ public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
         return wrong;
     }
 
-    /// <summary>Work with a page of its own starts there with what the meeting says; what somebody has typed already is left alone.</summary>
+    /// <summary>Prefills the draft of work that has its own page with the meeting's data. An existing draft is not changed.</summary>
     public async Task PrepareAsync(Viewer viewer, WorkItemView meeting, string id, JsonElement data, Language language)
     {
         if (
@@ -88,7 +91,7 @@ public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
         )
             return;
         var start = AgendaLines.Fill(open, data);
-        // of a vote, how many are there to vote
+        // a vote also gets the number of people present
         if (
             open.Vote is not null
             && meeting.Sheet?.Numbers.FirstOrDefault(number => number.Id == VoteSheetFields.Present)
@@ -126,7 +129,9 @@ public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
             ? key
             : throw new InvalidOperationException($"{line.Id} is no work item.");
 
-    /// <summary>The ticked lines with what completes each, and those that are no longer the viewer's to do.</summary>
+    /// <summary>
+    /// Returns the ticked lines with their completion requests, and separately the lines that are no longer the viewer's work.
+    /// </summary>
     private async Task<(
         List<(AgendaLineView Line, CompleteRequest Request)> Lines,
         List<UnrecordedLine> Unrecorded

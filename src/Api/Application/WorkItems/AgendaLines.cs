@@ -11,37 +11,38 @@ namespace Procedures.Api.Application.WorkItems;
 /// <summary>Work of another case that waits for a meeting, as a line of its agenda.</summary>
 /// <param name="Id">of the work item</param>
 /// <param name="Item">what the line is called; a row of the meeting's field "lines" with these words and "done" completes the work together with the meeting</param>
-/// <param name="Asks">the one thing that the meeting does not say already, answered in the row's "note"; null: a tick is enough</param>
-/// <param name="IsAlone">it asks for more, or the meeting's case may not speak of it: it is recorded on a page of its own</param>
+/// <param name="Asks">the one field that the meeting does not supply, answered in the row's "note"; null if a tick is enough</param>
+/// <param name="IsAlone">the work is recorded on its own page, because it needs more input or must not appear in the meeting's case</param>
 public sealed record AgendaLineView(string Id, string Item, FieldView? Asks, bool IsAlone)
 {
-    /// <summary>Name of the one paper that it needs: who ticks the line has it.</summary>
+    /// <summary>The name of the one paper that the work needs. Ticking the line confirms that the paper is there.</summary>
     public string? Paper { get; init; }
 
     /// <summary>Which of several answers the tick gives; null: there is only one.</summary>
     public string? Answer { get; init; }
 
-    /// <summary>What the meeting hears of it: the text to be read out, the answer that came.</summary>
+    /// <summary>What is presented to the meeting, such as a text to read out or an answer that was received.</summary>
     public IReadOnlyList<ToTellView> ToTell { get; init; } = [];
 
-    /// <summary>Nothing has to be said that the meeting may not have meant.</summary>
+    /// <summary>A tick implies nothing more: no field to fill in, no paper, and no choice among answers.</summary>
     [JsonIgnore]
     public bool IsPlain => this is { Asks: null, Paper: null, Answer: null };
 }
 
-/// <summary>Words that stand in the form of work on the agenda already.</summary>
+/// <summary>A value that is already in the form of a work item on the agenda.</summary>
 /// <param name="IsRead">it is a text, to be read out</param>
 public sealed record ToTellView(string Label, string Words, bool IsRead);
 
 /// <summary>
-/// What a meeting says for the work on its agenda: its day, its place, who led it and who came are typed once, in the form of the meeting. Pure.
+/// Fills in the work on a meeting's agenda from the meeting's form. The day, place, chair and attendance are typed only once, in that form.
+/// Pure.
 /// </summary>
 internal static class AgendaLines
 {
-    /// <summary>A longer text stands below its line.</summary>
+    /// <summary>A longer text is shown below its line, not in the line's name.</summary>
     private const int MostInName = 200;
 
-    // by the ids that every meeting has
+    // the fields that are copied from the meeting; every meeting has these ids
     private static readonly string[] Same =
     [
         MeetingFields.Place,
@@ -63,7 +64,7 @@ internal static class AgendaLines
             .ToArray();
         var asks = left is [{ Type: "text" or "longText" or "number" } only] ? only : null;
         var papers = Lacking(work);
-        // a meeting may not speak of what only a circle knows
+        // a meeting must not show what only a circle may know
         FieldView[] known = work.IsRestricted
             ? []
             :
@@ -72,7 +73,7 @@ internal static class AgendaLines
                     field is { ReadOnly: true, Shown: true, Private: false, Type: not "file", ValueWords.Length: > 0 }
                 ),
             ];
-        // the cell knows its own name: a line about it is called by what it is about
+        // a line about the cell itself is named by its topic, because the cell's own name would add nothing
         var about =
             work.Case.Subject is { Kind: Subject.OrganisationKind, About: null } own
             && own.Id == work.Case.Organisation.Id
@@ -98,15 +99,15 @@ internal static class AgendaLines
         };
     }
 
-    /// <summary>The work's form with what the meeting says; the rest as it begins.</summary>
-    /// <param name="meeting">what stands in the meeting's form</param>
+    /// <summary>Returns the work's form filled with the meeting's data. Other fields keep their initial values.</summary>
+    /// <param name="meeting">the values of the meeting's form</param>
     public static JsonObject Fill(WorkItemView work, JsonElement meeting)
     {
         var data = new JsonObject();
         foreach (var field in work.Form.Fields.Where(field => !field.ReadOnly))
             if ((Said(work, field, meeting) ?? field.Value) is { } value)
                 data[field.Id] = JsonNode.Parse(value.GetRawText());
-        // it was no meeting of its own
+        // the work was done within another meeting
         if (work.Form.Fields.Any(field => field.Id == MeetingFields.Combined))
             data[MeetingFields.Combined] = true;
         return data;
@@ -150,7 +151,7 @@ internal static class AgendaLines
             : null;
     }
 
-    /// <summary>Papers that the usual way on needs, and that nobody has checked.</summary>
+    /// <summary>Returns the papers that the first outcome needs and that nobody has checked.</summary>
     private static DossierLineView[] Lacking(WorkItemView work) =>
         work.FindsOutcome || work.Outcomes is not [var first, ..]
             ? []
@@ -161,7 +162,7 @@ internal static class AgendaLines
                 ),
             ];
 
-    /// <summary>There is one usual way on, which needs neither a choice nor a reason.</summary>
+    /// <summary>Whether the work has one normal outcome that needs neither a choice nor a reason.</summary>
     private static bool IsStraight(WorkItemView work) =>
         work.FindsOutcome
         || work.Outcomes is [var first, ..]

@@ -10,7 +10,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>One of many work items that are completed together.</summary>
-/// <param name="Data">what is its own; laid over what all of them share, like its own outcome and comment</param>
+/// <param name="Data">the item's own fields; they override the shared ones, as its outcome and comment do</param>
 public sealed record BulkCompletionItem(
     string? Id,
     int? Version = null,
@@ -29,8 +29,8 @@ public sealed record CompleteManyRequest(
     string? Comment = null
 );
 
-/// <summary>What came of one of many.</summary>
-/// <param name="Code">why not; null when it was done</param>
+/// <summary>The result for one item of a bulk command.</summary>
+/// <param name="Code">the refusal code; null if the item was done</param>
 /// <param name="Errors">sentences by path</param>
 public sealed record BulkRowView(
     string Id,
@@ -42,7 +42,10 @@ public sealed record BulkRowView(
 
 public sealed record BulkView(IReadOnlyList<BulkRowView> Items);
 
-/// <summary>Does the same to many work items. Each is an ordinary act in its own case: one that is refused leaves the others alone, and sent twice it is done once.</summary>
+/// <summary>
+/// Runs the same command on many work items, each as an ordinary action in its own case. A refused item does not affect the others. A
+/// request that is sent twice is done once.
+/// </summary>
 public sealed class BulkCommands(WorkItemCommands acts)
 {
     public static readonly Refusal TooMany = Refusal.At(
@@ -54,7 +57,7 @@ public sealed class BulkCommands(WorkItemCommands acts)
         )
     );
 
-    /// <summary>Lends them to a colleague.</summary>
+    /// <summary>Delegates the items to a colleague.</summary>
     public Task<BulkView> HandOverAsync(
         Viewer viewer,
         IReadOnlyList<string> items,
@@ -64,7 +67,7 @@ public sealed class BulkCommands(WorkItemCommands acts)
         Language language
     ) => EachAsync(items, idempotency, language, (key, _, own) => acts.DelegateAsync(viewer, key, to, reason, own));
 
-    /// <summary>Takes them out of the queue.</summary>
+    /// <summary>Claims the items from the queue.</summary>
     public Task<BulkView> ClaimAsync(
         Viewer viewer,
         IReadOnlyList<string> items,
@@ -72,7 +75,9 @@ public sealed class BulkCommands(WorkItemCommands acts)
         Language language
     ) => EachAsync(items, idempotency, language, (key, _, own) => acts.ClaimAsync(viewer, key, own));
 
-    /// <summary>Gives back what he has taken, to the queue or to who lent it, and takes back what he has lent.</summary>
+    /// <summary>
+    /// Gives the viewer's items back to the queue or to the person who delegated them. Takes back items that the viewer delegated.
+    /// </summary>
     public Task<BulkView> ReleaseAsync(
         Viewer viewer,
         IReadOnlyList<string> items,
@@ -90,7 +95,7 @@ public sealed class BulkCommands(WorkItemCommands acts)
             acts.CompleteAsync(viewer, key, Of(request, request.Items![at]), own)
         );
 
-    /// <summary>The ordinary completion of one of them.</summary>
+    /// <summary>Builds the ordinary completion request for one item.</summary>
     public static CompleteRequest Of(CompleteManyRequest many, BulkCompletionItem item) =>
         new(
             item.Outcome ?? many.Outcome,
@@ -104,7 +109,7 @@ public sealed class BulkCommands(WorkItemCommands acts)
             OnSheet = true,
         };
 
-    /// <summary>The fields of one, over those of the other.</summary>
+    /// <summary>Merges an item's own fields over the shared fields.</summary>
     public static JsonElement? Over(JsonElement? shared, JsonElement? own)
     {
         if (own is not { ValueKind: JsonValueKind.Object } mine)

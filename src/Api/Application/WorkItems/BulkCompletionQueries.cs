@@ -10,12 +10,14 @@ using Procedures.Votes.Grades;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Steps of many cases on one sheet: identical ones that somebody has ticked, or those whose drawing names the same shared sheet.</summary>
-/// <param name="Steps">what is done, by name</param>
+/// <summary>
+/// Steps of many cases on one sheet: either identical steps that somebody ticked, or steps whose drawings name the same shared sheet.
+/// </summary>
+/// <param name="Steps">the names of the steps</param>
 /// <param name="Shared">fields typed once</param>
 /// <param name="Own">fields that each row has for itself</param>
-/// <param name="Outcomes">one of them holds for every row that chooses none</param>
-/// <param name="Trouble">why this step is not done together; null when it is</param>
+/// <param name="Outcomes">the outcomes for the whole sheet; the chosen one applies to every row that has no outcome of its own</param>
+/// <param name="Trouble">why this step cannot be done in bulk; null if it can</param>
 public sealed record BulkCompletionView(
     IReadOnlyList<string> Steps,
     IReadOnlyList<FieldView> Shared,
@@ -26,22 +28,22 @@ public sealed record BulkCompletionView(
     string? Trouble
 )
 {
-    /// <summary>The drawn sheet; null: the work was ticked.</summary>
+    /// <summary>The shared sheet that the drawing names; null if the work was ticked.</summary>
     public SheetKey? Sheet { get; init; }
 
-    /// <summary>What the sitting is for: the name of its campaign; null: the sheet belongs to none.</summary>
+    /// <summary>The name of the campaign that the sheet belongs to; null if it belongs to none.</summary>
     public string? Campaign { get; init; }
 
-    /// <summary>What the sheet is called as a whole; null: by its steps.</summary>
+    /// <summary>The name of the whole sheet; null if it is named after its steps.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Whose sheet it is; null: the work was ticked.</summary>
+    /// <summary>The organisation that the sheet belongs to; null if the work was ticked.</summary>
     public string? Organisation { get; init; }
 
-    /// <summary>The sheets of the same sitting to which work has come, this one among them.</summary>
+    /// <summary>The sheets of the same sitting that have received work, including this one.</summary>
     public IReadOnlyList<SheetPartView> Parts { get; init; } = [];
 
-    /// <summary>The rows as they are filled in.</summary>
+    /// <summary>The rows, grouped into the lines that the user fills in.</summary>
     public IReadOnlyList<BulkLineView> Lines
     {
         get;
@@ -52,7 +54,7 @@ public sealed record BulkCompletionView(
         }
     } = [.. Rows.Select(row => new BulkLineView([row]))];
 
-    /// <summary>What can be answered for all rows at one tap.</summary>
+    /// <summary>The labels of the answers that can be given for all rows with one tap.</summary>
     public IReadOnlyList<string> Same =>
         [
             .. Lines
@@ -66,13 +68,13 @@ public sealed record BulkCompletionView(
                 .Distinct(),
         ];
 
-    /// <summary>Whether a row can be answered there: rows and files have no room on a sheet.</summary>
+    /// <summary>Whether the line has an input for the field. Repeats and files do not fit on a sheet.</summary>
     public bool HasPlace(BulkLineView line, string field) =>
         Own.Any(own => own.Id == field) || line.More.Any(more => more.Id == field);
 
     private Dictionary<WorkItemKey, BulkLineView>? places;
 
-    /// <summary>The line in which a row stands.</summary>
+    /// <summary>Returns the line that contains a row.</summary>
     public BulkLineView LineOf(BulkCompletionRowView row) =>
         (
             places ??= Lines
@@ -82,18 +84,18 @@ public sealed record BulkCompletionView(
 }
 
 /// <summary>A part of a sitting: one sheet of an organisation in a campaign.</summary>
-/// <param name="All">cases that came to it</param>
-/// <param name="Open">those that still wait there</param>
+/// <param name="All">the number of cases that reached this sheet</param>
+/// <param name="Open">the number of cases that still wait on it</param>
 public sealed record SheetPartView(string Key, string Name, int All, int Open);
 
-/// <param name="Item">null for what the viewer does not find any more</param>
+/// <param name="Item">null if the viewer can no longer find the work item</param>
 /// <param name="DoneBy">who has done it; null while it is open</param>
 public sealed record BulkCompletionRowView(WorkItemKey Key, WorkItemView? Item, PersonId? DoneBy)
 {
-    /// <summary>The name of who has done it.</summary>
+    /// <summary>The name of the person who did the work.</summary>
     public string? DoneByName { get; init; }
 
-    /// <summary>The day to which it was put off: then it stands on the sheet of that day.</summary>
+    /// <summary>The day to which the row was put off. The row is then on the sheet of that day.</summary>
     public DateOnly? PutOff { get; init; }
 
     public bool IsOpen => PutOff is null && Item is { Mine: true, State: "open" or "claimed" or "confirm" };
@@ -106,21 +108,21 @@ public sealed record BulkCompletionRowView(WorkItemKey Key, WorkItemView? Item, 
 /// <summary>One line of the sheet: a row, or several that are done at once.</summary>
 public sealed record BulkLineView(IReadOnlyList<BulkCompletionRowView> Rows)
 {
-    /// <summary>By which its inputs are called.</summary>
+    /// <summary>The key that names the line's inputs.</summary>
     public WorkItemKey Key => Rows[0].Key;
     public bool IsOpen => Rows.Any(row => row.IsOpen);
 
-    /// <summary>The work that it shows: of several the first that is open.</summary>
+    /// <summary>The work item that the line shows. If it has several, the first open one.</summary>
     public WorkItemView? Item =>
         (Rows.FirstOrDefault(row => row.IsOpen) ?? Rows.FirstOrDefault(row => row.Item is not null))?.Item;
 
-    /// <summary>Fields that open below it.</summary>
+    /// <summary>The fields that open below the line.</summary>
     public IReadOnlyList<FieldView> More { get; init; } = [];
 
-    /// <summary>What it may choose for itself; none: what holds for all.</summary>
+    /// <summary>The outcomes that the line may choose for itself. If empty, the sheet's outcome applies.</summary>
     public IReadOnlyList<OutcomeView> Outcomes { get; init; } = [];
 
-    /// <summary>The one that is meant while it chooses none: the usual way of work that is no decision.</summary>
+    /// <summary>The default outcome when the line chooses none: the first outcome, unless the work is a decision.</summary>
     public OutcomeView? Straight =>
         Item is { FindsOutcome: false, Decides: false }
             ? Outcomes is [var first, ..]
@@ -128,7 +130,7 @@ public sealed record BulkLineView(IReadOnlyList<BulkCompletionRowView> Rows)
                 : null
             : null;
 
-    /// <summary>It asks for more than a sheet has room for, and is done on its own page.</summary>
+    /// <summary>The work needs more input than fits on a sheet, so it is done on its own page.</summary>
     public bool IsAlone { get; init; }
 
     public FieldView? Field(string id) => Item?.Form.Fields.FirstOrDefault(field => field.Id == id && field.Shown);
@@ -138,8 +140,8 @@ public sealed record BulkLineView(IReadOnlyList<BulkCompletionRowView> Rows)
 public sealed record BulkStepView(string Name, IReadOnlyList<WorkItemKey> Items);
 
 /// <summary>
-/// Reads work items as one sheet. Where the drawing does not say what stands where, what people write about the case itself (a number, a name, a person) has a column
-/// of its own; a date, a choice or a longer text holds for all. Votes, papers with a number and forms with rows then have sheets of their own.
+/// Reads work items as one sheet. If the drawing gives no layout, each field about the single case (a number, a name, a person) gets a
+/// column. A date, a choice or a longer text applies to all rows. Votes, numbered papers and forms with rows then have their own sheets.
 /// </summary>
 public sealed class BulkCompletionQueries(
     WorkItemQueries work,
@@ -150,7 +152,7 @@ public sealed class BulkCompletionQueries(
     Views views
 )
 {
-    /// <summary>More columns than these do not fit beside each other: then each case has its own page.</summary>
+    /// <summary>More columns than this do not fit side by side. Each case is then done on its own page.</summary>
     private const int MostColumns = 4;
 
     public async Task<(IReadOnlyList<BulkStepView> Steps, BulkCompletionView? Sheet)> ReadAsync(
@@ -173,8 +175,8 @@ public sealed class BulkCompletionQueries(
         return (steps, steps.Length == 1 ? Sheet(rows, language) : null);
     }
 
-    /// <summary>A drawn sheet of one organisation, as far as the viewer has its rows.</summary>
-    /// <param name="items">rows that were on it when it was sent; none: those that wait now</param>
+    /// <summary>Reads a shared sheet of one organisation, with only the viewer's rows.</summary>
+    /// <param name="items">the rows that were on the sheet when it was sent; if empty, the rows that wait now</param>
     public async Task<BulkCompletionView> ReadAsync(
         Viewer viewer,
         SheetKey sheet,
@@ -209,7 +211,9 @@ public sealed class BulkCompletionQueries(
         };
     }
 
-    /// <summary>What else the same organisation does in the campaign: the parts of one sitting. None where the sheet stands alone.</summary>
+    /// <summary>
+    /// Returns the parts of one sitting: the sheets of the same organisation in the campaign. Empty if the sheet belongs to no sitting.
+    /// </summary>
     private async Task<IReadOnlyList<SheetPartView>> PartsAsync(Viewer viewer, SheetKey sheet, Language language)
     {
         if (sheet is not { Campaign: { } campaign, On: null })
@@ -241,7 +245,7 @@ public sealed class BulkCompletionQueries(
         ];
     }
 
-    /// <summary>Where the sitting goes on for who has written all that waited; null: nowhere.</summary>
+    /// <summary>Returns the next part of the sitting in which the viewer has open work; null if there is none.</summary>
     public async Task<SheetPartView?> NextAsync(Viewer viewer, BulkCompletionView sheet)
     {
         foreach (var part in sheet.Parts.Where(part => part.Open > 0))
@@ -250,7 +254,7 @@ public sealed class BulkCompletionQueries(
         return null;
     }
 
-    /// <summary>How the rows of a drawn sheet stand to their quota, with the others of their list; null: nobody counts them.</summary>
+    /// <summary>Compares the rows of a shared sheet, and the other rows of their list, with the quota. Null if they have no quota.</summary>
     /// <param name="sheet">with what was typed in its fields</param>
     /// <param name="isDecided">whether a row is decided with the sheet</param>
     public async Task<SheetQuota?> QuotaAsync(
@@ -294,7 +298,10 @@ public sealed class BulkCompletionQueries(
         return SheetQuota.Of(sheet, isDecided, others, language);
     }
 
-    /// <summary>Rows that were on the sheet when it was sent. Most of them are done or wait for a second person, and are read together; of others there is more to tell.</summary>
+    /// <summary>
+    /// Reads the rows that have left the sheet since it was sent. Rows that are done or wait for a second person are read in one query. The
+    /// others need more detail and are read one by one.
+    /// </summary>
     private async Task<Dictionary<WorkItemKey, BulkCompletionRowView>> GoneAsync(
         Viewer viewer,
         IReadOnlyList<WorkItemKey> items,
@@ -369,7 +376,7 @@ public sealed class BulkCompletionQueries(
 
         FieldView[] usable = [.. fields.Where(field => field.Type is not ("repeat" or "file"))];
         FieldView[] own = [.. usable.Where(IsOwn)];
-        // a final outcome is looked at once more, case by case; what goes back has a reason of its own
+        // a final outcome is confirmed case by case, and a return needs its own reason, so neither is offered
         OutcomeView[] outcomes =
         [
             .. first.Outcomes.Where(outcome =>

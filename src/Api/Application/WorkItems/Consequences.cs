@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Says what happens when an outcome is chosen: the drawn sentence, else one read off the drawing.</summary>
+/// <summary>Describes what happens when an outcome is chosen. It uses the drawing's own sentence, or else derives one from the paths.</summary>
 internal static class Consequences
 {
     public static string Of(

@@ -5,12 +5,12 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Where a work item stands on a shared sheet, as its step is drawn.</summary>
-/// <param name="Key">names the sheet in addresses</param>
+/// <summary>The layout of a work item on a shared sheet, as its step defines it.</summary>
+/// <param name="Key">the sheet's key in URLs</param>
 /// <param name="Header">fields typed once for all rows</param>
 /// <param name="Columns">fields beside the row's name</param>
-/// <param name="List">one answer counts for all rows but those that answer for themselves</param>
-/// <param name="Group">rows with the same words here are done at once</param>
+/// <param name="List">one answer applies to all rows, except those that have their own answer</param>
+/// <param name="Group">rows with the same value here are completed together</param>
 /// <param name="PutOff">the day to which it was put off</param>
 public sealed record SharedRowView(
     string Key,
@@ -25,13 +25,13 @@ public sealed record SharedRowView(
     /// <summary>Fields that each row has for itself, beside the columns.</summary>
     public IReadOnlyList<string> Own { get; init; } = [];
 
-    /// <summary>What can be answered for all rows at one tap, with the answers of this one.</summary>
+    /// <summary>The answers that can be given for all rows with one tap, with the values for this row.</summary>
     public IReadOnlyList<SameForAllView> Same { get; init; } = [];
 
-    /// <summary>Why somebody should look at it before it is done with the others.</summary>
+    /// <summary>Reasons to check this row before it is completed with the others.</summary>
     public IReadOnlyList<RowMarkView> Marks { get; init; } = [];
 
-    /// <summary>How it counts among those of whom only so many may have a grade.</summary>
+    /// <summary>How the row counts towards the quota of a grade.</summary>
     [JsonIgnore]
     public OfferedQuota? Quota { get; init; }
 }
@@ -41,7 +41,7 @@ public sealed record SameForAllView(string Label, JsonElement Set);
 
 public sealed record RowMarkView(string Id, string Label);
 
-/// <summary>Lays out a shared sheet as the steps on it are drawn. Pure: the rows of one viewer go in.</summary>
+/// <summary>Lays out a shared sheet as its steps define it. Pure: the input is the rows of one viewer.</summary>
 internal static class DrawnSheet
 {
     public static BulkCompletionView Of(SheetKey sheet, IReadOnlyList<BulkCompletionRowView> rows, Language language)
@@ -92,7 +92,7 @@ internal static class DrawnSheet
                 )
                 : [],
         ];
-        // of a list the answer that is the same for all stands above it
+        // a list shows the answer for all rows above the rows
         OutcomeView[] outcomes = list
             ? [.. Chosen(open[0]).Where(outcome => open.All(item => item.Outcomes.Any(same => same.Id == outcome.Id)))]
             : [];
@@ -116,7 +116,7 @@ internal static class DrawnSheet
 
         FieldView Once(FieldView field)
         {
-            // rows of a long list have their fields in common
+            // rows of a long list share their field objects
             var seen = new HashSet<FieldView>(ReferenceEqualityComparer.Instance);
             var values = open.Select(item => item.Form.Fields.FirstOrDefault(same => same.Id == field.Id))
                 .OfType<FieldView>()
@@ -127,14 +127,14 @@ internal static class DrawnSheet
                 .ToArray();
             return field with
             {
-                // of a list it is counted who is for the whole of it
+                // a list always needs the number of votes for the whole list
                 Required = field.Required || list && field.Id == GradedFields.ListFor,
                 Value = values is [var only] ? JsonDocument.Parse(only).RootElement : null,
             };
         }
     }
 
-    /// <summary>What every name ends with ("…, năm 2026") tells nobody apart.</summary>
+    /// <summary>Removes an ending that all names share ("…, năm 2026"), because it does not distinguish them.</summary>
     private static IReadOnlyList<BulkCompletionRowView> Named(IReadOnlyList<BulkCompletionRowView> rows)
     {
         string[] names = [.. rows.Select(row => row.Item?.Case.Subject.Name).OfType<string>()];
@@ -178,7 +178,7 @@ internal static class DrawnSheet
         var own = Chosen(item).ToArray();
         return line with
         {
-            // a row that is taken out of a list answers for itself: its fields stand empty until then
+            // a row that is taken out of a list gets its own answer; until then its fields are empty
             More =
             [
                 .. below
@@ -189,13 +189,17 @@ internal static class DrawnSheet
         };
     }
 
-    /// <summary>What can be chosen without saying more; where it could go back to several steps the work has its own page for it.</summary>
+    /// <summary>
+    /// Returns the outcomes that need no further choice. An outcome that can return to several steps is chosen on the work's own page.
+    /// </summary>
     private static IEnumerable<OutcomeView> Chosen(WorkItemView item) =>
         item.Outcomes.Where(outcome => outcome.Id != OutcomeView.Found && outcome.ReturnsTo.Count < 2);
 
-    /// <summary>A sheet is filled in at one go: what is only asked for with another answer stands there already, and is missed when it is sent.</summary>
+    /// <summary>
+    /// Shows conditional fields from the start, because a sheet is filled in at once. A missing value is reported when the sheet is sent.
+    /// </summary>
     private static FieldView Offered(FieldView field, WorkItemView item) =>
-        // a row of a list is not asked for votes of its own until it is taken out
+        // a row of a list is not asked for its own votes until it is taken out of the list
         field is { Conditional: true, Shown: false }
         && !(item.Together is { List: true } row && row.Own.Contains(field.Id))
             ? field with
@@ -205,18 +209,18 @@ internal static class DrawnSheet
             }
             : field;
 
-    /// <summary>It is done in parts, or demands rows or files that are not there yet.</summary>
+    /// <summary>Whether the work is done in parts, or requires rows or files that are still missing.</summary>
     private static bool IsAlone(WorkItemView item) =>
         item.Sheet?.Part is not null
         || item.Form.Fields.Any(field =>
             field.Required && IsWide(field) && field.Value is not { ValueKind: JsonValueKind.Array }
         );
 
-    /// <summary>Asks for rows or files, for which a line has no room.</summary>
+    /// <summary>Whether the field takes rows or files, which do not fit in a line.</summary>
     private static bool IsWide(FieldView field) =>
         field.Type == "file" || field is { Type: "repeat", Ballot: null, IsShortList: false };
 
-    /// <summary>What a row has beside its name: what is drawn there, and what its kind asks of each case for itself.</summary>
+    /// <summary>Returns a row's columns: those that the drawing names, and those that the step's kind asks of each case.</summary>
     private static IEnumerable<string> ColumnsOf(WorkItemView item) =>
         [
             .. item.Together?.Columns ?? [],

@@ -7,11 +7,11 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>What a form is filled from beside its drawing.</summary>
+/// <summary>The data that fills a form, in addition to its drawing.</summary>
 /// <param name="Values">an object by field id: what the fields show</param>
 /// <param name="Examples">an object by field id; null outside the demo</param>
 /// <param name="OptionsOf">the choices of a field whose options come from the register or an earlier form, by its path ("sponsors.member")</param>
-/// <param name="Shown">whether the form as it is filled asks for a field; only conditional ones are asked about</param>
+/// <param name="Shown">whether the form, with its current values, shows a field; called only for conditional fields</param>
 internal sealed record FormSources(
     JsonElement? Values,
     JsonElement? Examples,
@@ -22,16 +22,16 @@ internal sealed record FormSources(
 {
     public static readonly FormSources None = new(null, null, _ => [], _ => true);
 
-    /// <summary>Whether the form as it is filled demands a field that may stay empty in others.</summary>
+    /// <summary>Whether the form's current values make an otherwise optional field required.</summary>
     public Func<Field, bool> Demanded { get; init; } = _ => false;
 
     /// <summary>Whether a check can demand the field at a path.</summary>
     public Func<string, bool> MayBeDemanded { get; init; } = _ => false;
 
-    /// <summary>What fields show that nobody types into, whatever was typed beside them; null: they are among the values.</summary>
+    /// <summary>The values of read-only fields, which typed input cannot change. If null, they are taken from the other values.</summary>
     public JsonElement? Given { get; init; }
 
-    /// <summary>Where the value of a field comes from when it was taken over and not typed.</summary>
+    /// <summary>Describes where a field's value came from, if it was copied and not typed.</summary>
     public Func<string, JsonElement?, string?> OriginOf { get; init; } = (_, _) => null;
 }
 
@@ -165,7 +165,7 @@ internal static class FieldViews
             .DistinctBy(Plain)
             .ToDictionary(Plain, id => Print(column, id, view.Options, sources, context));
 
-    /// <summary>A value as a sentence shows it.</summary>
+    /// <summary>Formats a value as text for a sentence.</summary>
     private static string Print(
         Field field,
         JsonElement value,
@@ -203,7 +203,7 @@ internal static class FieldViews
             FieldType.Text or FieldType.LongText => Plain(value),
         };
 
-    /// <summary>A number that can only be a year is written without the point of thousands.</summary>
+    /// <summary>A number that can only be a year is written without a thousands separator.</summary>
     private static bool IsYear(Field field) => field is { Min: >= 1000, Max: < 10000 };
 
     private static string Rows(Field field, JsonElement rows, FormSources sources, ViewContext context) =>

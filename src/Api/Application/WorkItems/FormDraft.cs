@@ -6,8 +6,9 @@ using Procedures.Api.Storage.WorkItems;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>
-/// What somebody has typed so far: the form's fields, and beside them the outcome, the step to return to, the comment and the dossier lines, kept under
-/// names that no field can have. <c>Version</c> is the draft's own; <c>ItemVersion</c> that of the work item it was typed for.
+/// What somebody has typed so far. The outcome, the step to return to, the comment and the dossier lines are stored beside the fields,
+/// under keys that no field can have. <c>Version</c> is the draft's version. <c>ItemVersion</c> is the version of the work item that it was
+/// typed for.
 /// </summary>
 public sealed record FormDraft(
     JsonElement Data,
@@ -27,7 +28,7 @@ public sealed record FormDraft(
     /// <summary>Lines that were typed and not yet ticked.</summary>
     public IReadOnlyDictionary<string, TypedLine> Dossier { get; init; } = ImmutableDictionary<string, TypedLine>.Empty;
 
-    /// <summary>When it was saved, in real time; null when it is only shown.</summary>
+    /// <summary>When the draft was saved, in real time; null if it is shown but not saved.</summary>
     public Instant? At { get; init; }
 
     public static FormDraft Read(Draft stored)
@@ -53,7 +54,7 @@ public sealed record FormDraft(
         };
     }
 
-    /// <param name="itemVersion">of the work item, where the request does not say for which it was typed</param>
+    /// <param name="itemVersion">the work item's version, used if the request gives none</param>
     public static JsonElement Write(DraftRequest request, int itemVersion)
     {
         var node = request.Data is { ValueKind: JsonValueKind.Object } given

@@ -9,22 +9,22 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Somebody who may get work, with what he has already.</summary>
-/// <param name="Items">what he alone has to do; confidential work is not counted</param>
-/// <param name="AwayUntil">the last day of his absence; null when he is there</param>
+/// <summary>A person who may receive work, with their current workload.</summary>
+/// <param name="Items">the number of items that only this person has; confidential work is not counted</param>
+/// <param name="AwayUntil">the last day of the person's absence; null if the person is not away</param>
 public sealed record ReceiverView(int Id, string Name, string Post, int Items, int Late, DateOnly? AwayUntil);
 
 /// <param name="Sentence">why it cannot be handed over, or where else it goes; null when there is nothing to say</param>
 public sealed record HandOverRowView(string Id, string? Subject, string? Step, string? Due, string? Sentence);
 
-/// <param name="Given">with the receiver, or in the queue, already</param>
+/// <param name="Given">items that are already with the receiver or in the queue</param>
 public sealed record HandOverView(
     IReadOnlyList<HandOverRowView> Given,
     IReadOnlyList<HandOverRowView> Will,
     IReadOnlyList<HandOverRowView> Cannot
 );
 
-/// <summary>What handing over ticked work would do. Nothing is done here.</summary>
+/// <summary>Previews the handover of ticked work. It changes nothing.</summary>
 public sealed class HandOver(
     CaseStore cases,
     CaseDryRun dryRuns,
@@ -34,8 +34,9 @@ public sealed class HandOver(
     DefinitionStore definitions
 )
 {
-    /// <summary>More colleagues than these are searched for by name.</summary>
-    /// <summary>Who works in the viewer's own organisations and can sign in; who has least to do and is there comes first.</summary>
+    /// <summary>
+    /// Lists the colleagues in the viewer's own organisations who can sign in. Those who are present and have the least work come first.
+    /// </summary>
     public async Task<IReadOnlyList<ReceiverView>> ColleaguesAsync(Viewer viewer, Language language)
     {
         var directory = views.Context(viewer, language).Organisations;
@@ -86,7 +87,7 @@ public sealed class HandOver(
         ];
     }
 
-    /// <summary>What lending them to a colleague would do.</summary>
+    /// <summary>Previews delegating the items to a colleague.</summary>
     public Task<HandOverView> PreviewAsync(
         Viewer viewer,
         IReadOnlyList<WorkItemKey> items,
@@ -95,7 +96,7 @@ public sealed class HandOver(
     ) => SortAsync(viewer, items, language, async (@case, item, context) => item.DelegatedBy == viewer.Person
             && item.ClaimedBy == to
                 ? (Fate.Given, null)
-            // the reason is asked for when it is done
+            // a dummy reason; the real one is asked for at the handover itself
             : await dryRuns.RefusalOfAsync(
                 @case,
                 new Procedures.Running.Delegate(item.Id, to, "–")
@@ -107,7 +108,7 @@ public sealed class HandOver(
                 ? (Fate.Cannot, SentenceOf(refusal).In(language))
             : (Fate.Will, null));
 
-    /// <summary>What giving them back to the queue would do; what he does for a colleague would go back to that one.</summary>
+    /// <summary>Previews giving the items back to the queue. Delegated work would go back to the colleague who delegated it.</summary>
     public Task<HandOverView> PreviewQueueAsync(Viewer viewer, IReadOnlyList<WorkItemKey> items, Language language) =>
         SortAsync(viewer, items, language, (@case, item, context) => Task.FromResult<(Fate, string?)>(
                 WorkItemViews.GoesBackTo(item, viewer.Person) switch
@@ -142,7 +143,7 @@ public sealed class HandOver(
         Cannot,
     }
 
-    /// <param name="fateOf">what becomes of an open item, and what is to be said of it</param>
+    /// <param name="fateOf">returns what would happen to an open item, and the sentence to show for it</param>
     private async Task<HandOverView> SortAsync(
         Viewer viewer,
         IReadOnlyList<WorkItemKey> items,

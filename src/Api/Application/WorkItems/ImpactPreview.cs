@@ -6,8 +6,8 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>
-/// Whom a later step of the case will touch, said before anybody decides: members by their new cell, posts, organisations, and what is open in a cell that ends. Of cases that only
-/// their circle knows nobody learns a number.
+/// Describes, before anybody decides, whom a later step of the case will affect: members by their new cell, posts, organisations, and what
+/// is open in a cell that is dissolved. Need-to-know cases are never counted.
 /// </summary>
 public sealed class ImpactPreview(OpenCaseStore openCases)
 {

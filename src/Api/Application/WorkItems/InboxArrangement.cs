@@ -8,7 +8,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>What of a box is shown on a page, and what is counted beside it. Pure: all open rows of one person go in.</summary>
+/// <summary>
+/// Selects the rows of an inbox box for one page, and computes the counts beside them. Pure: the input is all open rows of one person.
+/// </summary>
 internal sealed class InboxArrangement
 {
     private InboxArrangement(
@@ -26,11 +28,11 @@ internal sealed class InboxArrangement
     public InboxOnlyView Only { get; }
     public IReadOnlyList<InboxGroupView> Groups { get; }
 
-    /// <summary>Rows that stand on one shared sheet and are shown as one line, the most urgent sheet first.</summary>
+    /// <summary>The rows of each shared sheet, which are shown as one line. The most urgent sheet comes first.</summary>
     public IReadOnlyList<InboxEntry[]> Sheets { get; }
 
     /// <param name="definitionOf">the version on which a row's case runs</param>
-    /// <param name="after">the place of the last row of the page before</param>
+    /// <param name="after">the position of the last row of the previous page</param>
     public static InboxArrangement Of(
         IReadOnlyCollection<InboxEntry> all,
         InboxQuery query,
@@ -42,7 +44,7 @@ internal sealed class InboxArrangement
         var steps = new Dictionary<(string, string), string>();
         var organisations = new Dictionary<OrganisationId, string>();
         var words = Folded.Of(query.Q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        // a sheet with one row is that row
+        // a sheet with only one row is shown as an ordinary row
         var sheets = !query.Sheets
             ? []
             : all.Where(row => row.Sheet is not null)
@@ -60,7 +62,7 @@ internal sealed class InboxArrangement
             )
             .ToArray();
 
-        // late, and due by the end of the week: what is late is not counted twice
+        // late rows are not counted again as due this week
         var sunday = context.Today.AddDays((7 - (int)context.Today.DayOfWeek) % 7);
         bool IsLate(InboxEntry row) => row.Due < context.Today;
         bool IsThisWeek(InboxEntry row) => row.Due >= context.Today && row.Due <= sunday;
@@ -139,7 +141,7 @@ internal sealed class InboxArrangement
             ];
         }
 
-        // what an organisation does in a campaign are parts of one page
+        // the sheets of one organisation in a campaign are parts of one page
         static SheetKey SittingOf(SheetKey sheet) =>
             sheet is { Campaign: not null, On: null } ? sheet with { Sheet = "" } : sheet;
 
@@ -154,6 +156,6 @@ internal sealed class InboxArrangement
                 : steps[(row.DefinitionVersion, row.Step)] = Words.Step(row.Step, definitionOf(row), context).Name;
     }
 
-    /// <summary>The same step of the same procedure, whatever the version.</summary>
+    /// <summary>Identifies a step of a procedure across all versions.</summary>
     public static string StepKey(InboxEntry row) => $"{row.Procedure}/{row.Step}";
 }

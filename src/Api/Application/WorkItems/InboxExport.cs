@@ -6,7 +6,7 @@ using Procedures.Api.OfficeFiles.Excel;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Somebody's work as a workbook: the tab that he looks at, in its order, what stands on shared sheets row by row.</summary>
+/// <summary>Exports a person's work as a workbook: the current tab, in its order. Work on shared sheets is listed row by row.</summary>
 internal sealed class InboxExport(InboxQueries inbox, Views views) : ITakenList
 {
     private const string Late = "late",

@@ -6,8 +6,8 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>
-/// Where a row stands in an inbox: before all that is due, new or named later. The next page begins after the place of the last row shown, so that
-/// nothing is skipped when rows before it are done meanwhile.
+/// The sort position of a row in an inbox: by due day, newest first, or by name. The next page starts after the position of the last row
+/// shown, so no row is skipped when earlier rows are completed in the meantime.
 /// </summary>
 internal readonly record struct InboxPlace(long First, long Second, string Name, Guid Case, int Item)
     : IComparable<InboxPlace>
@@ -44,7 +44,7 @@ internal readonly record struct InboxPlace(long First, long Second, string Name,
 
     public static bool operator >=(InboxPlace a, InboxPlace b) => a.CompareTo(b) >= 0;
 
-    /// <summary>A cursor stands in addresses, where no name belongs: it is looked up again by its case.</summary>
+    /// <summary>Writes the cursor without the name, because names must not appear in URLs. The name is looked up again from the case.</summary>
     public string Write() => Cursor.Write(First, Second, Case, Item);
 
     public static InboxPlace? Read(string? cursor) =>

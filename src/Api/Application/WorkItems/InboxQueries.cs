@@ -18,8 +18,8 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
         Returned = "returned",
         Done = "done";
 
-    /// <summary>One tab with the counts of all; an unknown box is "mine".</summary>
-    /// <param name="people">whether the rows name who has them</param>
+    /// <summary>Returns one tab with the counts of all tabs. An unknown box means "mine".</summary>
+    /// <param name="people">whether the rows include their assignees</param>
     public async Task<InboxView> InboxAsync(Viewer viewer, InboxQuery query, Language language, bool people = true)
     {
         var (id, box) = query.Box switch
@@ -66,7 +66,10 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
         };
     }
 
-    /// <summary>The open work of an organisation on a shared sheet, as far as the viewer has it: what is on the agenda when it meets. What was put off to a later day is on the sheet alone.</summary>
+    /// <summary>
+    /// Returns the agenda of a meeting: the viewer's open work on an organisation's shared sheet. Work that was put off to a later day
+    /// appears only in the sheets.
+    /// </summary>
     internal async Task<(
         IReadOnlyList<InboxSheetView> Sheets,
         IReadOnlyList<(WorkItemKey Key, SheetKey Sheet)> Work
@@ -103,7 +106,7 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
             {
                 Campaign = rows[0].Sheet!.Value.Campaign is { } campaign ? campaigns.GetValueOrDefault(campaign) : null,
             };
-            // several parts of one sitting are called by what they are for
+            // a line for several parts of one sitting is named after their campaign
             result.Add(
                 sheet.Campaign is { } name && rows.Any(row => row.Sheet != rows[0].Sheet)
                     ? sheet with
@@ -143,7 +146,7 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
             return null;
         if (query.Sort != InboxPlace.ByName)
             return place;
-        // a cursor stands in an address, so it holds no name
+        // a cursor appears in URLs, so it contains no name
         var name = await inbox.SubjectNameAsync(viewer.ForReads(), new CaseId(place.Case));
         return name is null ? null : place.Named(name);
     }

@@ -4,7 +4,7 @@ using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>What an inbox is narrowed to and how it is laid out.</summary>
+/// <summary>The filters and the layout of an inbox.</summary>
 /// <param name="Box">mine, queue, waiting, returned or done</param>
 /// <param name="Q">parts of a name, a case number, an organisation or a step</param>
 /// <param name="Only">late, week (due by Sunday), returned or draft</param>
@@ -24,10 +24,10 @@ public sealed record InboxQuery(
     int Size = 50
 )
 {
-    /// <summary>What stands on one shared sheet is one line in <see cref="InboxView.Sheets"/>, not so many items.</summary>
+    /// <summary>The items of one shared sheet are returned as one line in <see cref="InboxView.Sheets"/>, not as separate items.</summary>
     public bool Sheets { get; init; }
 
-    /// <summary>The box "mine" holds and counts the queue of his posts too, so that no work hides behind a tab.</summary>
+    /// <summary>The box "mine" also lists and counts the queue of the viewer's posts, so that no work is hidden in another tab.</summary>
     [JsonIgnore]
     public bool WithQueue { get; init; }
 }
@@ -42,7 +42,7 @@ public sealed record InboxView(
     string? Next
 )
 {
-    /// <summary>How many items the filters let through, on all pages. In the box "done" those of this page.</summary>
+    /// <summary>The number of items that match the filters, on all pages. In the box "done" with a search, only those on this page.</summary>
     public int Total { get; init; }
 
     /// <summary>How many of them each value of "only" would leave.</summary>
@@ -51,12 +51,12 @@ public sealed record InboxView(
     /// <summary>The groups in the order of their first items; empty when none were asked for.</summary>
     public IReadOnlyList<InboxGroupView> Groups { get; init; } = [];
 
-    /// <summary>Shared sheets of which several rows wait, when they were asked for.</summary>
+    /// <summary>The shared sheets that have several waiting rows, if the query asked for sheets.</summary>
     public IReadOnlyList<InboxSheetView> Sheets { get; init; } = [];
 }
 
-/// <param name="Key">names the sheet in addresses</param>
-/// <param name="Name">what is done on it</param>
+/// <param name="Key">the sheet's key in URLs</param>
+/// <param name="Name">the name of the work on the sheet</param>
 /// <param name="Count">rows that wait</param>
 /// <param name="Deadline">that of its most urgent row</param>
 /// <param name="On">the day to which these rows were put off</param>
@@ -69,10 +69,10 @@ public sealed record InboxSheetView(
     DateOnly? On
 )
 {
-    /// <summary>Name of the campaign to which its rows belong; null: to none.</summary>
+    /// <summary>The name of the campaign that the rows belong to; null if they belong to none.</summary>
     public string? Campaign { get; init; }
 
-    /// <summary>It is the agenda of a meeting, and is recorded with that.</summary>
+    /// <summary>The sheet is the agenda of a meeting and is recorded together with the meeting.</summary>
     public bool OfMeeting { get; init; }
 }
 
@@ -80,14 +80,14 @@ public sealed record InboxTabView(string Box, string Name, int Count);
 
 public sealed record InboxOnlyView(int Late, int Week, int Returned, int Draft);
 
-/// <param name="Key">what "step" or "organisation" takes to show this group alone</param>
+/// <param name="Key">the value of the filter "step" or "organisation" that shows only this group</param>
 /// <param name="Count">items of the group on all pages</param>
 public sealed record InboxGroupView(string Key, string Name, int Count);
 
-/// <summary>One row: what, whom, where, why me, how long left. The properties are those of a work item without its form.</summary>
+/// <summary>One row of the inbox. It has the properties of a work item, without the form.</summary>
 /// <param name="State">open, claimed, confirm, done or closed</param>
 /// <param name="DoneOn">when it was done, in the box "done"</param>
-/// <param name="DraftOn">the day on which the viewer last kept what he has typed into it</param>
+/// <param name="DraftOn">the day on which the viewer last saved a draft of it</param>
 public sealed record InboxRowView(
     string Id,
     int Version,
@@ -104,9 +104,11 @@ public sealed record InboxRowView(
     DateOnly? DraftOn = null
 )
 {
-    /// <summary>He has it in the place of another or by name, not through a post of his own.</summary>
+    /// <summary>The viewer has the work in place of somebody else or by name, not through a post of their own.</summary>
     public bool InPlace { get; init; }
 
-    /// <summary>What is due, or was done, of a step that is done in parts: a meeting is convened, then held. Null: the whole step.</summary>
+    /// <summary>
+    /// The part that is due or was done, if the step is done in parts (a meeting is convened, then held). Null: the whole step.
+    /// </summary>
     public string? Part { get; init; }
 }

@@ -5,7 +5,9 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Gives the fields of a form what stands beside them: points their criteria and the grades that they open, votes the ballot on which they were marked.</summary>
+/// <summary>
+/// Adds extra data to form fields. A points field gets its criteria and the grades that they allow. A votes field gets its ballot.
+/// </summary>
 internal static class MeasuredFields
 {
     public static FieldView Of(FieldView field, Offer offer, ViewContext context) =>

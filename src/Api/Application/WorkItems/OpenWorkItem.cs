@@ -123,7 +123,7 @@ internal sealed class OpenWorkItem(
             ? [.. options.Select(option => OptionView.Of(option, context))]
             : [];
 
-    /// <summary>Names the meeting that a value was taken from, until somebody types another value.</summary>
+    /// <summary>Names the meeting that a value was copied from, as long as nobody has changed the value.</summary>
     private string? OriginOf(string field, JsonElement? value)
     {
         if (offer.Meeting is not { } meeting || value is not { } shown)
@@ -202,7 +202,7 @@ internal sealed class OpenWorkItem(
     private OutcomeView OutcomeOf(OfferedOutcome offered, IReadOnlySet<string> hidden)
     {
         var outcome = offered.Outcome;
-        // whoever does a secret step is in the circle of the others
+        // whoever does a secret step is in the circle of the other secret steps
         var isInCircle = step.Class.IsNeedToKnow() && MayDoWork;
         var returnsTo = offered
             .ReturnsTo.Where(to => isInCircle || !hidden.Contains(to))
@@ -239,7 +239,7 @@ internal sealed class OpenWorkItem(
             ? DeadlineViews.Of(deadline, @case, definition, context)
             : null;
 
-    /// <summary>The statutory deadline over several steps that this step meets.</summary>
+    /// <summary>Returns the statutory deadline over several steps that ends with this step.</summary>
     private DeadlineView? SpanThatEndsHere() =>
         definition
             .Spans.Where(span => span.Until.Contains(step.Id))

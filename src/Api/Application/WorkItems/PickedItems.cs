@@ -4,10 +4,10 @@ using Procedures.Api.Storage.WorkItems;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Ticked work items as an address carries them, so that reloading, Back and a second tab find them again: 24 letters for each.</summary>
+/// <summary>Encodes ticked work items for a URL, 24 characters each. The selection then survives a reload, Back and a second tab.</summary>
 public static class PickedItems
 {
-    /// <summary>What fits into an address, and into one sitting.</summary>
+    /// <summary>The most items that fit into a URL and into one sitting.</summary>
     public const int Most = 200;
 
     private const int Size = 18;
@@ -25,7 +25,7 @@ public static class PickedItems
         return Base64Url.EncodeToString(bytes.ToArray());
     }
 
-    /// <summary>Empty for what is none of ours.</summary>
+    /// <summary>Decodes the items. Returns an empty list for invalid text.</summary>
     public static IReadOnlyList<WorkItemKey> Read(string? text)
     {
         if (string.IsNullOrEmpty(text) || !Base64Url.IsValid(text))

@@ -9,11 +9,14 @@ using Procedures.Votes.Grades;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Holds rows to the quota of their list, wherever they are decided: on its sheet, on their own page, over the API. The commands of one call are of one sheet.</summary>
+/// <summary>
+/// Enforces the quota of a list wherever its rows are decided: on the sheet, on their own page or through the API. All commands of one call
+/// belong to one sheet.
+/// </summary>
 public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns, Views views)
 {
-    /// <summary>Nobody else takes a place of the same list between counting and writing.</summary>
-    /// <param name="write">is told why each command must not be written; null where it may</param>
+    /// <summary>Counts and writes under a lock, so that nobody else takes a place in the same list in between.</summary>
+    /// <param name="write">receives the refusal of each command, or null if the command may be written</param>
     public async Task<T> WriteAsync<T>(
         IReadOnlyList<(CaseState Case, Command Command)> commands,
         ViewContext context,
@@ -28,13 +31,13 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
             : await write(new Refusal?[commands.Count]);
     }
 
-    /// <summary>Why each cannot have the grade that this would give it; null: the quota has nothing against it.</summary>
+    /// <summary>Returns the quota's refusal for each command, or null if the quota allows the grade.</summary>
     public async Task<IReadOnlyList<Refusal?>> RefusalsOfAsync(
         IReadOnlyList<(CaseState Case, Command Command)> commands,
         ViewContext context
     ) => await RefusalsAsync(commands, await CountedAsync(commands), context);
 
-    /// <summary>An example is one that is accepted.</summary>
+    /// <summary>Adjusts example values so that the quota accepts them.</summary>
     public async Task<JsonElement> WithinAsync(
         JsonElement form,
         CaseState @case,
@@ -65,7 +68,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
             select (numbered.Index, new SheetDryRun(numbered.Item.Case, item, completion.By, completion.Data)),
         ]);
 
-    /// <summary>The rows as the engine grades them; none where nobody asks for a place that can be refused.</summary>
+    /// <summary>Returns the rows as the engine grades them. Empty if no row asks for a place that the quota can refuse.</summary>
     private async Task<Counted[]> CountedAsync(IReadOnlyList<(int At, SheetDryRun DryRun)> asked)
     {
         if (asked.Count == 0)
@@ -90,7 +93,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
         var (refusals, over) = (new Refusal?[commands.Count], await OverAsync(rows, context));
         if (over.Count == 0)
             return refusals;
-        // what else is wrong with a row is said first; it is held back all the same, since an earlier row of the sheet may mend that
+        // a row's other errors are reported first; the row is refused either way, because an earlier row of the sheet may fix those errors
         foreach (
             var ((at, why), other) in over.Zip(
                 await dryRuns.RefusalsOfAsync([.. over.Select(entry => commands[entry.At])])
@@ -153,7 +156,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
         return over;
     }
 
-    /// <param name="At">which of the commands</param>
+    /// <param name="At">the index of the command</param>
     private sealed record Counted(int At, SheetDryRun DryRun, OfferedQuota Quota)
     {
         public SheetKey List => DryRun.Item.Together!.Key with { On = null };

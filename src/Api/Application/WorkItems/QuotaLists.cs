@@ -9,8 +9,8 @@ using Procedures.Votes.Grades;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>A row that somebody has before him.</summary>
-/// <param name="Version">as he has read it</param>
+/// <summary>A row that the user is working on.</summary>
+/// <param name="Version">the version that the user read</param>
 /// <param name="Ballot">see <see cref="QuotaRow.Ballot"/></param>
 public sealed record OwnRow(WorkItemKey Key, int Version, string Step, string Ballot)
 {
@@ -18,12 +18,13 @@ public sealed record OwnRow(WorkItemKey Key, int Version, string Step, string Ba
 }
 
 /// <summary>
-/// Finds who else shares the places of a quota: the rows of the same sheet on whatever day, in the same campaign or else of the same period. Those that are decided or wait for the second person
-/// keep their places; those that still wait count among their group and take none.
+/// Finds the other rows that share the places of a quota: the rows of the same sheet on any day, in the same campaign or else in the same
+/// period. Rows that are decided or wait for the second person keep their places. Rows that are still open count towards their group but
+/// take no place.
 /// </summary>
 public sealed class QuotaLists(SheetStore sheets, CaseDryRun dryRuns)
 {
-    /// <summary>An own row is among them when it has changed since it was read.</summary>
+    /// <summary>Returns the other rows. One of the user's own rows is included if it has changed since it was read.</summary>
     public async Task<IReadOnlyDictionary<(CaseId Case, string Step), QuotaRow>> BesideAsync(
         SheetKey sheet,
         IReadOnlyList<OwnRow> own,

@@ -7,12 +7,12 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>A row of a shared sheet as it is sent: what completes it, or the day to which it is put off.</summary>
+/// <summary>A submitted row of a shared sheet: its completion, or the day to which it is put off.</summary>
 public sealed record SheetRowRequest(WorkItemKey Key, CompleteRequest? Completion, PutOffRequest? PutOff = null);
 
 /// <summary>
-/// Writes the rows of a shared sheet. Each is an ordinary act in its own case, in their order: one that is refused leaves the others alone, and sent twice it is done once. They are read
-/// together and share commits, so that a list of thousands takes seconds.
+/// Writes the rows of a shared sheet in order, each as an ordinary action in its own case. A refused row does not affect the others. A row
+/// that is sent twice is done once. The rows are read together and share commits, so that thousands take seconds.
 /// </summary>
 public sealed class SheetCommands(
     SheetStore sheets,
@@ -24,7 +24,7 @@ public sealed class SheetCommands(
     Views views
 )
 {
-    /// <summary>Why each row was not written; null where it was.</summary>
+    /// <summary>Writes the rows. Returns the refusal of each row, or null if it was written.</summary>
     public async Task<IReadOnlyList<Refusal?>> WriteAsync(
         Viewer viewer,
         SheetKey sheet,
@@ -49,7 +49,7 @@ public sealed class SheetCommands(
         );
         foreach (var (entry, refusal) in written)
             refusals[entry.At] = refusal;
-        // done or taken meanwhile: the act itself says what became of it
+        // these rows were done or claimed in the meantime; the single command reports what happened to each
         foreach (var at in Missing(refusals, commands))
             refusals[at] = rows[at] is { PutOff: { } off } row
                 ? (await acts.PutOffAsync(viewer, row.Key, off)).Refusal
@@ -57,7 +57,7 @@ public sealed class SheetCommands(
         return refusals;
     }
 
-    /// <summary>Why each row would not be written now; null where it would. Nothing is done.</summary>
+    /// <summary>Returns why each row would be refused now, or null if it would be written. Changes nothing.</summary>
     public async Task<IReadOnlyList<Refusal?>> CheckAsync(
         Viewer viewer,
         SheetKey sheet,

@@ -6,10 +6,10 @@ using Procedures.Votes.Grades;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>How the rows of a sheet stand to the number of places that each group has at a grade.</summary>
-/// <param name="Refuses">while somebody is over it the sheet is not decided; else it only informs</param>
+/// <summary>Compares the rows of a sheet with the number of places that each group has for a grade.</summary>
+/// <param name="Refuses">true: the sheet cannot be decided while a row is over the quota; false: the quota is only shown</param>
 /// <param name="Grades">ids, best first</param>
-/// <param name="Field">the field of a row in which its grade stands; null: its votes say it</param>
+/// <param name="Field">the field that holds a row's grade; null if the votes determine the grade</param>
 public sealed record SheetQuota(
     OfferedQuota Drawn,
     bool Refuses,
@@ -18,14 +18,14 @@ public sealed record SheetQuota(
     IReadOnlyList<SheetQuotaGroup> Groups
 )
 {
-    /// <summary>Rows of the same list that are not on this sheet: they count, and nobody changes them here.</summary>
+    /// <summary>Rows of the same list that are not on this sheet. They are counted but cannot be changed here.</summary>
     public IReadOnlyList<QuotaRow> Others { get; init; } = [];
     public OptionView Grade => Grades.First(grade => grade.Id == Drawn.Grade);
     public OptionView Lower => Grades.SkipWhile(grade => grade.Id != Drawn.Grade).Skip(1).FirstOrDefault() ?? Grade;
     public bool IsOver => Groups.Any(group => group.Refusal is not null);
 
     /// <param name="sheet">with what was typed in its fields</param>
-    /// <param name="isDecided">whether a row is decided with the sheet; one that is not takes no place yet</param>
+    /// <param name="isDecided">whether a row is decided with the sheet; other rows take no place yet</param>
     /// <param name="others">see <see cref="Others"/></param>
     public static SheetQuota? Of(
         BulkCompletionView sheet,
@@ -46,7 +46,7 @@ public sealed record SheetQuota(
         var ballot = first
             .Form.Fields.Select(field => field.Ballot)
             .FirstOrDefault(otherBallot => otherBallot is not null);
-        // where nobody votes the grade is chosen
+        // if there is no vote, the grade is chosen in a field
         var field = first.Form.Fields.FirstOrDefault(otherField =>
             otherField.Type == "choice" && otherField.Options?.Any(option => option.Id == drawn.Grade) == true
         );
@@ -87,7 +87,7 @@ public sealed record SheetQuota(
         };
     }
 
-    /// <summary>The row as it stands in the form: somebody may have moved it down, or voted between equals.</summary>
+    /// <summary>Returns the row with the form's current values. It may have been moved down a grade, or have votes from a tie-break.</summary>
     private static QuotaRow RowOf(BulkCompletionRowView row, string? chosen, bool isDecided)
     {
         var own = row.Item!.Together!.Quota!.Row;
@@ -110,7 +110,7 @@ public sealed record SheetQuota(
 }
 
 /// <param name="Words">"Nhóm ngoài hệ thống chính trị: 12/12 chỉ tiêu xuất sắc (63 đồng chí từ Tốt trở lên)"</param>
-/// <param name="Refusal">why the list cannot be decided as it stands; null: nobody is over</param>
+/// <param name="Refusal">why the list cannot be decided yet; null if no row is over the quota</param>
 /// <param name="Over">rows that get none of the places</param>
 /// <param name="Tied">rows between which the body has to choose</param>
 /// <param name="Move">"Đưa 2 đơn vị xuống mức dưới"</param>

@@ -3,10 +3,12 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Says who else is at the same shared sheet: both may write, and a row is written once.</summary>
+/// <summary>
+/// Names the other people who are typing into the same shared sheet. All of them may write, and each row is written only once.
+/// </summary>
 public sealed class SheetTypists(SheetStore sheets, TimeProvider time)
 {
-    /// <summary>Who typed longer ago has gone home.</summary>
+    /// <summary>A person who has not typed for this long is taken to have left.</summary>
     private static readonly TimeSpan ASitting = TimeSpan.FromHours(4);
 
     /// <summary>"Đồng chí Rơ Châm Bình cũng đang ghi phiếu này (20:11)."; null: nobody else is there.</summary>

@@ -5,9 +5,11 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>What stands beside the form of a step, whatever its kind: the part that is due, what is done of it, numbers, lists and the result so far.</summary>
+/// <summary>
+/// What is shown beside the form of any kind of step: the part that is due, the finished parts, numbers, lists and the result so far.
+/// </summary>
 /// <param name="Part">null: the step is done in one go</param>
-/// <param name="Result">what it comes to as far as it is filled in; null: nothing can be said yet</param>
+/// <param name="Result">the result of the values entered so far; null if there is none yet</param>
 public sealed record SheetView(
     PartView? Part,
     IReadOnlyList<FinishedPartView> Finished,
@@ -65,8 +67,8 @@ public sealed record SheetView(
 
 public sealed record PartView(string Id, string Name);
 
-/// <param name="Entry">names it when it is voided</param>
-/// <param name="MayBeVoided">nobody has gone on with it yet</param>
+/// <param name="Entry">identifies the part in a request to void it</param>
+/// <param name="MayBeVoided">nobody has continued from this part yet</param>
 public sealed record FinishedPartView(
     string Id,
     string Name,

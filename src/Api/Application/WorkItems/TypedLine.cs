@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>A dossier line as somebody typed it, its date as it stands in the field; the case does not know of it yet.</summary>
+/// <summary>A dossier line as somebody typed it, with the date as raw text. It is not in the case yet.</summary>
 public sealed record TypedLine(string? State, string? PaperDate, string? KeptAt)
 {
     public DossierTickRequest Request() => new(State, TypedDay.Read(PaperDate), null, KeptAt);

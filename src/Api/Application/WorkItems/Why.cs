@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.WorkItems;
 /// <summary>Says why a work item is the viewer's: "vì đồng chí là bí thư chi bộ".</summary>
 internal static class Why
 {
-    /// <summary>How an assignee of the engine is one by name, not by post.</summary>
+    /// <summary>The engine's value for an assignee who has the work by name, not by post.</summary>
     private const string AsPerson = "person";
 
     public static string Of(ImmutableArray<Assignee> assignees, bool confirms, ViewContext context)

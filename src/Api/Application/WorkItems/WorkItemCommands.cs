@@ -25,17 +25,17 @@ public sealed record CompleteRequest(
     int? Version
 )
 {
-    /// <summary>It is sent as a row of a sheet.</summary>
+    /// <summary>The request comes from a row of a sheet.</summary>
     [JsonIgnore]
     public bool OnSheet { get; init; }
 }
 
-/// <param name="Version">of the work item as it was seen; null: as it is now</param>
+/// <param name="Version">the version of the work item that the user saw; null: the current one</param>
 public sealed record PutOffRequest(string? Reason, DateOnly? NewDate, int? Version = null);
 
-/// <param name="Version">the draft's version the form was shown with, 0 for none; null: whatever there is</param>
+/// <param name="Version">the draft version that the form was shown with, 0 if there was no draft; null: any version</param>
 /// <param name="Dossier">lines typed and not yet ticked</param>
-/// <param name="ItemVersion">of the work item the form was shown with; null: as it is now</param>
+/// <param name="ItemVersion">the version of the work item that the form was shown with; null: the current one</param>
 public sealed record DraftRequest(
     JsonElement? Data,
     int? Version = null,
@@ -46,10 +46,10 @@ public sealed record DraftRequest(
     int? ItemVersion = null
 );
 
-/// <summary>The draft as it is kept now; or why it was not saved, and what another page has saved instead.</summary>
+/// <summary>The saved draft, or else the refusal and the draft that another page has saved.</summary>
 public sealed record DraftSaving(Draft? Saved, Refusal? Refusal = null, Draft? Other = null);
 
-/// <summary>Acts on work items for pages and the API alike.</summary>
+/// <summary>Runs commands on work items, for pages and the API.</summary>
 public sealed class WorkItemCommands(
     CaseRunner runner,
     CaseDryRun dryRuns,
@@ -73,7 +73,7 @@ public sealed class WorkItemCommands(
             : DoAsync(viewer, key, by => Command(key, request, by), idempotency);
 
     /// <summary>Completes a work item and others with it, in one commit. When the first is refused, nothing is done.</summary>
-    /// <returns>what came of the first, and why each of the others was refused; null where it was completed</returns>
+    /// <returns>the result of the first item, and the refusal of each other item (null if it was completed)</returns>
     internal async Task<(ActResult Result, IReadOnlyList<Refusal?> Refusals)> CompleteWithAsync(
         Viewer viewer,
         WorkItemKey key,
@@ -118,11 +118,14 @@ public sealed class WorkItemCommands(
         return (CaseCommands.Result(result), refusals);
     }
 
-    /// <summary>Why completing would be refused now; null when it would be accepted. Nothing is done: the check-answers page comes only when the answers are right.</summary>
+    /// <summary>
+    /// Returns why completing would be refused now, or null if it would be accepted. Changes nothing. The check-answers page is shown only
+    /// if the answers are valid.
+    /// </summary>
     public async Task<Refusal?> CheckAsync(Viewer viewer, WorkItemKey key, CompleteRequest request) =>
         (await TryAsync(viewer, key, request)).Refusal;
 
-    /// <summary>What completing would do now, or why it would be refused. Nothing is done.</summary>
+    /// <summary>Returns what completing would do now, or why it would be refused. Changes nothing.</summary>
     public async Task<(Accepted? Accepted, Refusal? Refusal)> TryAsync(
         Viewer viewer,
         WorkItemKey key,
@@ -141,7 +144,7 @@ public sealed class WorkItemCommands(
         return (decision as Accepted, (decision as Refused)?.Refusal);
     }
 
-    /// <summary>Whose open work completing would end, as far as the viewer may know of it.</summary>
+    /// <summary>Returns the open work that completing would end, as far as the viewer may see it.</summary>
     public async Task<IReadOnlyList<EndedWorkView>> EndsAsync(
         Viewer viewer,
         WorkItemKey key,
@@ -196,8 +199,8 @@ public sealed class WorkItemCommands(
             : null;
     }
 
-    /// <summary>What completing with the saved draft would ask for; null when nothing is saved.</summary>
-    /// <param name="version">null also when another version of the draft is saved</param>
+    /// <summary>Builds the completion request from the saved draft; null if there is no draft.</summary>
+    /// <param name="version">if given and the saved draft has another version, the result is null</param>
     public async Task<CompleteRequest?> DraftedAsync(Viewer viewer, WorkItemKey key, int? version = null) =>
         await drafts.FindAsync(key.Case, key.Item, viewer.Person) is { } stored
         && (version is null || stored.Version == version)
@@ -223,7 +226,7 @@ public sealed class WorkItemCommands(
     public Task<ActResult> ReleaseAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null) =>
         DoAsync(viewer, key, by => new Release(key.Item) { By = by }, idempotency);
 
-    /// <summary>A row of a shared sheet waits for another day; the others go on.</summary>
+    /// <summary>Puts off one row of a shared sheet to another day. The other rows are not affected.</summary>
     public Task<ActResult> PutOffAsync(
         Viewer viewer,
         WorkItemKey key,
@@ -243,7 +246,7 @@ public sealed class WorkItemCommands(
                 Command(key, request, Actor(viewer, open.State, open.Item, views.Context(viewer, Language.Vietnamese)))
             );
 
-    /// <summary>Takes back one's own last completion; what was sent stands in the form again as a draft.</summary>
+    /// <summary>Takes back the viewer's last completion. What was sent is restored to the form as a draft.</summary>
     public async Task<ActResult> TakeBackAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null)
     {
         var found = await cases.FindAsync(viewer.ForReads(), key.Case);
@@ -264,7 +267,7 @@ public sealed class WorkItemCommands(
         return result;
     }
 
-    /// <summary>A finished part of the step does not count any more; it is due again with what stood in it.</summary>
+    /// <summary>Voids a finished part of the step. The part is due again, with its earlier values.</summary>
     /// <param name="entry">names the part: <see cref="FinishedPartView.Entry"/></param>
     public Task<ActResult> VoidPartAsync(
         Viewer viewer,
@@ -288,7 +291,10 @@ public sealed class WorkItemCommands(
             idempotency
         );
 
-    /// <summary>Keeps what was typed, for nobody but who typed it. Refused when there is nothing to do any more, a colleague has taken the work, or another window has saved since.</summary>
+    /// <summary>
+    /// Saves a draft that only its author sees. Refused if the work is no longer open, a colleague has claimed it, or another window has
+    /// saved since.
+    /// </summary>
     public async Task<DraftSaving> SaveDraftAsync(Viewer viewer, WorkItemKey key, DraftRequest request)
     {
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found)
@@ -303,7 +309,7 @@ public sealed class WorkItemCommands(
             return new(saved);
         if (await drafts.FindAsync(key.Case, key.Item, viewer.Person) is not { } other)
             return new(null, Refusal.StaleVersion);
-        // the same text twice: a page that was left sends once more what may have arrived
+        // the same content is no conflict: a page that the user leaves sends its draft again, though it may have arrived already
         return JsonElement.DeepEquals(other.Data, data) ? new(other) : new(null, SavedElsewhere(other.At), other);
     }
 
@@ -341,7 +347,7 @@ public sealed class WorkItemCommands(
                     : CaseCommands.Result(await runner.HandleAsync(key.Case, asked, idempotency))
             );
         }
-        // Nothing open: the engine says what became of it, if the viewer may know that it was there at all.
+        // The item is not open. If the viewer may know that it existed, the engine reports what happened to it.
         if (
             await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found
             || !found
@@ -359,7 +365,10 @@ public sealed class WorkItemCommands(
         );
     }
 
-    /// <summary>Through which post somebody does a work item: the one it was given to him through, else (on behalf) his own nearest.</summary>
+    /// <summary>
+    /// Returns the viewer as the actor of a work item. The post is the one through which the work was assigned, or else (on behalf) the
+    /// viewer's own nearest post.
+    /// </summary>
     public static Actor Actor(Viewer viewer, CaseState @case, WorkItem item, ViewContext context)
     {
         if (item.Assignees.FirstOrDefault(assignee => assignee.Person == viewer.Person) is { } mine)

@@ -30,13 +30,16 @@ public sealed class WorkItemQueries(
     SittingForms sittingForms
 )
 {
-    // more than one meeting deals with; the rest stands on the sheet
+    // more than one meeting can handle; any further work stays on the sheet
     private const int MostLines = 20;
 
-    /// <summary>A longer list shows its rows without the form behind each; they are all answered alike.</summary>
+    /// <summary>A list longer than this does not build a form for each row, because all rows are answered alike.</summary>
     public const int LongList = 100;
 
-    /// <summary>A work item that the viewer may see; null when there is none for him. <paramref name="typed"/>: what stands in the form now, shown instead of the draft.</summary>
+    /// <summary>
+    /// Returns a work item, or null if the viewer may not see it. <paramref name="typed"/> holds the form's current values, which are shown
+    /// instead of the draft.
+    /// </summary>
     public async Task<WorkItemView?> WorkItemAsync(
         Viewer viewer,
         WorkItemKey key,
@@ -105,7 +108,7 @@ public sealed class WorkItemQueries(
         };
     }
 
-    /// <summary>In a demo: the begun form, completed with examples. Null: there are none for the viewer.</summary>
+    /// <summary>In a demo, fills the rest of a started form with examples. Null if there are none for the viewer.</summary>
     public async Task<JsonElement?> FillByExampleAsync(Viewer viewer, WorkItemKey key, CompleteRequest begun)
     {
         if (!demo.On || await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found)
@@ -142,7 +145,10 @@ public sealed class WorkItemQueries(
         return context.Say($"Thuộc đợt: {parent.Name}.", $"Part of: {parent.Name}.");
     }
 
-    /// <summary>With the names of members who stand in the form. What somebody has typed there himself tells him nobody whom he could not look up.</summary>
+    /// <summary>
+    /// Adds the names of the members in the form to the context. For ids that the viewer typed, it adds only names that the viewer could
+    /// look up anyway.
+    /// </summary>
     private async Task<ViewContext> NamingAsync(
         Viewer viewer,
         ImmutableArray<Field> fields,
@@ -163,8 +169,8 @@ public sealed class WorkItemQueries(
         };
     }
 
-    /// <summary>The open rows of a shared sheet that he has, read together.</summary>
-    /// <param name="only">these of them; null: all</param>
+    /// <summary>Reads the viewer's open rows of a shared sheet together.</summary>
+    /// <param name="only">reads only these rows; null: all rows</param>
     public async Task<IReadOnlyList<WorkItemView>> OnSheetAsync(
         Viewer viewer,
         SheetKey sheet,
@@ -184,7 +190,7 @@ public sealed class WorkItemQueries(
                 WorkItemCommands.Actor(viewer, row.State, row.Item, context)
             ))
             .ToArray();
-        // of those that are asked the same the first one speaks for all
+        // among rows with the same questions, only the first one gets a full form
         HashSet<SheetRowFound> brief =
             rows.Count <= LongList
                 ? []
@@ -259,8 +265,8 @@ public sealed class WorkItemQueries(
         return items;
     }
 
-    /// <summary>What rows of a shared sheet call for as they are filled in, where they call for anything.</summary>
-    /// <param name="typed">by row, what stands in its form</param>
+    /// <summary>Returns the warnings for the typed rows of a shared sheet. Rows without warnings are left out.</summary>
+    /// <param name="typed">the form's values for each row</param>
     public async Task<Dictionary<WorkItemKey, IReadOnlyList<string>>> WarningsAsync(
         Viewer viewer,
         SheetKey sheet,
@@ -280,8 +286,10 @@ public sealed class WorkItemQueries(
             );
     }
 
-    /// <summary>What the points of these rows come to as they are filled in, by row and field: which grades they open follows from what stands beside them.</summary>
-    /// <param name="typed">by row, what stands in its form</param>
+    /// <summary>
+    /// Computes the scores of the typed rows, by row and field. The grades that the points allow depend on the row's other values.
+    /// </summary>
+    /// <param name="typed">the form's values for each row</param>
     public async Task<Dictionary<WorkItemKey, Dictionary<string, ScoresView>>> ScoresAsync(
         Viewer viewer,
         SheetKey sheet,
@@ -304,7 +312,7 @@ public sealed class WorkItemQueries(
             );
     }
 
-    /// <summary>The rows that were typed, as they are filled in.</summary>
+    /// <summary>Returns a dry run with the typed values for each typed row.</summary>
     private async Task<((WorkItemKey Key, SheetDryRun DryRun)[] Rows, ViewContext Context)> TypedAsync(
         Viewer viewer,
         SheetKey sheet,
@@ -343,12 +351,12 @@ public sealed class WorkItemQueries(
         public Actor By => by;
         public HumanStep Step { get; } = definition.Step(work.Item.Step);
 
-        /// <summary>Rows with the same here are asked the same.</summary>
+        /// <summary>Rows with the same value have the same questions.</summary>
         public (string Version, string Step, bool Confirms) Asked =>
             (definition.VersionId, Step.Id, work.Item.Pending is not null);
     }
 
-    /// <summary>What became of a work item that is no longer open, as far as the viewer sees the case.</summary>
+    /// <summary>Returns a work item that is no longer open, as far as the viewer may see the case.</summary>
     private async Task<WorkItemView?> PastAsync(Viewer viewer, WorkItemKey key, Language language)
     {
         if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found)

@@ -8,7 +8,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>A work item with its form: the answer of GET /api/work-items/{id} and the whole of the step page.</summary>
+/// <summary>A work item with its form. It is the response of GET /api/work-items/{id} and all the data of the step page.</summary>
 public sealed record WorkItemView
 {
     /// <summary>"{case}-{number}".</summary>
@@ -17,13 +17,15 @@ public sealed record WorkItemView
     public required CaseReference Case { get; init; }
     public required StepReference Step { get; init; }
 
-    /// <summary>"vì đồng chí là bí thư chi bộ"; substitutes, deputies and on-behalf say whose place it is.</summary>
+    /// <summary>
+    /// Why the viewer has the work: "vì đồng chí là bí thư chi bộ". For a substitute, a deputy or entry on behalf, it says in whose place.
+    /// </summary>
     public required string Why { get; init; }
 
     /// <summary>open, claimed, confirm (a second person has to confirm a vote), done or closed.</summary>
     public required string State { get; init; }
 
-    /// <summary>Whether the viewer may complete it. False: he sees it, but it is another's.</summary>
+    /// <summary>Whether the viewer may complete it. If false, the viewer can see it but somebody else has it.</summary>
     public required bool Mine { get; init; }
 
     /// <summary>The viewer would enter it on behalf of the post.</summary>
@@ -31,7 +33,10 @@ public sealed record WorkItemView
     public required IReadOnlyList<AssigneeView> Assignees { get; init; }
     public required AssigneeView? ClaimedBy { get; init; }
 
-    /// <summary>Where it goes when the viewer gives it back: queue, or lender when he does it for a colleague; null when it is with nobody but him.</summary>
+    /// <summary>
+    /// Where the work goes when the viewer gives it back: "queue", or "lender" if a colleague delegated it. Null if nobody else can have
+    /// it.
+    /// </summary>
     public string? GoesBackTo { get; init; }
     public required ReturnedView? Returned { get; init; }
     public required string? Instructions { get; init; }
@@ -39,24 +44,26 @@ public sealed record WorkItemView
     /// <summary>The legal basis of the step in words.</summary>
     public required string? Basis { get; init; }
 
-    /// <summary>What the rules cannot answer for the form as it is filled, and what to do; null when they can.</summary>
+    /// <summary>
+    /// What the rules cannot determine for the form's current values, and what to do about it. Null if there is no such problem.
+    /// </summary>
     public string? Trouble { get; init; }
 
-    /// <summary>What to know of the form as it is filled before sending it; none of it is refused.</summary>
+    /// <summary>Warnings about the form's current values. They do not prevent sending it.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
-    /// <summary>Whom a later step of the case will touch, in sentences; empty where the procedure shows nothing beforehand.</summary>
+    /// <summary>Sentences about whom a later step of the case will affect. Empty if the procedure has no impact preview.</summary>
     public IReadOnlyList<string> Foreseen { get; init; } = [];
 
-    /// <summary>What has to happen first. Only who may do the work is told.</summary>
+    /// <summary>What has to happen first. Shown only to people who may do the work.</summary>
     [JsonIgnore]
     public IReadOnlyList<Obstacle> Obstacles { get; init; } = [];
 
-    /// <summary>Of a sub-case: who has asked for it, as a sentence.</summary>
+    /// <summary>For a sub-case: a sentence that says who asked for it.</summary>
     [JsonIgnore]
     public string? AskedBy { get; init; }
 
-    /// <summary>A person or a body judges here.</summary>
+    /// <summary>A person or a body makes a judgement at this step.</summary>
     [JsonIgnore]
     public bool NeedsFacts { get; init; }
 
@@ -65,34 +72,36 @@ public sealed record WorkItemView
     public required IReadOnlyList<OutcomeView> Outcomes { get; init; }
     public required DeadlineView? Deadline { get; init; }
 
-    /// <summary>Without an outcome the step finds one from what is entered, or a part of it is finished.</summary>
+    /// <summary>If no outcome is sent, the step computes one from the form, or finishes one of its parts.</summary>
     public bool FindsOutcome { get; init; }
 
-    /// <summary>What stands beside the form; null: nothing.</summary>
+    /// <summary>What is shown beside the form; null if nothing is.</summary>
     public SheetView? Sheet { get; init; }
 
-    /// <summary>Each time stands by itself (a meeting, a paper): it is shown once more before it is sent, and is not done for many cases at once.</summary>
+    /// <summary>
+    /// Each completion is a separate record (a meeting, a paper). It is shown again before it is sent, and cannot be done in bulk.
+    /// </summary>
     public bool StandsAlone { get; init; }
 
     /// <summary>Somebody decides here on what others have prepared.</summary>
     public bool Decides { get; init; }
 
-    /// <summary>What the button says that sends it; null: "Send", and the outcome.</summary>
+    /// <summary>The label of the send button; null: "Send", with the outcome.</summary>
     public string? Act { get; init; }
 
-    /// <summary>Where it stands on a shared sheet; null: it is done on a page of its own.</summary>
+    /// <summary>The work's layout on a shared sheet; null if it is done on its own page.</summary>
     public SharedRowView? Together { get; init; }
 
-    /// <summary>Of a meeting the shared sheets whose open work is its agenda.</summary>
+    /// <summary>For a meeting: the shared sheets whose open work is its agenda.</summary>
     public IReadOnlyList<InboxSheetView> Agenda { get; init; } = [];
 
-    /// <summary>The work on them, each a line that may be recorded together with the meeting.</summary>
+    /// <summary>The work on those sheets. Each line may be recorded together with the meeting.</summary>
     public IReadOnlyList<AgendaLineView> Lines { get; init; } = [];
 
-    /// <summary>Something of what is typed may call for a warning.</summary>
+    /// <summary>Some typed values may cause a warning.</summary>
     public bool MayWarn { get; init; }
 
-    /// <summary>Need-to-know: no other case may say anything of it.</summary>
+    /// <summary>The work is need-to-know, so no other case may mention it.</summary>
     internal bool IsRestricted { get; init; }
 
     /// <summary>Id of the date field that says on which day it happened; null: the day of typing.</summary>
@@ -101,11 +110,11 @@ public sealed record WorkItemView
     /// <summary>Null at steps that are no vote.</summary>
     public required VoteView? Vote { get; init; }
 
-    /// <summary>Of work in a sitting: the items beside its fields.</summary>
+    /// <summary>For work in a sitting: the items shown beside its fields.</summary>
     [JsonIgnore]
     public SittingFormView? Sitting { get; init; }
 
-    /// <summary>Of a vote whose members are being asked in writing; null else.</summary>
+    /// <summary>For a vote whose members are being asked in writing; otherwise null.</summary>
     public WrittenRoundView? InWriting { get; init; }
 
     /// <summary>The viewer may ask the members for this vote in writing.</summary>
@@ -114,10 +123,10 @@ public sealed record WorkItemView
     /// <summary>The sheet that a second person is asked to confirm; null else.</summary>
     public required VoteToConfirmView? ToConfirm { get; init; }
 
-    /// <summary>Sending it prints a paper, which can be looked at before. Of a vote: once the second person confirms.</summary>
+    /// <summary>Sending the form prints a paper, which can be previewed. For a vote, this applies when the second person confirms.</summary>
     public required bool Prints { get; init; }
 
-    /// <summary>The viewer's draft is older than the work item: what he typed is kept, the step has changed.</summary>
+    /// <summary>The step has changed since the viewer saved the draft. The typed values are kept.</summary>
     public required bool DraftIsStale { get; init; }
 
     /// <summary>Comment kept in the draft, with outcome and return step chosen so far.</summary>
@@ -149,13 +158,13 @@ public sealed record FieldView
     public required string Label { get; init; }
     public required bool Required { get; init; }
 
-    /// <summary>False when the form as it is filled does not ask for it (shownWhen).</summary>
+    /// <summary>False if the form, with its current values, hides the field (shownWhen).</summary>
     public required bool Shown { get; init; }
 
     /// <summary>Whether the field appears only under a condition at all.</summary>
     public required bool Conditional { get; init; }
 
-    /// <summary>What is typed in the same form decides whether it appears.</summary>
+    /// <summary>Other values typed in the same form decide whether the field appears.</summary>
     [JsonIgnore]
     public bool Follows { get; init; }
 
@@ -163,10 +172,10 @@ public sealed record FieldView
     [JsonIgnore]
     public IReadOnlyList<string> For { get; init; } = [];
 
-    /// <summary>The one outcome with which it is asked for; null: it is asked whatever is chosen.</summary>
+    /// <summary>The only outcome for which the field is asked; null if it is asked for every outcome.</summary>
     public string? OnlyWith { get; init; }
 
-    /// <summary>With that outcome it has to be filled in.</summary>
+    /// <summary>The field is required with that outcome.</summary>
     [JsonIgnore]
     public bool RequiredWithIt { get; init; }
 
@@ -179,7 +188,7 @@ public sealed record FieldView
     public decimal? Min { get; init; }
     public decimal? Max { get; init; }
 
-    /// <summary>Of a number: 14, never 14.5.</summary>
+    /// <summary>For a number: only whole numbers are allowed.</summary>
     public bool Whole { get; init; }
     public int? MinItems { get; init; }
     public int? MaxItems { get; init; }
@@ -187,19 +196,19 @@ public sealed record FieldView
     /// <summary>A repeat's columns.</summary>
     public IReadOnlyList<FieldView>? Fields { get; init; }
 
-    /// <summary>Rows of one choice each, like names: they fit where a table has no room.</summary>
+    /// <summary>A repeat with one choice in each row, such as a list of names. It fits where a table does not.</summary>
     [JsonIgnore]
     public bool IsShortList => Type == "repeat" && Fields is [{ Type: "member" or "choice" or "organisation" }];
 
-    /// <summary>Of a column: no two rows have the same value.</summary>
+    /// <summary>For a column: no two rows have the same value.</summary>
     [JsonIgnore]
     public bool Unique { get; init; }
 
-    /// <summary>Of a column: it gets its value when the form is sent.</summary>
+    /// <summary>For a column: it gets its value when the form is sent.</summary>
     [JsonIgnore]
     public bool IsComputed { get; init; }
 
-    /// <summary>Of a repeat whose rows are fixed: the column that says whom a row is about.</summary>
+    /// <summary>For a repeat with fixed rows: the column that identifies a row.</summary>
     [JsonIgnore]
     public FieldView? KeyColumn =>
         Fields?.Where(column => column.ReadOnly && (column.Unique || column.Required)).MaxBy(column => column.Unique);
@@ -218,20 +227,20 @@ public sealed record FieldView
     /// <summary>Draft, else prefill, else the earlier visit. Dates "2026-02-03", member and organisation their id, repeat a list of objects.</summary>
     public JsonElement? Value { get; init; }
 
-    /// <summary>The value as a sentence shows it: names for ids, dates 05/02/2026. For the check-answers page.</summary>
+    /// <summary>The value as display text for the check-answers page: names instead of ids, dates as 05/02/2026.</summary>
     public string? ValueWords { get; init; }
 
-    /// <summary>Of a column in which people or organisations are looked up: what those in its rows are called, by their id.</summary>
+    /// <summary>For a column of people or organisations: the names of those in its rows, by id.</summary>
     [JsonIgnore]
     public IReadOnlyDictionary<string, string>? Named { get; init; }
 
-    /// <summary>Where a value that nobody typed here comes from; null when somebody did.</summary>
+    /// <summary>Where the value was copied from; null if it was typed here.</summary>
     public string? Origin { get; init; }
 
-    /// <summary>Of the votes of a ballot with several grades: what stands on it. They are sent by grade: <c>{ "good": 12 }</c>.</summary>
+    /// <summary>For the votes of a graded ballot: the ballot. Votes are sent by grade: <c>{ "good": 12 }</c>.</summary>
     public BallotView? Ballot { get; init; }
 
-    /// <summary>Of points: what may be given, and what follows from it.</summary>
+    /// <summary>For a points field: the points that may be given, and the grades that they allow.</summary>
     public ScoresView? Scores { get; init; }
 
     /// <summary>A value that passes every check; demo mode only.</summary>
@@ -240,7 +249,7 @@ public sealed record FieldView
 
 public sealed record OptionView(string Id, string Label)
 {
-    /// <summary>Where there is little room.</summary>
+    /// <summary>A shorter label for narrow places.</summary>
     [JsonIgnore]
     public string Short
     {
@@ -252,29 +261,34 @@ public sealed record OptionView(string Id, string Label)
         new(option.Id, context.Say(option.Label)) { Short = context.Say(option.Short ?? option.Label) };
 }
 
-/// <summary>A ballot on which one of several grades is marked, as it is counted: a page needs nothing else to say the result while the votes are typed.</summary>
-/// <param name="Needed">votes that make a result when they are added up</param>
+/// <summary>
+/// A ballot with several grades, and the rules for counting it. With it a page can show the result while the votes are typed.
+/// </summary>
+/// <param name="Needed">the number of accumulated votes that a result needs</param>
 public sealed record BallotView(int Base, int Needed, int PresentNeeded, IReadOnlyList<BallotGradeView> Grades)
 {
     /// <summary>What one of the grades is called in a sentence: "mức", "hình thức".</summary>
     [JsonIgnore]
     public string One { get; init; } = "mức";
 
-    /// <summary>What is put first, by card.</summary>
+    /// <summary>The question that is voted on first, by member card.</summary>
     [JsonIgnore]
     public string? Question { get; init; }
 
-    /// <summary>Some of them the body decides, others it only proposes: then a page says which.</summary>
+    /// <summary>The body decides some grades and only proposes others. The page then shows which is which.</summary>
     [JsonIgnore]
     public bool IsMixed => Grades.Select(grade => grade.Decides).Distinct().Count() > 1;
 }
 
-/// <param name="Sum">what becomes of votes that are added up to here and are enough: <see cref="Ends"/>, <see cref="GoesUp"/> or <see cref="FlowsDown"/></param>
-/// <param name="Needed">votes of its own that make it the result</param>
-/// <param name="Barred">why it is not open; null when it is</param>
+/// <param name="Sum">what happens when the votes accumulated at this grade are enough: <see cref="Ends"/>, <see cref="GoesUp"/> or
+/// <see cref="FlowsDown"/></param>
+/// <param name="Needed">the votes that this grade needs by itself to be the result</param>
+/// <param name="Barred">why the grade is not available; null if it is</param>
 public sealed record BallotGradeView(string Id, string Name, string Short, string Sum, int Needed, string? Barred)
 {
-    /// <summary>The grade is the result; no grade is, and the whole tally goes up; they count for the next grade.</summary>
+    /// <summary>
+    /// Ends: the grade is the result. GoesUp: no grade is, and the whole tally goes up. FlowsDown: the votes count for the next grade.
+    /// </summary>
     public const string Ends = "ends",
         GoesUp = "goes-up",
         FlowsDown = "flows-down";
@@ -285,9 +299,9 @@ public sealed record BallotGradeView(string Id, string Name, string Short, strin
 
 /// <summary>Points as they are given on a form.</summary>
 /// <param name="By">criteria, groups or total</param>
-/// <param name="Sum">all of them; null while one is missing</param>
-/// <param name="Ceiling">the best grade that is open</param>
-/// <param name="Field">id of the choice beside it that may not go beyond; null: there is none</param>
+/// <param name="Sum">the sum of all points; null while any are missing</param>
+/// <param name="Ceiling">the best grade that is available</param>
+/// <param name="Field">id of the choice field that may not exceed the ceiling; null if there is none</param>
 public sealed record ScoresView(
     string By,
     IReadOnlyList<ScoreLineView> Lines,
@@ -311,10 +325,10 @@ public sealed record ScoreLineView(
 );
 
 /// <summary>A grade by points.</summary>
-/// <param name="Barred">why it is not open whatever the points</param>
+/// <param name="Barred">why the grade is not available, whatever the points</param>
 public sealed record BandView(string Id, string Label, decimal From, string? Barred);
 
-/// <summary>What another column says.</summary>
+/// <summary>The sum and the grade from another column.</summary>
 public sealed record ScoredBeforeView(string Column, decimal? Sum, string? Grade);
 
 /// <param name="Consequence">what happens when it is chosen, in one sentence</param>
@@ -329,15 +343,18 @@ public sealed record OutcomeView(
     IReadOnlyList<string> DossierNeeded
 )
 {
-    /// <summary>Stands first among outcomes that may be chosen where the step finds one by itself: a meeting was held, and whether enough came is counted. It is sent as no outcome.</summary>
+    /// <summary>
+    /// The id of the outcome that the step computes itself, for example whether a meeting had its quorum. It is listed before the outcomes
+    /// that can be chosen, and is sent as no outcome.
+    /// </summary>
     public const string Found = "";
 }
 
 public sealed record ReturnStepView(string Id, string Name);
 
-/// <summary>What a vote will be measured by. On a form without meeting date the base is that of today.</summary>
+/// <summary>The base and thresholds of a vote. If the form has no meeting date, today's base is used.</summary>
 /// <param name="Base">members counted</param>
-/// <param name="Quorum">members present that make a meeting</param>
+/// <param name="Quorum">the number of members who must be present</param>
 /// <param name="Threshold">"ít nhất 2/3 đảng viên chính thức"</param>
 /// <param name="Basis">the source of the threshold</param>
 /// <param name="Words">"Cần 14/20 (…)"</param>

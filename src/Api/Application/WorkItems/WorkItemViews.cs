@@ -56,7 +56,7 @@ public static class WorkItemViews
             _ => "open",
         };
 
-    /// <summary>A row of a long list: it is asked what the first one of its kind is asked, and shows its own values.</summary>
+    /// <summary>Builds a row of a long list. It takes its fields from the first row of its kind and shows its own values.</summary>
     public static WorkItemView Like(
         WorkItemView first,
         CaseState @case,
@@ -146,7 +146,10 @@ public static class WorkItemViews
     public const string Queue = "queue",
         Lender = "lender";
 
-    /// <summary>Where an item that somebody has taken goes when he gives it back; null when he has not taken it, and when nobody else may do it.</summary>
+    /// <summary>
+    /// Returns where a claimed item goes when its holder gives it back. Null if this person has not claimed it, or if nobody else may do
+    /// it.
+    /// </summary>
     public static string? GoesBackTo(WorkItem item, PersonId holder) =>
         item.ClaimedBy != holder ? null
         : item.DelegatedBy is not null ? Lender

@@ -2,7 +2,7 @@ using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.Cases.Content;
 
-/// <summary>What a reader should see before all else: remarks, returns, corrections, and who did not simply agree.</summary>
+/// <summary>Collects what a reader should see first: remarks, returns, corrections, and answers that were not plain agreement.</summary>
 internal static class Attention
 {
     public static IReadOnlyList<AttentionView> Of(Recorded recorded, FieldWords words, ViewContext context)

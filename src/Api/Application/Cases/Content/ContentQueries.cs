@@ -10,7 +10,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases.Content;
 
-/// <summary>Reads what was typed into a case for one viewer: the case once, through storage's gate, and the names that only the register knows.</summary>
+/// <summary>
+/// Reads the recorded content of a case for one viewer. It reads the case once, with storage's access check, and takes missing names from
+/// the register.
+/// </summary>
 public sealed class ContentQueries(CaseStore cases, MemberStore members, FileStore files, Views views)
 {
     public async Task<ContentView?> OfAsync(Viewer viewer, CaseId id, Language language) =>
@@ -18,7 +21,7 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
             ? (await TellerAsync(found, views.Context(viewer, language))).All()
             : null;
 
-    /// <summary>The case page with this tab open, from one read.</summary>
+    /// <summary>Returns the case and its content from one read, for the content tab of the case page.</summary>
     public async Task<(CaseView Case, ContentView Content)?> WithCaseAsync(Viewer viewer, CaseId id, Language language)
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
@@ -27,7 +30,7 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
         return (CaseViews.Of(found, context), (await TellerAsync(found, context)).All());
     }
 
-    /// <summary>What stands behind an open decision; null when the viewer sees no such work.</summary>
+    /// <summary>Returns the information needed for an open decision; null if the viewer sees no such work.</summary>
     public async Task<DecisionView?> DecisionAsync(Viewer viewer, WorkItemKey key, Language language)
     {
         if (
@@ -48,7 +51,7 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
             ? (await TellerAsync(found, views.Context(viewer, language))).Earlier(item.Step)
             : null;
 
-    /// <summary>What was sent with a work item that is done; null when nothing was, or nothing that the viewer may know.</summary>
+    /// <summary>Returns what was sent with a finished work item; null if nothing was sent or the viewer may not see it.</summary>
     public async Task<ContentStepView?> SentAsync(Viewer viewer, WorkItemKey key, Language language) =>
         await cases.FindAsync(viewer.ForReads(), key.Case) is { } found
             ? (await TellerAsync(found, views.Context(viewer, language))).Sent(key.Item)

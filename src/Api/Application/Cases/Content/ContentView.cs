@@ -13,11 +13,11 @@ public sealed record ContentView(
     IReadOnlyList<BareStepView> Without
 );
 
-/// <param name="Words">what it is; <paramref name="Quote"/> what somebody wrote himself</param>
-/// <param name="Step">id of the step told in <see cref="ContentView.Steps"/> where it stands; null: nowhere else</param>
+/// <param name="Words">describes the item; <paramref name="Quote"/> holds the person's own words</param>
+/// <param name="Step">id of the step in <see cref="ContentView.Steps"/> that contains the item; null if no step does</param>
 public sealed record AttentionView(string Words, string? Quote, DateOnly On, string? Step);
 
-/// <summary>Whom the case is about: what the register says, and the form that opened the case.</summary>
+/// <summary>The subject of the case: the data in the register, and the form that opened the case.</summary>
 /// <param name="Opening">null until that form was sent</param>
 public sealed record ContentSubjectView(
     string Heading,
@@ -25,11 +25,13 @@ public sealed record ContentSubjectView(
     ContentStepView? Opening
 );
 
-/// <summary>What was recorded at a step. A form that was sent again is one step with its corrections; every vote and every paper stands for itself.</summary>
-/// <param name="Id">the step's id, from its second vote or paper on with its number: "cell-vote-2"</param>
+/// <summary>
+/// What was recorded at a step. A form that was sent again is one step with corrections. Each vote and each paper is listed separately.
+/// </summary>
+/// <param name="Id">the step's id; from the second vote or paper on, a number is appended: "cell-vote-2"</param>
 /// <param name="Rounds">who sent it and when, the last one first</param>
-/// <param name="Vote">the result of a vote, or of any other step that finds one, with its arithmetic</param>
-/// <param name="Lapsed">a later round has taken its place, or has to</param>
+/// <param name="Vote">the result with its calculation, for a vote or any other step that computes a result</param>
+/// <param name="Lapsed">a later round has replaced it, or must replace it</param>
 public sealed record ContentStepView(
     string Id,
     StepReference Step,
@@ -41,7 +43,7 @@ public sealed record ContentStepView(
 );
 
 /// <param name="On">the day it was typed</param>
-/// <param name="ReturnedTo">the step to which the case went back with it</param>
+/// <param name="ReturnedTo">the step to which this round returned the case</param>
 public sealed record ContentRoundView(
     DateOnly On,
     string By,
@@ -52,7 +54,7 @@ public sealed record ContentRoundView(
     string? ReturnedTo
 );
 
-/// <summary>A field in which something stands. A repeat has <c>Rows</c> under the names of its <c>Columns</c>, every other one a <c>Value</c>.</summary>
+/// <summary>A field that is filled in. A repeat has <c>Columns</c> and <c>Rows</c>. Every other field has a <c>Value</c>.</summary>
 /// <param name="Type">as in forms: text, longText, date …</param>
 public sealed record ContentFieldView(
     string Id,
@@ -63,14 +65,14 @@ public sealed record ContentFieldView(
     IReadOnlyList<ContentRowView> Rows
 );
 
-/// <param name="Before">what stood there before it was corrected</param>
+/// <param name="Before">the value before it was corrected</param>
 public sealed record ContentValueView(string Words, string? Before, IReadOnlyList<ContentFileView> Files)
 {
     public static readonly ContentValueView Nothing = new("", null, []);
     public bool IsNothing => Words.Length == 0 && Before is null && Files.Count == 0;
 }
 
-/// <param name="LeftOut">stood in the form before it was corrected</param>
+/// <param name="LeftOut">a correction removed the row from the form</param>
 public sealed record ContentRowView(IReadOnlyList<ContentValueView> Cells, bool LeftOut);
 
 /// <summary>A file to open at /files/{id}.</summary>

@@ -46,13 +46,13 @@ internal sealed class ContentViews(
     private ContentSubjectView Person(bool brief = false) =>
         new(Heading(), Register(Opening), Opening is { } opening ? Describe(opening, brief) : null);
 
-    /// <summary>What was sent with one work item, as it was sent then.</summary>
+    /// <summary>Returns what was sent with one work item, without later changes.</summary>
     public ContentStepView? Sent(int workItem) =>
         recorded.Steps.SelectMany(step => step.Rounds).LastOrDefault(round => round.WorkItem == workItem) is { } round
             ? Describe(new RecordedStep(round.Step, [round]))
             : null;
 
-    /// <summary>What somebody should read before he decides at a step.</summary>
+    /// <summary>Returns what a person should read before deciding at a step.</summary>
     public DecisionView Before(string deciding, DossierView dossier)
     {
         var said = Saying
@@ -97,11 +97,11 @@ internal sealed class ContentViews(
         };
     }
 
-    /// <summary>What was filled in before the case came to a step where nobody decides but somebody goes on with it; null: nothing was.</summary>
+    /// <summary>Returns what was filled in earlier, for a step that is not a decision. Null if nothing was filled in.</summary>
     public EarlierView? Earlier(string step)
     {
         var (subject, told) = (Person(brief: true), KeyStepViews(step));
-        // whoever fills in the opening form anew has it before him
+        // whoever fills in the opening form again already sees its values in the form
         if (subject.Opening?.Step.Id == step)
             subject = subject with { Opening = null };
         return told.Count == 0 && subject.Opening is null ? null : new EarlierView(subject, told);
@@ -110,7 +110,10 @@ internal sealed class ContentViews(
     private IReadOnlyList<ContentStepView> KeyStepViews(string at) =>
         [.. KeySteps(at).Select(step => Describe(step, brief: true)).Where(step => !step.Lapsed)];
 
-    /// <summary>The steps that the drawing marks as key, or in which it marks a field: what was typed there is what the decision rests on. A drawing that marks none means all of them.</summary>
+    /// <summary>
+    /// Returns the steps on which the decision is based: those that the drawing marks as key, or that have a key field. If the drawing
+    /// marks none, returns all earlier steps.
+    /// </summary>
     private IEnumerable<RecordedStep> KeySteps(string at) =>
         Marks(at) is var marked && marked.Any(step => step.Last.Node is not HumanStep { AsksUnits: true })
             ? marked
@@ -129,7 +132,7 @@ internal sealed class ContentViews(
             .Steps.Reverse()
             .Where(step => step is { Says: true, Last.Node: { Opens: false } node } && node.Id != at);
 
-    /// <param name="brief">without what identifies a person, and without private fields: nobody decides by them</param>
+    /// <param name="brief">leaves out identity fields and private fields, because no decision depends on them</param>
     public ContentStepView Describe(RecordedStep step, bool brief = false)
     {
         var last = step.Last;
@@ -156,7 +159,7 @@ internal sealed class ContentViews(
         );
     }
 
-    /// <summary>The answers of a consultation as a table; nothing for other steps.</summary>
+    /// <summary>Returns the answers of a consultation as a table, and nothing for other steps.</summary>
     private IEnumerable<ContentFieldView> AnswersOf(RecordedStep step)
     {
         ContentRowView[] rows =
@@ -220,7 +223,7 @@ internal sealed class ContentViews(
             );
     }
 
-    /// <param name="before">what stood there in earlier rounds, the last one first</param>
+    /// <param name="before">the values in earlier rounds, newest first</param>
     private ContentValueView Describe(Field field, JsonElement data, Round round, IEnumerable<string> before)
     {
         var said = words.Of(field, data, round);
@@ -240,7 +243,7 @@ internal sealed class ContentViews(
         );
     }
 
-    /// <summary>The rows of a repeat, each beside the one that it was before: the one with which it shares most.</summary>
+    /// <summary>Returns the rows of a repeat. Each row is compared with the earlier row that has the most cells in common with it.</summary>
     private List<ContentRowView> Rows(Field repeat, Round last, Round? earlier)
     {
         var old = RowsAt(repeat, earlier)
@@ -301,7 +304,7 @@ internal sealed class ContentViews(
             _ => context.Say("Người được xét", "The person"),
         };
 
-    /// <summary>What the register says and the opening form does not say again.</summary>
+    /// <summary>Returns the subject's dates from the register, except those that the opening form already has.</summary>
     private IReadOnlyList<ContentFieldView> Register(RecordedStep? opening)
     {
         var facts = @case.Subject.Facts;

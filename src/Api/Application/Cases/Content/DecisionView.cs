@@ -2,7 +2,7 @@ using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.Cases.Content;
 
-/// <summary>What somebody reads before he decides.</summary>
+/// <summary>What a person reads before deciding.</summary>
 /// <param name="Facts">at most three, the newest first</param>
 /// <param name="Said">what others said in their own words, and who did not agree</param>
 /// <param name="Subject">whom it is about, with the form that opened the case</param>
@@ -20,14 +20,14 @@ public sealed record DecisionView(
     string Way
 )
 {
-    /// <summary>Who did the step before, and so asks for the decision.</summary>
+    /// <summary>Who completed the previous step, and so is asking for the decision.</summary>
     public ContentRoundView? SentBy { get; init; }
 
-    /// <summary>How many more opinions stand in the case.</summary>
+    /// <summary>The number of further opinions in the case that are not listed here.</summary>
     public int MoreSaid { get; init; }
 }
 
-/// <summary>What was filled in before somebody goes on with a case.</summary>
+/// <summary>What was filled in at earlier steps, shown to the person who continues the case.</summary>
 /// <param name="Told">the newest first</param>
 public sealed record EarlierView(ContentSubjectView Subject, IReadOnlyList<ContentStepView> Told);
 

@@ -9,9 +9,9 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases.Content;
 
-/// <summary>Recorded values as sentences show them: people, organisations and rows of earlier steps by their names.</summary>
+/// <summary>Turns recorded values into text. People, organisations and rows of earlier steps are shown by name.</summary>
 /// <param name="people">names of members who hold no post</param>
-/// <param name="case">who has work in it needs what is private</param>
+/// <param name="case">people who have work in this case may see private values</param>
 internal sealed class FieldWords(
     Recorded recorded,
     ViewContext context,
@@ -21,7 +21,7 @@ internal sealed class FieldWords(
 {
     private const int MostShown = 4;
 
-    /// <summary>Empty when nothing stands there.</summary>
+    /// <summary>Returns the field's value as text; empty if it has no value.</summary>
     public string Of(Field field, JsonElement data, Round round)
     {
         if (
@@ -40,13 +40,13 @@ internal sealed class FieldWords(
             : words;
     }
 
-    /// <summary>Enough to tell two papers apart: "••••0014".</summary>
+    /// <summary>Masks a value, leaving enough to distinguish two papers: "••••0014".</summary>
     private static string Masked(string words) =>
         words.Length == 0 ? ""
         : words.Length > 2 * MostShown ? $"••••{words[^MostShown..]}"
         : "••••";
 
-    /// <summary>The members whom it may have to name and whom the directory does not know.</summary>
+    /// <summary>Returns the members who appear in the recorded forms and are not in the directory.</summary>
     public static IReadOnlyCollection<PersonId> Strangers(Recorded recorded, ViewContext context) =>
         Strangers(recorded.Steps.SelectMany(step => step.Rounds).Select(round => (round.Fields, round.Data)), context);
 

@@ -5,7 +5,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases.Content;
 
-/// <summary>The facts shown first where somebody decides: those that the drawing marks as key, else the last results. Private fields are never among them.</summary>
+/// <summary>
+/// The facts shown first on a decision page: those that the drawing marks as key, or else the latest results. Private fields are never
+/// included.
+/// </summary>
 internal static class KeyFacts
 {
     private const int Shown = 3;
@@ -66,11 +69,15 @@ internal static class KeyFacts
                 context.Day(round.Entry.At.Day)
             );
 
-    /// <summary>"Trúng cử 3/3: Nguyễn Văn An 16, …" without the arithmetic and its source, which stand in brackets.</summary>
+    /// <summary>
+    /// Cuts off the calculation and its source, which are in brackets. What remains is like "Trúng cử 3/3: Nguyễn Văn An 16, …".
+    /// </summary>
     private static string Short(string found) =>
         found.IndexOf(" (", StringComparison.Ordinal) is > 0 and var end ? found[..end] : found;
 
-    /// <summary>The rows of a repeat by what was answered in them: "3/3 Rõ", "2 Tán thành, 1 Ý kiến khác"; of a list of people their names.</summary>
+    /// <summary>
+    /// Counts the rows of a repeat by answer: "3/3 Rõ", "2 Tán thành, 1 Ý kiến khác". For a list of people, returns their names.
+    /// </summary>
     private static string Counted(Field repeat, Round round, FieldWords words)
     {
         if (round.At(repeat.Id) is not { ValueKind: JsonValueKind.Array } rows || rows.GetArrayLength() == 0)

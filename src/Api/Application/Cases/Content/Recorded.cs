@@ -8,8 +8,8 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases.Content;
 
-/// <summary>One time that a step was done, or that something came in between: what was typed, and by whom.</summary>
-/// <param name="Drawn">the version on which the case ran then: what a field was called is said by it</param>
+/// <summary>One completion of a step, or one interrupt: what was typed, and by whom.</summary>
+/// <param name="Drawn">the version on which the case ran at that time; field labels come from it</param>
 /// <param name="From">the human step from which the case had come</param>
 internal sealed record Round(CaseEntry Entry, int? WorkItem, string Step, JsonElement Data, Definition Drawn)
 {
@@ -19,21 +19,21 @@ internal sealed record Round(CaseEntry Entry, int? WorkItem, string Step, JsonEl
     public string? From { get; init; }
     public bool OnBehalf { get; init; }
 
-    /// <summary>It puts the round before it right.</summary>
+    /// <summary>This round corrects the previous one.</summary>
     public bool IsCorrection { get; init; }
     public VoteRecord? Vote { get; init; }
 
-    /// <summary>What the step's kind found beside the form.</summary>
+    /// <summary>What the step's kind computed in addition to the form.</summary>
     public JsonElement? Record { get; init; }
 
-    /// <summary>The result with its arithmetic.</summary>
+    /// <summary>The result with its calculation.</summary>
     public Text? Explanation { get; init; }
 
     public HumanStep? Node => Drawn.Nodes.GetValueOrDefault(Step) as HumanStep;
     public ImmutableArray<Field> Fields => PaperWriter.FieldsOf(Drawn, Step);
     public Outcome? Ended => Outcome is { } id ? Node?.Outcome(id) : null;
 
-    /// <summary>The outcome that a drawing names first is the straight way.</summary>
+    /// <summary>Whether the round ended with the step's first outcome, which is the normal path.</summary>
     public bool Straight => Node?.Outcomes is not [var first, ..] || first.Id == Outcome;
 
     public JsonElement? At(string field) =>
@@ -44,7 +44,10 @@ internal sealed record Round(CaseEntry Entry, int? WorkItem, string Step, JsonEl
             : null;
 }
 
-/// <summary>A step with its rounds, first to last. A form that comes again begins with what stood in it, so its rounds are one record and its corrections; every meeting and every paper is one of its own.</summary>
+/// <summary>
+/// A step with its rounds, oldest first. A repeated form starts with its earlier values, so its rounds are one record with corrections.
+/// Each meeting and each paper is a separate record.
+/// </summary>
 internal sealed record RecordedStep(string Id, ImmutableArray<Round> Rounds)
 {
     public Round Last => Rounds[^1];
@@ -61,8 +64,8 @@ internal sealed record RecordedStep(string Id, ImmutableArray<Round> Rounds)
 /// <summary>Words that belong to no form: a remark in the case, a second teller's objection.</summary>
 internal sealed record Remark(CaseEntry Entry, string Words);
 
-/// <summary>What was typed into a case, read from its history in one go. Storage has already left out what these eyes may not know.</summary>
-/// <param name="Steps">in the order in which they were done last</param>
+/// <summary>What was typed into a case, read from its history in one pass. Storage has already removed what the viewer may not see.</summary>
+/// <param name="Steps">ordered by their last completion</param>
 internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArray<Remark> Remarks)
 {
     public static Recorded Of(IEnumerable<CaseEntry> entries, Definition latest, Func<string, Definition?> versions)
@@ -111,7 +114,7 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
                 case InterruptRaised raised:
                     rounds.Add(new Round(entry, null, raised.Interrupt, raised.Data, drawn));
                     break;
-                // what was taken back has not been said
+                // rounds that were taken back are left out
                 case TakenBack taken:
                     rounds.RemoveAll(round => round.Entry.Number > taken.Before.Version);
                     break;

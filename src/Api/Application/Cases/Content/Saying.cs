@@ -8,10 +8,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases.Content;
 
-/// <summary>What somebody said in his own words, and his verdict.</summary>
-/// <param name="By">who said it: the person with his post, or who stands in the row</param>
+/// <summary>A person's own words and verdict.</summary>
+/// <param name="By">who said it: the person with their post, or the person named in the row</param>
 /// <param name="Agrees">the verdict is the one that the drawing names first</param>
-/// <param name="Own">a comment given with an outcome; else a field that asks for words</param>
+/// <param name="Own">true for a comment given with an outcome; false for a text field of the form</param>
 internal sealed record Saying(
     RecordedStep? Step,
     CaseEntry Entry,
@@ -22,7 +22,7 @@ internal sealed record Saying(
     bool Own
 )
 {
-    /// <summary>All of a case, the newest first. Private fields are left out.</summary>
+    /// <summary>Returns all sayings of a case, newest first. Private fields are left out.</summary>
     public static IEnumerable<Saying> In(Recorded recorded, FieldWords words, ViewContext context) =>
         recorded
             .Steps.SelectMany(step => Of(step, words, context))
@@ -80,7 +80,7 @@ internal sealed record Saying(
         }
     }
 
-    /// <summary>What those asked in a consultation have answered. Whoever did not agree comes first.</summary>
+    /// <summary>Returns the answers of a consultation. Answers that disagree come first.</summary>
     public static IEnumerable<Saying> Answers(RecordedStep step, FieldWords words, ViewContext context)
     {
         if (step.Last is not { Node: Consultation asking, Record: { } record } round)
@@ -112,7 +112,7 @@ internal sealed record Saying(
         field.Type is FieldType.Text or FieldType.LongText
         || field.Type == FieldType.Repeat && field.Fields.All(IsInWords);
 
-    /// <summary>Rows that hold an opinion: a choice, and after it room for words.</summary>
+    /// <summary>Finds the two columns that hold an opinion: a choice, and a long text after it.</summary>
     private static (int Asked, int Free)? Opinion(ImmutableArray<Field> columns)
     {
         var free = columns.ToList().FindIndex(column => column is { Type: FieldType.LongText, Private: false });

@@ -11,7 +11,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases.Correcting;
 
-/// <summary>Corrects finished steps and issued papers, for pages and the API alike. The engine says who may.</summary>
+/// <summary>Corrects finished steps and issued papers, for pages and the API. The engine checks the rights.</summary>
 public sealed class CorrectionCommands(
     CaseRunner runner,
     CaseDryRun dryRuns,
@@ -72,7 +72,7 @@ public sealed class CorrectionCommands(
             )
             : new RunResult.NotFound();
 
-    /// <param name="paper">its name in addresses</param>
+    /// <param name="paper">the paper's id in URLs</param>
     public async Task<RunResult> CorrectPaperAsync(
         Viewer viewer,
         CaseId id,
@@ -95,7 +95,7 @@ public sealed class CorrectionCommands(
     private async Task<RunResult> HandleAsync(Viewer viewer, FoundCase found, Command command, Idempotency? idempotency)
     {
         var (proposal, refusal) = await TryAsync(viewer, found, command);
-        // any other refusal comes from the runner, which first looks whether it has answered this request before
+        // other refusals are left to the runner, which first checks whether it has already answered this request
         if (refusal?.Code == ChangesPaper)
             return new RunResult.Refused(refusal);
         var result = await runner.HandleAsync(found.State.Id, command, idempotency);
@@ -104,7 +104,7 @@ public sealed class CorrectionCommands(
         return result;
     }
 
-    /// <summary>What a command would correct, as a proposal; one that holds at once asks nobody.</summary>
+    /// <summary>Dry-runs a command and returns its correction as a proposal. A correction that applies at once has no approvers.</summary>
     private async Task<(CorrectionProposed? Proposal, Refusal? Refusal)> TryAsync(
         Viewer viewer,
         FoundCase found,
@@ -170,5 +170,5 @@ public sealed class CorrectionCommands(
         CaseCommands.Actor(viewer, found.State.Organisation, views.Context(viewer, Language.Vietnamese));
 }
 
-/// <param name="Wrong">the words as they stand on the paper</param>
+/// <param name="Wrong">the wrong words as printed on the paper</param>
 public sealed record PaperCorrectionRequest(string? Wrong, string? Right, string? Reason);

@@ -16,8 +16,8 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Cases.Correcting;
 
 /// <summary>What a correction changes, and what follows from it.</summary>
-/// <param name="Follows">the result of the step, records of the register, and suggestions that lose their ground</param>
-/// <param name="AskedOf">the officers of whom one has to agree; empty: it holds at once</param>
+/// <param name="Follows">the step's result, changes to the register, and suggestions that no longer apply</param>
+/// <param name="AskedOf">the officers of whom one must agree; empty if the correction applies at once</param>
 public sealed record CorrectionPreview(
     IReadOnlyList<FormChange> Changes,
     IReadOnlyList<string> Follows,
@@ -46,7 +46,7 @@ public sealed class CorrectionQueries(
 )
 {
     /// <summary>The form of a finished step, with the fields that can be corrected. Null: the viewer may not correct it.</summary>
-    /// <param name="typed">what stands in the form now; null: what was sent</param>
+    /// <param name="typed">the current values of the form; null: the values that were sent</param>
     public async Task<WorkItemView?> FormAsync(
         Viewer viewer,
         CaseId id,
@@ -144,7 +144,7 @@ public sealed class CorrectionQueries(
         if (now is not null)
             follows.Add(now == was ? context.Say($"Không đổi: {now.Vi}", $"Unchanged: {now.En}") : context.Say(now));
         follows.AddRange(proposal.Effects.Select(effect => context.Say(RegisterSentences.Of(effect, context))));
-        // a suggestion is known only to the post to which it is made
+        // a suggestion is visible only to the post that it is addressed to
         var groundless = await suggesting.GroundlessAsync(proposal.Effects, context.Now);
         var posts = context.Viewer.Posts.Select(post => (post.Organisation, post.Role)).ToHashSet();
         foreach (
@@ -170,7 +170,7 @@ public sealed class CorrectionQueries(
     internal static CorrectionRights RightsOf(FoundCase found, ViewContext context) =>
         new(found.State, found.Entries, found.Drawing, context.Organisations, context.Viewer.Person, context.Today);
 
-    /// <summary>Nobody corrects what he may not read.</summary>
+    /// <summary>Returns the fields that the viewer may correct. Fields that the viewer may not read are left out.</summary>
     internal static HashSet<string> CorrectableFields(FoundCase found, SentForm sent, Viewer viewer)
     {
         var seesPrivate = PrivateFields.MaySee(viewer.Person, sent.Done.By, found.State);
@@ -180,7 +180,7 @@ public sealed class CorrectionQueries(
         bool IsSeen(Field field) => (seesPrivate || !field.Private) && field.Fields.All(IsSeen);
     }
 
-    /// <summary>The case with the finished work open again, so that the engine offers its choices. Nothing is written.</summary>
+    /// <summary>Returns the case as if the finished work were open again, so that the engine offers its choices. Nothing is stored.</summary>
     private static (CaseState State, WorkItem Item) AsIfOpen(FoundCase found, SentForm sent)
     {
         var opened = found
@@ -188,7 +188,7 @@ public sealed class CorrectionQueries(
             .OfType<WorkItemOpened>()
             .Last(opened => opened.Item.Id == sent.Done.WorkItem);
         var item = opened.Item with { Pending = null, Deadline = null, Together = null };
-        // the form of a part follows from the parts before it, such as the names that were left for this ballot
+        // a part's form depends on the earlier parts, for example on the names that remain for this ballot
         if (item.Part is not null)
         {
             var before = PaperPrinter.AsOf(found.Entries, sent.Entry.Number - 1);

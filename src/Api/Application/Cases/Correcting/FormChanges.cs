@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Cases.Correcting;
 /// <summary>One thing that a correction changes, in words.</summary>
 public sealed record FormChange(string Label, string Was, string Now);
 
-/// <summary>Tells a correction as old → new. Rows about members, such as a roll, are told member by member.</summary>
+/// <summary>Describes a correction as old → new. Rows about members, such as a roll, are compared member by member.</summary>
 internal static class FormChanges
 {
     /// <param name="context">knows the names of the members in both forms</param>
@@ -37,7 +37,7 @@ internal static class FormChanges
         ];
     }
 
-    /// <summary>The members whom a correction names and the directory does not know.</summary>
+    /// <summary>Returns the members who appear in a correction and are not in the directory.</summary>
     public static IReadOnlyCollection<PersonId> Strangers(
         StepCorrected correction,
         Definition definition,

@@ -11,7 +11,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases.Starting;
 
-/// <summary>What a viewer may start, and about whom. Each subject is tried on the engine before it is offered.</summary>
+/// <summary>Finds what a viewer may start, and about whom. Each subject is checked with a dry run before it is offered.</summary>
 public sealed class StartQueries(
     DefinitionStore definitions,
     CaseRunner runner,
@@ -21,14 +21,17 @@ public sealed class StartQueries(
     Views views
 )
 {
-    /// <summary>The procedures that his posts start somewhere. It reads nothing from the database.</summary>
+    /// <summary>Returns the procedures that the viewer's posts may start somewhere. It does not read the database.</summary>
     public IEnumerable<Definition> Startable(Viewer viewer)
     {
         var context = views.Context(viewer, Language.Vietnamese);
         return definitions.Published.Where(definition => Starters.PlacesOf(definition, context).Any());
     }
 
-    /// <summary>Where only one subject is possible, a procedure that would refuse it is left out or links its case.</summary>
+    /// <summary>
+    /// Lists the procedures on offer. If the only possible subject would be refused, the procedure is left out or links to the existing
+    /// case.
+    /// </summary>
     public async Task<IReadOnlyList<StartOffer>> OffersAsync(Viewer viewer, GivenSubject given, Language language)
     {
         var context = views.Context(viewer, language);
@@ -62,7 +65,7 @@ public sealed class StartQueries(
     }
 
     /// <summary>Null when there is no such procedure.</summary>
-    /// <param name="words">of the chooser's search</param>
+    /// <param name="words">the search text of the chooser</param>
     public async Task<StartForm?> FormAsync(
         Viewer viewer,
         string procedure,
@@ -125,14 +128,14 @@ public sealed class StartQueries(
         return given.Organisation is { } organisation ? new OrganisationId(organisation) : null;
     }
 
-    /// <summary>Where a new case leads its starter: to the first form if he holds it, otherwise to the case.</summary>
+    /// <summary>Returns the URL to show after opening a case: the first form if the viewer is its assignee, otherwise the case.</summary>
     public async Task<string> AddressAfterAsync(Viewer viewer, CaseId opened)
     {
         var found = await cases.FindAsync(viewer.ForReads(), opened);
         return OwnForm(found?.State, viewer) ?? $"/cases/{opened}?done=opened";
     }
 
-    /// <summary>The address of a form that the viewer holds in the case; null when he holds none.</summary>
+    /// <summary>Returns the URL of a form that is assigned to the viewer in the case; null if there is none.</summary>
     internal static string? OwnForm(CaseState? state, Viewer viewer)
     {
         var own = state?.WorkItems.Values.FirstOrDefault(item =>
@@ -141,7 +144,7 @@ public sealed class StartQueries(
         return own is null ? null : $"/work-items/{new WorkItemKey(state!.Id, own.Id)}";
     }
 
-    /// <summary>A procedure for some members only is not offered where it is known to be for none.</summary>
+    /// <summary>Checks a procedure that is only for some members. Returns false if it is certain that no member here qualifies.</summary>
     private async Task<bool> IsForAnybodyAsync(
         Definition definition,
         GivenSubject given,
@@ -188,7 +191,10 @@ public sealed class StartQueries(
         };
     }
 
-    /// <summary>Null where the places are all cells in his reach, so that the database gets no list of thousands.</summary>
+    /// <summary>
+    /// Returns the places as a filter, or null if they include every cell in the viewer's reach. This avoids sending thousands of ids to
+    /// the database.
+    /// </summary>
     private static OrganisationId[]? Narrowing(OrganisationId[] places, ViewContext context)
     {
         var others = OrganisationSearch.InReach(context).Except(places);
@@ -197,7 +203,7 @@ public sealed class StartQueries(
             : null;
     }
 
-    /// <summary>Null when the case would open, and when its subject is not known yet.</summary>
+    /// <summary>Returns why the case cannot be opened. Null if it can, or if its subject is not known yet.</summary>
     private async Task<Hindrance?> HindranceAsync(
         Definition definition,
         OrganisationId place,

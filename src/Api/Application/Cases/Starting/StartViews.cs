@@ -4,14 +4,14 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases.Starting;
 
-/// <summary>The member or the organisation whose page led to the start.</summary>
+/// <summary>The member or organisation from whose page the viewer is starting a case.</summary>
 public sealed record GivenSubject(int? Member = null, int? Organisation = null)
 {
     public static readonly GivenSubject None = new();
 }
 
 /// <summary>A procedure that the viewer may start.</summary>
-/// <param name="Existing">the case that stands where his would; it is linked instead</param>
+/// <param name="Existing">the existing case that prevents a new one; the page links to it instead</param>
 public sealed record StartOffer(Definition Procedure, IReadOnlyList<Situation> Situations, Hindrance? Existing);
 
 /// <summary>What the page asks before a case is opened.</summary>
@@ -25,6 +25,6 @@ public sealed record StartForm(Definition Procedure, Situation? Situation)
 
     public Choices Choices { get; init; } = Choices.None;
 
-    /// <summary>Otherwise an organisation is chosen.</summary>
+    /// <summary>True if a member is chosen, false if an organisation is chosen.</summary>
     public bool ChoosesMember => Procedure.SubjectKind == Subject.Member || Situation is { NamesMember: true };
 }

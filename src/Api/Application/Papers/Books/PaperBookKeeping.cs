@@ -8,9 +8,9 @@ using Procedures.Papers;
 
 namespace Procedures.Api.Application.Papers.Books;
 
-/// <summary>A book as one act finds it, and what the act writes.</summary>
-/// <param name="entry">number of the act's entry in the protocol</param>
-/// <param name="isOpen">papers of today go into it</param>
+/// <summary>The state of a book as one command reads it, and the changes that the command writes.</summary>
+/// <param name="entry">number of the command's entry in the audit log</param>
+/// <param name="isOpen">papers dated today go into this book</param>
 internal sealed class PaperBookKeeping(
     ITransaction session,
     PaperLedger ledger,
@@ -28,10 +28,10 @@ internal sealed class PaperBookKeeping(
     public int Entry => entry;
     public bool IsOpen => isOpen;
 
-    /// <summary>The numbers that it was about, as they are printed.</summary>
+    /// <summary>The numbers that the command affected, as they are printed.</summary>
     public List<string> Named { get; } = [];
 
-    /// <summary>What is refused to nobody.</summary>
+    /// <summary>Warnings that do not cause a refusal.</summary>
     public List<Text> Odd { get; } = [];
 
     public static async Task<PaperBookKeeping> ReadAsync(
@@ -58,14 +58,14 @@ internal sealed class PaperBookKeeping(
     public async Task<PaperBook> OnAsync(DateOnly day) =>
         (await PaperBookStore.OpenAsync(session.ReadAsync, ledger.Book.Issuer, ledger.Book.Series, day, term)).Book;
 
-    /// <summary>A line of the book; what only a circle may know is not there.</summary>
+    /// <summary>Finds a line of the book. Need-to-know lines are not found.</summary>
     public async Task<PaperRow?> FindAsync(string number) =>
         await PaperLedgerStore.FindAsync(session.ReadAsync, ledger.Book, number) is { } row
         && (row.CaseId is null || row.Paper is not null)
             ? row
             : null;
 
-    /// <summary>Another paper of the issuer by its whole number, of whatever series: the latest one that has it.</summary>
+    /// <summary>Finds another paper of the issuer by its full number, in the current book of that number's series.</summary>
     public async Task<PaperRow?> OtherAsync(string written)
     {
         var series = written.SkipWhile(char.IsAsciiDigit).SkipWhile(letter => letter is '-' or ' ').ToArray()

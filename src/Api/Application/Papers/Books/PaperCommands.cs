@@ -19,8 +19,8 @@ using static Procedures.Api.Application.Papers.Books.PaperWriting;
 namespace Procedures.Api.Application.Papers.Books;
 
 /// <summary>
-/// Acts on registers of papers. One follows the other over all hosts; a number that a case takes at the same moment goes to one of the two, and the other is asked again.
-/// The line and its entry in the protocol are one commit.
+/// Runs commands on registers of papers, one at a time across all hosts. If a case takes the same number at the same moment, one of the two
+/// gets it and the other tries again. A line and its audit log entry are written in one commit.
 /// </summary>
 public sealed partial class PaperCommands(
     IDatabase database,
@@ -52,7 +52,7 @@ public sealed partial class PaperCommands(
     {
         if (!viewer.KeepsPapersOf(place.Issuer, referenceData.Current.Directory))
             return (null, Refusals.NotFound);
-        // a series begins with its first paper; one that is there is not begun again in small letters
+        // a series starts with its first paper; an existing series is matched ignoring case, so it is not started twice
         if (
             (await queries.SeriesAsync(place.Issuer)).FirstOrDefault(known =>
                 string.Equals(known, place.Series, StringComparison.OrdinalIgnoreCase)
@@ -124,7 +124,7 @@ public sealed partial class PaperCommands(
         });
     }
 
-    /// <summary>Keeps the next number for a paper that is to come.</summary>
+    /// <summary>Reserves the next number for a future paper.</summary>
     public Task<(PaperActAnswer? Answer, Refusal? Refusal)> HoldAsync(
         Viewer viewer,
         PaperPlace place,
@@ -167,7 +167,7 @@ public sealed partial class PaperCommands(
             return Task.FromResult<Refusal?>(null);
         });
 
-    /// <summary>A paper that has not gone out is given up. In its case the step that issued it is due again.</summary>
+    /// <summary>Cancels a paper that has not been sent out. In its case, the step that issued it is due again.</summary>
     public async Task<(PaperActAnswer? Answer, Refusal? Refusal)> CancelAsync(
         Viewer viewer,
         PaperPlace place,
@@ -228,7 +228,7 @@ public sealed partial class PaperCommands(
         )
             is null;
 
-    /// <param name="version">of the line as it was shown; null skips the check</param>
+    /// <param name="version">the version of the line that was shown; null skips the check</param>
     public Task<(PaperActAnswer? Answer, Refusal? Refusal)> CorrectAsync(
         Viewer viewer,
         PaperPlace place,
@@ -276,7 +276,7 @@ public sealed partial class PaperCommands(
             return (corrected, null);
         });
 
-    /// <summary>Another paper takes its force; both name each other.</summary>
+    /// <summary>Records that another paper revokes this one. Each of the two lines then refers to the other.</summary>
     /// <param name="by">number of the other paper, as it is printed</param>
     public Task<(PaperActAnswer? Answer, Refusal? Refusal)> RevokeAsync(
         Viewer viewer,
@@ -314,7 +314,7 @@ public sealed partial class PaperCommands(
             return null;
         });
 
-    /// <summary>A line that was written by mistake goes; its number is as if it had never been written.</summary>
+    /// <summary>Deletes a line that was written by mistake, as if its number had never been entered.</summary>
     public Task<(PaperActAnswer? Answer, Refusal? Refusal)> DropAsync(
         Viewer viewer,
         PaperPlace place,
@@ -350,8 +350,10 @@ public sealed partial class PaperCommands(
             return null;
         });
 
-    /// <summary>Keeps the scan of a signed paper from elsewhere. Those of cases stand with their case.</summary>
-    /// <param name="file">as it was uploaded by the same person</param>
+    /// <summary>
+    /// Attaches the scan of a signed paper that was issued outside the program. Scans of a case's papers are kept in the case.
+    /// </summary>
+    /// <param name="file">id of a file that the same person uploaded</param>
     public Task<(PaperActAnswer? Answer, Refusal? Refusal)> AttachAsync(
         Viewer viewer,
         PaperPlace place,
@@ -422,7 +424,7 @@ public sealed partial class PaperCommands(
             return refusal;
         });
 
-    /// <param name="number">what it is about; null: the book</param>
+    /// <param name="number">the number that the command is about; null: the whole book</param>
     private async Task<(PaperActAnswer? Answer, Refusal? Refusal)> WriteAsync(
         Viewer viewer,
         PaperPlace place,
@@ -433,7 +435,7 @@ public sealed partial class PaperCommands(
     {
         if (!viewer.KeepsPapersOf(place.Issuer, referenceData.Current.Directory))
             return (null, Refusals.NotFound);
-        // whoever asks for a number that is taken hears by which paper
+        // write the summary first, so that the refusal for a taken number can name the paper that has it
         if (number is not null)
             await summaries.WriteAsync(
                 place.Book is { } begins

@@ -4,14 +4,14 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers.Books;
 
-/// <summary>The book that an act is about.</summary>
-/// <param name="Book">null: the one into which papers of today go</param>
+/// <summary>The book that a command is about.</summary>
+/// <param name="Book">null: the book for papers dated today</param>
 public sealed record PaperPlace(OrganisationId Issuer, string Series, int? Book = null);
 
-/// <summary>Numbers of which somebody says what became of them.</summary>
+/// <summary>A note that says how some numbers were used.</summary>
 /// <param name="Numbers">as they are typed: "30", "19–21"</param>
 /// <param name="State">outside, cancelled, unused, or <see cref="Before"/></param>
-/// <param name="IsSure">a number far ahead is meant</param>
+/// <param name="IsSure">confirms that a number far ahead is intended</param>
 public sealed record PaperNote(
     string Numbers,
     string State,
@@ -25,7 +25,7 @@ public sealed record PaperNote(
     bool IsSure = false
 )
 {
-    /// <summary>They were used before the program numbered in the book.</summary>
+    /// <summary>The numbers were used before the program started numbering in this book.</summary>
     public const string Before = "before";
 
     /// <summary>What is missing or too long; null: nothing.</summary>
@@ -71,7 +71,9 @@ public sealed record PaperNote(
     }
 }
 
-/// <summary>What may be put right of a line. Number, day and signer are those of the paper: another paper corrects them.</summary>
+/// <summary>
+/// The parts of a line that may be corrected. Number, date and signer belong to the paper, so only another paper can correct them.
+/// </summary>
 public sealed record PaperCorrection(string? About, string? Recipients, string? KeptAt, string? Reason);
 
 /// <summary>What people write into a line of a register.</summary>
@@ -91,7 +93,7 @@ internal static class PaperWriting
             )
             : null;
 
-    /// <summary>Without what nobody sees; null: nothing was written.</summary>
+    /// <summary>Removes extra white space. Returns null for blank text.</summary>
     public static string? Tidy(string? text) =>
         string.IsNullOrWhiteSpace(text)
             ? null

@@ -15,7 +15,7 @@ using Procedures.Papers;
 namespace Procedures.Api.Application.Papers.Books;
 
 /// <param name="Organisation">whose register; null: that of the reader's highest post</param>
-/// <param name="Book">null: the one into which papers of today go</param>
+/// <param name="Book">null: the book for papers dated today</param>
 public sealed record PaperQuery(
     int? Organisation = null,
     string? Series = null,
@@ -26,7 +26,7 @@ public sealed record PaperQuery(
     DateOnly? To = null
 );
 
-/// <summary>Registers of papers as those read them who keep them.</summary>
+/// <summary>Reads registers of papers for the people who keep them.</summary>
 public sealed class PaperRegisterQueries(
     IDatabase database,
     ReferenceDataCache referenceData,
@@ -39,7 +39,9 @@ public sealed class PaperRegisterQueries(
     CaseClock clock
 )
 {
-    /// <summary>Whose registers he keeps: his own, and those of the cells for which his office enters.</summary>
+    /// <summary>
+    /// Lists the issuers whose registers the viewer keeps: the viewer's own, and the cells for which the viewer's office enters data.
+    /// </summary>
     public async Task<IReadOnlyList<PaperIssuerView>> IssuersAsync(
         Viewer viewer,
         Language language,
@@ -53,7 +55,10 @@ public sealed class PaperRegisterQueries(
         return [.. own.Concat(cells.Where(numbered.Contains)).Select(id => Issuer(id, language))];
     }
 
-    /// <summary>The books of an issuer, open ones first, and the fullest of them. Where nothing is numbered yet, those that the procedures in force will begin.</summary>
+    /// <summary>
+    /// Lists the books of an issuer: open books first, then by size. If nothing is numbered yet, lists the books that the procedures in
+    /// force will start.
+    /// </summary>
     public async Task<IReadOnlyList<PaperBookName>> BooksAsync(
         OrganisationId issuer,
         Language language,
@@ -96,7 +101,7 @@ public sealed class PaperRegisterQueries(
 
     private IEnumerable<string> Drawn(OrganisationId issuer) => begun.SeriesOf(issuer).Select(drawn => drawn.Key);
 
-    /// <summary>A page of a book; null where there is none that he may read.</summary>
+    /// <summary>Returns a page of a book; null if there is no such book that the viewer may read.</summary>
     public async Task<PaperBookPage?> PageAsync(
         Viewer viewer,
         PaperQuery query,
@@ -146,7 +151,7 @@ public sealed class PaperRegisterQueries(
             yield return View(line, ledger, viewer.Today, language);
     }
 
-    /// <summary>One number with what was done to it; null: there is none, or none for him.</summary>
+    /// <summary>Returns one number with its history; null if it does not exist or the viewer may not see it.</summary>
     public async Task<(PaperLineView Line, IReadOnlyList<PaperEntryView> Entries)?> OneAsync(
         Viewer viewer,
         PaperQuery query,
@@ -181,7 +186,7 @@ public sealed class PaperRegisterQueries(
         );
     }
 
-    /// <summary>Those that lie with the paper in its case.</summary>
+    /// <summary>Returns the scans that are attached to the paper in its case.</summary>
     private async Task<IReadOnlyList<PaperScanView>> ScansAsync(
         Viewer viewer,
         BookLine line,
@@ -210,7 +215,7 @@ public sealed class PaperRegisterQueries(
             ("number", row.Number)
         );
 
-    /// <summary>The scan of a paper from elsewhere; null: there is none, or none for him.</summary>
+    /// <summary>Returns the scan of a paper that was issued outside the program; null if there is none or the viewer may not see it.</summary>
     public async Task<StoredFile?> ScanAsync(
         Viewer viewer,
         PaperQuery query,
@@ -223,7 +228,7 @@ public sealed class PaperRegisterQueries(
             ? await files.OfRegisterAsync(file, cancel)
             : null;
 
-    /// <summary>The book that is asked for, of those that he keeps.</summary>
+    /// <summary>Returns the requested book, if the viewer keeps it.</summary>
     public async Task<PaperBook?> ChosenAsync(Viewer viewer, PaperQuery query, CancellationToken cancel = default)
     {
         var own = viewer.OwnIssuers();
@@ -241,7 +246,7 @@ public sealed class PaperRegisterQueries(
             return query.Book is { } begins ? new(issuer, series, begins) : await OpenAsync(issuer, series, cancel);
         if (await BooksAsync(issuer, Language.Vietnamese, cancel) is [var first, ..])
             return new(issuer, first.Series, first.Begins);
-        // an office whose procedures number nothing begins with its decisions
+        // an office whose procedures number no papers starts with the series for decisions
         var directory = referenceData.Current.Directory;
         return await OpenAsync(
             issuer,

@@ -4,10 +4,13 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Papers.Books;
 
-/// <summary>Who reads and keeps the registers of papers: clerk, officers and secretary of the issuer. Who enters the work of a cell on its behalf keeps its books, too.</summary>
+/// <summary>
+/// Decides who reads and keeps the registers of papers: the issuer's clerk, officers and secretary. Whoever enters a cell's work on its
+/// behalf also keeps its books.
+/// </summary>
 public static class PaperRights
 {
-    /// <summary>Whether he keeps any: then the page stands in his menu.</summary>
+    /// <summary>Whether the viewer keeps any register. If so, the page is in the menu.</summary>
     public static bool KeepsPapers(this Viewer viewer) => viewer.Posts.Any(Keeps);
 
     public static bool KeepsPapersOf(this Viewer viewer, OrganisationId issuer, OrganisationDirectory directory)
@@ -22,11 +25,11 @@ public static class PaperRights
             && posts.Any(post => post.Organisation == above && OnBehalf(post));
     }
 
-    /// <summary>Where he holds such a post, the highest first.</summary>
+    /// <summary>The organisations where the viewer holds a post that keeps papers, the highest first.</summary>
     public static ImmutableArray<OrganisationId> OwnIssuers(this Viewer viewer) =>
         [.. viewer.Posts.Where(Keeps).OrderBy(post => post.Path.Length).Select(post => post.Organisation).Distinct()];
 
-    /// <summary>The cells whose books he keeps on their behalf.</summary>
+    /// <summary>The cells whose books the viewer keeps on their behalf.</summary>
     public static ImmutableArray<OrganisationId> CellsOf(this Viewer viewer, OrganisationDirectory directory) =>
         [
             .. viewer

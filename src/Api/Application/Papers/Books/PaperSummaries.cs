@@ -11,8 +11,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Papers.Books;
 
 /// <summary>
-/// Writes into the register what papers of cases say of themselves: type, what they are about, who signed, who gets them. Read from the paper as somebody reads it who
-/// sees the whole province and belongs to no circle, once, when the register is opened; the step that issues a paper does not wait for it.
+/// Copies the type, subject, signer and recipients of cases' papers into the register. Each paper is read as a viewer who sees the whole
+/// province and is in no circle. This happens once, when the register is opened, so the step that issues a paper does not wait for it.
 /// </summary>
 public sealed class PaperSummaries(
     IDatabase database,
@@ -22,10 +22,10 @@ public sealed class PaperSummaries(
     Views views
 )
 {
-    /// <summary>What a page shows: nobody waits for more.</summary>
+    /// <summary>The size of one page, so that a reader waits only for the rows that are shown.</summary>
     private const int Page = 50;
 
-    /// <param name="whole">the whole book is looked through, not its latest page</param>
+    /// <param name="whole">true: the whole book; false: only its latest page</param>
     public async Task WriteAsync(PaperBook book, bool whole = false, CancellationToken cancel = default)
     {
         for (var below = int.MaxValue; ; )
@@ -39,10 +39,10 @@ public sealed class PaperSummaries(
         }
     }
 
-    /// <summary>Of one number, whichever of its book: somebody is about to do something to it.</summary>
+    /// <summary>Writes the summary of one number, anywhere in its book, before a command works on it.</summary>
     public async Task WriteAsync(PaperBook book, string number, CancellationToken cancel = default)
     {
-        // "28a" lies beside "28"
+        // two rows, because "28a" is next to "28"
         if (await lines.UntoldAsync(book, PaperNumbers.SerialOf(number) + 1, 2, cancel) is { Count: > 0 } untold)
             await WriteAsync(untold, cancel);
     }
@@ -92,7 +92,7 @@ public sealed class PaperSummaries(
         };
     }
 
-    /// <summary>Forty decisions to admit somebody are told apart by whom they admit.</summary>
+    /// <summary>Appends the subject's name, so that many similar decisions (such as admissions) can be distinguished.</summary>
     private static string AboutOf(string about, CasePaper paper, CaseState state)
     {
         var name = PersonNames.Written(state.Name);

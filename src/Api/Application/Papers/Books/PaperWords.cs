@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Users;
 
 namespace Procedures.Api.Application.Papers.Books;
 
-/// <summary>Acts on registers of papers, as the protocol names them.</summary>
+/// <summary>The audit log's names for actions on registers of papers.</summary>
 internal static class PaperWords
 {
     public const string Noted = "paper-noted",
@@ -31,7 +31,7 @@ internal static class PaperWords
             _ => new(act),
         };
 
-    /// <summary>For the protocol; null for an act that is none on a register of papers.</summary>
+    /// <summary>Returns the sentence for the audit log; null if the action is not about a register of papers.</summary>
     public static string? Sentence(AuditLogRow row, ViewContext context) =>
         Of(row.Act) is var what && what.Vi == row.Act
             ? null

@@ -21,7 +21,7 @@ public sealed class IssueCommands(WaitingDocuments waiting, ApprovalGuard approv
     );
 
     /// <param name="items">ids of work items, in the order in which they are numbered</param>
-    /// <returns>null: all were issued; else none was</returns>
+    /// <returns>null if all papers were issued; otherwise the refusal, and none was issued</returns>
     public async Task<Refusal?> IssueAsync(Viewer viewer, IReadOnlyList<string?> items, DateOnly date)
     {
         var (documents, wrongPick) = await waiting.PickAsync(viewer, items);

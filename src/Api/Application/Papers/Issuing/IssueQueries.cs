@@ -8,7 +8,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers.Issuing;
 
-/// <summary>The clerk's papers, before and after he issues them together.</summary>
+/// <summary>Reads a clerk's papers before and after they are issued together.</summary>
 public sealed class IssueQueries(
     WaitingDocuments waiting,
     ApprovalQueries approvals,
@@ -19,7 +19,7 @@ public sealed class IssueQueries(
 {
     private const string FileTitle = "Văn bản đã ban hành";
 
-    /// <param name="only">ids of cases, in the order wanted; none: all that he holds</param>
+    /// <param name="only">ids of cases, in the order wanted; if empty, all papers that the viewer holds</param>
     public async Task<WaitingPapersView> WaitingAsync(Viewer viewer, IReadOnlyList<Guid> only, Language language)
     {
         var held = await waiting.HeldByAsync(viewer);
@@ -62,7 +62,7 @@ public sealed class IssueQueries(
         return new(issued, $"/api/papers/issued/pdf?items={PickedItems.Write(items)}");
     }
 
-    /// <summary>The same as one file. Null: there are none.</summary>
+    /// <summary>Returns the issued papers as one PDF file; null if there are none.</summary>
     public async Task<PaperPdf?> PdfAsync(Viewer viewer, IReadOnlyList<WorkItemKey> items)
     {
         var issued = (await IssuedAsync(viewer, items, Language.Vietnamese)).Items;

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Papers.Issuing;
 /// <param name="Id">of its work item</param>
 public sealed record WaitingPaperView(string Id, string CaseNumber, string Name, string Subject)
 {
-    /// <summary>What must first be put right on the step's own page. Null: nothing.</summary>
+    /// <summary>What must first be fixed on the step's own page; null if nothing.</summary>
     public string? Obstacle { get; init; }
 
     /// <summary>Null: the paper needs no approval.</summary>
@@ -21,7 +21,7 @@ public sealed record WaitingPaperView(string Id, string CaseNumber, string Name,
     public bool MaySubmit => Approval is { MaySubmit: true };
 }
 
-/// <param name="More">how many more wait than one act can take</param>
+/// <param name="More">how many more papers wait than one command can take</param>
 public sealed record WaitingPapersView(IReadOnlyList<WaitingPaperView> Items, int More);
 
 public sealed record NumberedPaperView(string Case, string Subject, PaperView Paper);

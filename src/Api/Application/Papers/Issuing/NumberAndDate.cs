@@ -5,7 +5,9 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Papers.Issuing;
 
-/// <summary>The number and the date are the clerk's part of a paper. He adds them after the signer has approved the rest.</summary>
+/// <summary>
+/// Handles the number and the date, which are the clerk's part of a paper. The clerk adds them after the signer has approved the rest.
+/// </summary>
 internal static class NumberAndDate
 {
     /// <summary>The form without its numbers, so that the register gives the next ones.</summary>
@@ -15,7 +17,7 @@ internal static class NumberAndDate
 
     public static JsonElement LeaveOut(HumanStep step, JsonElement form) => Rewrite(step, form, _ => null);
 
-    /// <summary>Removes the merge fields that tell the number or the date without coming from the form.</summary>
+    /// <summary>Removes the merge fields that show the number or the date and do not come from the form.</summary>
     public static Dictionary<string, object?> LeaveOut(Dictionary<string, object?> words)
     {
         if (words.GetValueOrDefault("paper") is Dictionary<string, object?> paper)

@@ -3,12 +3,12 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers.Issuing;
 
-/// <summary>Collects why single papers hold up an act on many.</summary>
+/// <summary>Collects the reasons why single papers block a command on many papers.</summary>
 internal sealed class PaperObstacles
 {
     private readonly List<Text> sentences = [];
 
-    /// <summary>Null: nothing is in the way.</summary>
+    /// <summary>Null if nothing blocks the command.</summary>
     public Refusal? Refusal =>
         sentences.Count == 0
             ? null
@@ -18,7 +18,7 @@ internal sealed class PaperObstacles
                 ImmutableSortedDictionary<string, ImmutableArray<Text>>.Empty.Add("items", [.. sentences])
             );
 
-    /// <summary>The first error at a field says more than "something is not right".</summary>
+    /// <summary>Returns the first field error, which is more specific than the general sentence of the refusal.</summary>
     public static Text ReasonOf(Refusal refusal) =>
         refusal.Errors.Values.SelectMany(errors => errors).FirstOrDefault(refusal.Sentence);
 

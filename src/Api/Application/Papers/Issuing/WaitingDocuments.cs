@@ -34,7 +34,7 @@ public sealed record WaitingDocument(Text Name, IReadOnlyList<InboxEntry> Work, 
     public string Subject => Work.Count == 1 ? Work[0].SubjectName : $"{Work[0].SubjectName} (+{Work.Count - 1})";
 }
 
-/// <summary>Finds the Document steps that somebody holds, and tries them with the next number of the register.</summary>
+/// <summary>Finds the Document steps that a person holds, and dry-runs them with the next number of the register.</summary>
 public sealed class WaitingDocuments(
     InboxStore inbox,
     DefinitionStore definitions,
@@ -97,7 +97,9 @@ public sealed class WaitingDocuments(
         return ([.. picked.Distinct()], null);
     }
 
-    /// <summary>The form is the viewer's draft, else the one that was submitted to the signer, else the untouched one.</summary>
+    /// <summary>
+    /// Dry-runs the step with the viewer's draft, or else the form that was submitted to the signer, or else the prefilled form.
+    /// </summary>
     /// <param name="date">null: the date in the form, else today</param>
     public async Task<(ReadyDocument? Ready, Refusal? Refusal)> TryAsync(
         Viewer viewer,

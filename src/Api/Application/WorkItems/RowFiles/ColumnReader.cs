@@ -6,7 +6,9 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.WorkItems.RowFiles;
 
-/// <summary>Turns cells into what a user would have typed into a column. What it cannot read stays as text, which the form refuses.</summary>
+/// <summary>
+/// Turns cells into what a user would have typed into a column. A cell that cannot be read stays text, which the form then refuses.
+/// </summary>
 internal sealed class ColumnReader(FieldView column, DateOnly today)
 {
     private const int YearsAhead = 50;
@@ -60,7 +62,7 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
     /// <summary>The question mark keeps an unknown "12" from being taken for the member or row of that number.</summary>
     private string Chosen(string text) => Find(text) ?? (text.Any(char.IsLetter) ? text : $"{text}?");
 
-    /// <summary>Accents and capitals count only between options that differ in nothing else.</summary>
+    /// <summary>Finds an option by its label. Accents and case matter only between options that differ in nothing else.</summary>
     private string? Find(string text)
     {
         if (

@@ -33,7 +33,7 @@ public sealed class RowExport(CaseStore cases, TakenLists lists)
         var step = found.Case.Drawing.Step(found.Item.Step);
         FieldView[] columns = [.. repeat.Fields!.Where(column => !column.IsComputed)];
         SheetColumn[] header = [.. columns.Select(column => new SheetColumn(column.Label, Width: 24))];
-        // what only a circle may know leaves in no list, and leaves no trace in the audit log
+        // need-to-know data is never exported and leaves no trace in the audit log
         if (found.State.Class.IsNeedToKnow() || step.Class.IsNeedToKnow())
         {
             using var empty = new SheetWriter(to, repeat.Label, header, HeaderOnly.In(language));

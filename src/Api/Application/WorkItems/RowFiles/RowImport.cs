@@ -10,10 +10,10 @@ namespace Procedures.Api.Application.WorkItems.RowFiles;
 /// <param name="Missing">the ids of the columns that it did not have</param>
 public sealed record ImportedRows(JsonArray Rows, int Read, IReadOnlyList<string> Missing);
 
-/// <summary>Fills a repeat from a file. The form judges the values afterwards, as if they had been typed.</summary>
+/// <summary>Fills a repeat from a file. The form validates the values afterwards, as if they had been typed.</summary>
 public static class RowImport
 {
-    /// <summary>Beside the columns of a row in a draft: its number in the file, for messages.</summary>
+    /// <summary>An extra key in a draft's row. It holds the row's number in the file, for messages.</summary>
     public const string FileRow = "_fileRow";
 
     private const int MostRowsNamed = 20;
@@ -97,7 +97,7 @@ public static class RowImport
             : null;
     }
 
-    /// <summary>Each row of the file fills the row with its key. An empty cell leaves what was typed.</summary>
+    /// <summary>Copies each row of the file into the form's row with the same key. An empty cell keeps the typed value.</summary>
     private static Text? FillIn(JsonArray rows, JsonObject[] read, FieldView key)
     {
         var byKey = rows.OfType<JsonObject>().ToLookup(KeyIn);
