@@ -35,8 +35,8 @@ namespace Procedures.Api.Storage;
 public static class StorageRegistration
 {
     /// <summary>
-    /// The store that the settings name (Database:Postgres, else the SQLite file Database:Sqlite), the runner and every read. Clock:Start makes the case
-    /// clock movable; Province names whose own rule values count; Workflows is the folder of procedures, rules and calendars.
+    /// Registers the store, the runner and all reads. The store is Database:Postgres, or else the SQLite file Database:Sqlite. Clock:Start
+    /// makes the case clock movable. Province selects whose rule values apply. Workflows is the folder of procedures, rules and calendars.
     /// </summary>
     public static IServiceCollection AddStorage(this IServiceCollection services, IConfiguration configuration)
     {
@@ -193,11 +193,13 @@ public static class StorageRegistration
             .ImportFilesAsync(services.GetRequiredService<ShippedFiles>().Folder, cancel);
     }
 
-    /// <summary>Before <see cref="PrepareStorageAsync"/>: this host is going to serve from the database.</summary>
+    /// <summary>Claims the database for this host. Call it before <see cref="PrepareStorageAsync"/>.</summary>
     public static Task OwnStorageAsync(this IServiceProvider services, CancellationToken cancel = default) =>
         Store(services).OwnAsync(cancel);
 
-    /// <summary>For what reads a database that must be there: without it <see cref="PrepareStorageAsync"/> would make an empty one.</summary>
+    /// <summary>
+    /// Throws if the database does not exist. Without this check, <see cref="PrepareStorageAsync"/> would create an empty one.
+    /// </summary>
     public static async Task RequireStorageAsync(this IServiceProvider services, CancellationToken cancel = default)
     {
         if (!await Store(services).ExistsAsync(cancel))

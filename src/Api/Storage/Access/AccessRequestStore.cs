@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Access;
 
 /// <summary>What an act would change, in the words that the second person reads.</summary>
 /// <param name="Place">the second person holds a post here or above</param>
-/// <param name="Concerned">whose account, post or address it changes; they are told, and cannot approve it</param>
+/// <param name="Concerned">the people whose account, post or address changes; they are notified and cannot approve it</param>
 public sealed record AccessChange(
     Text Title,
     ImmutableArray<Text> Lines,
@@ -23,7 +23,7 @@ public sealed record AccessChange(
     public string ToJson() => JsonSerializer.Serialize(this, CaseJson.Options);
 }
 
-/// <summary>An act that waits for a second person, or did.</summary>
+/// <summary>An act that waits, or has waited, for a second person.</summary>
 public sealed record AccessRequest(int Number, Instant At, PersonId By, string ByName, AccessChange Change)
 {
     public const string Waiting = "waiting";
@@ -74,7 +74,7 @@ public sealed class AccessRequestStore(IDatabase database)
         Str
     );
 
-    // posts that have ended count too: the rule does not end with them
+    // ended posts count too: the two-person rule stays in force after they end
     private static readonly Statement ReadAnyApprover = new(
         $"""
         select 1 from positions p join accounts a on a.person = p.person
@@ -82,19 +82,19 @@ public sealed class AccessRequestStore(IDatabase database)
         """
     );
 
-    /// <summary>Whether a secretary or inspection head has ever taken over an account, or anything was ever asked.</summary>
+    /// <summary>Checks whether a secretary or inspection head has ever taken over an account, or any request was ever made.</summary>
     public async Task<bool> HasBegunAsync() =>
         await database.AnyAsync(ReadAny.With()) || await database.AnyAsync(ReadAnyApprover.With());
 
     public async Task<AccessRequest?> FindAsync(int number) =>
         (await database.ListAsync(ReadOne.With(number), Read)).SingleOrDefault();
 
-    /// <summary>All that wait, and those that were answered since that moment.</summary>
+    /// <summary>Returns all waiting requests, and those answered since that moment.</summary>
     public Task<List<AccessRequest>> RecentAsync(Instant since) => database.ListAsync(ReadRecent.With(since), Read);
 
     public Task<string> ActAsync(int number) => database.SingleAsync(ReadAct.With(number), row => row.Text(0));
 
-    /// <summary>The number under which the same request waits already.</summary>
+    /// <summary>Returns the number of an identical request that is already waiting, if any.</summary>
     public static async Task<int?> FindSameAsync(ITransaction session, AccessRequest request, string act) =>
         (
             await session.ListAsync(ReadSame.With(request.By, act, request.Change.ToJson()), row => row.IntOrNull(0))

@@ -17,18 +17,18 @@ public sealed record Account(
     int Place = 0
 )
 {
-    /// <summary>Every session carries it; another one ends them all.</summary>
+    /// <summary>Every session carries this stamp. Changing it ends all the account's sessions.</summary>
     public string Stamp { get; init; } = "";
 
-    /// <summary>The password was given out by somebody else and is good for choosing one's own.</summary>
+    /// <summary>Whether somebody else gave out the password. It is then valid only for choosing one's own.</summary>
     public bool OneTime { get; init; }
 
-    /// <summary>From when on a one-time password is good for nothing, in real time; null: no end.</summary>
+    /// <summary>When the one-time password expires, in real time; null if it never does.</summary>
     public Instant? OneTimeUntil { get; init; }
 
     public SecondFactor? SecondFactor { get; init; }
 
-    /// <summary>With a password that somebody else gives out: the one before ends, and so do the second factor and every session.</summary>
+    /// <summary>Sets a password that somebody else gives out. This ends the old password, the second factor and every session.</summary>
     public Account WithOneTime(string? hash, Instant until) =>
         this with
         {
@@ -100,7 +100,9 @@ public sealed class AccountStore(IDatabase database)
     public async Task<Account?> FindAsync(string userName, CancellationToken cancel = default) =>
         await OneAsync(ByName.With(Key(userName)), cancel);
 
-    /// <summary>By the identity provider and its own name for the person; never by an address, which may change hands.</summary>
+    /// <summary>
+    /// Finds an account by identity provider and the provider's id for the person. It never uses an address, which may change owners.
+    /// </summary>
     public async Task<Account?> FindAsync(string issuer, string sub, CancellationToken cancel = default) =>
         await OneAsync(BySubject.With(issuer, sub), cancel);
 
@@ -120,7 +122,7 @@ public sealed class AccountStore(IDatabase database)
     public Task<(int LastAct, long Unused)> VersionAsync() =>
         database.SingleAsync(ReadVersion.With(), row => (row.Int(0), row.Long(1)));
 
-    /// <summary>Everybody's, the enabled ones first.</summary>
+    /// <summary>Returns all accounts, the enabled ones first.</summary>
     public async Task<IReadOnlyList<Account>> AllAsync(CancellationToken cancel = default)
     {
         var all = new List<Account>();
@@ -136,7 +138,7 @@ public sealed class AccountStore(IDatabase database)
         return accounts.ToImmutable();
     }
 
-    /// <summary>The sign-in names of these persons; who has none is left out.</summary>
+    /// <summary>Returns the sign-in names of these persons. A person without one is left out.</summary>
     public async Task<IReadOnlyDictionary<PersonId, string>> UserNamesAsync(
         IReadOnlyCollection<PersonId> persons,
         CancellationToken cancel = default
@@ -159,7 +161,7 @@ public sealed class AccountStore(IDatabase database)
         return database.WriteAsync(calls, cancel);
     }
 
-    /// <summary>The same password under another hash, unless it was changed meanwhile.</summary>
+    /// <summary>Stores a new hash of the same password, unless the password has changed in the meantime.</summary>
     public Task RenewHashAsync(Account account, string hash) =>
         database.WriteAsync([PutHash.With(account.UserName, account.PasswordHash, hash)], default);
 
@@ -180,7 +182,7 @@ public sealed class AccountStore(IDatabase database)
             account.SecondFactor is { } factor ? string.Join(' ', factor.RecoveryHashes) : null
         );
 
-    /// <summary>Reads within a step.</summary>
+    /// <summary>Builds a query that reads a person's accounts inside a transaction.</summary>
     internal static Query Reading(PersonId person, Action<Account> each) =>
         new(ByPerson.With(person), row => each(Read(row)));
 
@@ -192,7 +194,7 @@ public sealed class AccountStore(IDatabase database)
 
     internal static Query ReadingAll(Action<Account> each) => new(All.With(), row => each(Read(row)));
 
-    /// <summary>As it is stored and compared, whichever way the keyboard gives its letters.</summary>
+    /// <summary>Normalizes a user name for storing and comparing, however the keyboard encodes its letters.</summary>
     public static string Key(string userName) =>
         Credentials
             .Normalized(string.Concat(userName.Where(letter => !char.IsControl(letter) && !char.IsSurrogate(letter))))

@@ -4,11 +4,11 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Access;
 
-/// <summary>What an entry of the protocol tells.</summary>
+/// <summary>The content of an entry of the audit log.</summary>
 /// <param name="Person">0: it is about no single person</param>
-/// <param name="First">the day from which it holds</param>
+/// <param name="First">the day from which the change is valid</param>
 /// <param name="Detail">what changed, in words: "Ngày sinh: 1961 → 25/09/1961"</param>
-/// <param name="People">of a list that was taken: how many people it names</param>
+/// <param name="People">for an exported list: how many people it names</param>
 public sealed record AuditLogEntry(
     PersonId Person = default,
     string PersonName = "",
@@ -24,8 +24,8 @@ public sealed record AuditLogEntry(
 );
 
 /// <summary>
-/// The protocol of acts on accounts, posts and the register. An entry is written in the commit of its act. Taking its number is the lock by which such acts
-/// follow each other over all hosts: each sees what the one before it wrote, and numbers have no gaps.
+/// The audit log of acts on accounts, posts and the register. An entry is written in the commit of its act. Taking its number is a lock
+/// that orders such acts across all hosts. Each act sees what the one before it wrote, and numbers have no gaps.
 /// </summary>
 public static class AuditLog
 {
@@ -59,10 +59,10 @@ public static class AuditLog
         Str
     );
 
-    /// <summary>The number of the next entry; whoever else acts waits. Only for a step alone.</summary>
+    /// <summary>Takes the next entry's number, which makes other acts wait. Use it only in a transaction that runs alone.</summary>
     public static Task<int> NextAsync(ITransaction session) => NextAsync(session, 1);
 
-    /// <summary>The numbers of so many entries, the first of them; none of them only waits for whoever else acts.</summary>
+    /// <summary>Takes numbers for this many entries and returns the first. With 0 it only waits for other acts.</summary>
     public static Task<int> NextAsync(ITransaction session, int entries) => Chain.TakeNumbersAsync(session, entries);
 
     /// <param name="by">null: the server itself</param>
@@ -97,7 +97,7 @@ public static class AuditLog
             entry.People
         );
 
-    /// <summary>Writes one entry ahead of the transaction's commit, with which it stands or falls.</summary>
+    /// <summary>Writes one entry before the transaction commits. The entry is committed or rolled back with it.</summary>
     public static async Task WriteAsync(
         ITransaction session,
         Instant at,
@@ -107,7 +107,7 @@ public static class AuditLog
         AuditLogEntry entry
     ) => await session.WriteAsync([Adding(await NextAsync(session), at, by, byName, act, entry)]);
 
-    /// <summary>The entry that answered the same request before: the hash of what it asked for, and whom it was about.</summary>
+    /// <summary>Reads the entry that an earlier identical request wrote: the hash of its content, and whom it was about.</summary>
     public static Query Answered(Idempotency idempotency, Action<string?, PersonId, OrganisationId?> each) =>
         new(ReadKey.With(idempotency.User, idempotency.Route, idempotency.Key), row =>
             each(row.TextOrNull(0), row.Person(1), row.OrganisationOrNull(2))

@@ -27,7 +27,7 @@ internal sealed class ChainedLog
     private readonly Statement readHash;
     private readonly Statement setHash;
 
-    /// <summary>The migration that adds the hashes leaves this setting where the table has rows already.</summary>
+    /// <summary>The migration that adds the hashes writes this setting if the table already has rows.</summary>
     private readonly string unchainedSetting;
 
     /// <param name="columns">all columns but the hash; the first is the number</param>
@@ -122,7 +122,7 @@ internal sealed class ChainedLog
         }
     }
 
-    // JSON keeps the values apart, whatever stands in them
+    // JSON keeps the values separate, whatever characters they contain
     private static byte[] DigestOf(IEnumerable<object?> values) =>
         Hashes.Of(JsonSerializer.SerializeToUtf8Bytes(values.Select(TextOf)));
 

@@ -4,10 +4,10 @@ namespace Procedures.Api.Storage.Access;
 
 public static class Credentials
 {
-    /// <summary>A new stamp: whoever carries another is signed out.</summary>
+    /// <summary>Returns a new stamp. Sessions with any other stamp are signed out.</summary>
     public static string NewStamp() => Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
 
-    /// <summary>One form of its letters, whichever the keyboard gives: ế is one letter on one and a letter with one or two marks on another.</summary>
+    /// <summary>Normalizes Unicode text. One keyboard types ế as one character, another as a letter with one or two combining marks.</summary>
     public static string Normalized(string typed)
     {
         try

@@ -44,7 +44,7 @@ public sealed class SessionStore(IDatabase database)
     public async Task<string?> IdTokenAsync(string id) =>
         (await database.ListAsync(ReadIdToken.With(id), row => row.DecryptedText(0))).SingleOrDefault();
 
-    /// <summary>A failed write is no exception here, so that people can go on reading while the disk is full.</summary>
+    /// <summary>Updates the session's last request. A failed write does not throw, so people can keep reading while the disk is full.</summary>
     public async Task<bool> TryTouchAsync(string id, Instant now)
     {
         try

@@ -2,7 +2,9 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Access;
 
-/// <summary>What lets somebody act as a user without his password: the key of tokens, the keys of cookies, and the stamp of each account.</summary>
+/// <summary>
+/// The secrets that let somebody act as a user without the password: the token key, the cookie keys, and each account's stamp.
+/// </summary>
 public static class SignInKeys
 {
     /// <summary>The row of the settings that holds the key of access tokens.</summary>

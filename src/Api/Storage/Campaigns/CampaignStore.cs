@@ -42,8 +42,8 @@ public sealed record CampaignHead(
     bool IsReadersWork
 );
 
-/// <summary>Somebody in a scope for whom a case is still to be opened.</summary>
-/// <param name="UnitPath">where he was when the scope was laid down, or moved last</param>
+/// <summary>A subject in a scope whose case is not opened yet.</summary>
+/// <param name="UnitPath">the subject's path when the scope was stored, or after the last move</param>
 public readonly record struct PlannedRow(
     long Row,
     OrganisationId Organisation,
@@ -53,7 +53,7 @@ public readonly record struct PlannedRow(
     bool Added
 );
 
-/// <summary>The tables of campaigns. What a board shows is read here and never out of a case.</summary>
+/// <summary>The tables of campaigns. A board reads its data here, never from a case.</summary>
 public sealed class CampaignStore(IDatabase database)
 {
     private static readonly Statement ReadWork = new(
@@ -183,7 +183,7 @@ public sealed class CampaignStore(IDatabase database)
         Str
     );
 
-    // of every procedure that is opened
+    // covers every procedure that the step opens
     private const string OpenCounts =
         "from sub_case_counts where parent = $1 and step = $2 and (counted in ('planned', 'open') or counted like '_:planned' or counted like '_:open')";
 
@@ -219,21 +219,21 @@ public sealed class CampaignStore(IDatabase database)
         PutsRow = true,
     };
 
-    // whom somebody is taking out of the scope just now is looked at again later
+    // skips rows that somebody is removing from the scope right now; they are read again later
     private readonly Statement holdPlanned = new($"{ReadPlanned.Sql}{database.SkipLocked}", ReadPlanned.Columns);
 
-    /// <summary>Those whose scope or cases are not complete yet.</summary>
+    /// <summary>Returns the campaigns whose scope or cases are not complete yet.</summary>
     public Task<ImmutableArray<StoredCampaign>> UnfinishedAsync(CancellationToken cancel = default) =>
         ListAsync(ReadActive.With(), cancel);
 
     public Task<ImmutableArray<StoredCampaign>> RunningAsync(CancellationToken cancel = default) =>
         ListAsync(ReadRunning.With(), cancel);
 
-    /// <summary>Those whose cases are to end.</summary>
+    /// <summary>Returns the campaigns whose cases must be ended.</summary>
     public Task<ImmutableArray<StoredCampaign>> EndingAsync(CancellationToken cancel = default) =>
         ListAsync(ReadEnding.With(), cancel);
 
-    /// <summary>What those who were asked have said so far.</summary>
+    /// <summary>Returns the answers given so far.</summary>
     public async Task<List<GivenAnswer>> AnswersAsync(
         StoredCampaign campaign,
         OrganisationDirectory directory,
@@ -256,7 +256,7 @@ public sealed class CampaignStore(IDatabase database)
         return answers;
     }
 
-    /// <summary>Whether any is not over.</summary>
+    /// <summary>Checks whether any campaign is not over yet.</summary>
     public async Task<bool> IsAnyAsync(CancellationToken cancel)
     {
         var any = false;
@@ -269,8 +269,8 @@ public sealed class CampaignStore(IDatabase database)
         ListAsync(ReadOne.With(@case), cancel);
 
     /// <summary>
-    /// All that the reader may open or that count somebody in his units, the latest first.
-    /// Need-to-know ones are among them, so the caller asks who may know each.
+    /// Returns the campaigns that the reader may open or that count somebody in the reader's units, the latest first. Need-to-know
+    /// campaigns are included, so the caller must check who may know each.
     /// </summary>
     public async Task<List<CampaignHead>> BeforeAsync(
         ReadScope scope,
@@ -315,7 +315,7 @@ public sealed class CampaignStore(IDatabase database)
         return [.. heads.Select(head => found.GetValueOrDefault((head.Id, head.Step))).OfType<StoredCampaign>()];
     }
 
-    /// <summary>Takes away what a host that died has laid down of a scope.</summary>
+    /// <summary>Deletes the partial scope that a crashed host has left.</summary>
     public Task ClearAsync(StoredCampaign campaign, CancellationToken cancel) =>
         database.WriteAsync(
             [DropRows.With(campaign.Id, campaign.Step), DropCounts.With(campaign.Id, campaign.Step)],
@@ -330,7 +330,7 @@ public sealed class CampaignStore(IDatabase database)
         CancellationToken cancel
     )
     {
-        // many are of one cell
+        // many subjects belong to the same cell
         var places = new Dictionary<OrganisationId, (string Path, OrganisationId Grassroots)>();
         var calls = JoinedCalls.Of(
             block.Select(subject =>
@@ -349,7 +349,7 @@ public sealed class CampaignStore(IDatabase database)
                 )
             )
         );
-        // a scope that is not complete is laid down anew
+        // an incomplete scope is stored again from the start
         return database.RunRepeatableAsync(
             async session =>
             {
@@ -369,7 +369,7 @@ public sealed class CampaignStore(IDatabase database)
                 );
     }
 
-    /// <summary>The scope is complete: from now on it changes by logged rows alone.</summary>
+    /// <summary>Marks the scope as complete. After this, it changes only through logged rows.</summary>
     public Task LaidAsync(StoredCampaign campaign, CancellationToken cancel) =>
         database.WriteAsync(
             [
@@ -381,7 +381,7 @@ public sealed class CampaignStore(IDatabase database)
             cancel
         );
 
-    /// <summary>Who is in the scope without a case has a record that says why, written once with the scope.</summary>
+    /// <summary>Writes a record with the reason for each subject in the scope who gets no case. This happens once, with the scope.</summary>
     private static IEnumerable<Call> NotesOf(StoredCampaign campaign)
     {
         if (campaign.Launch.Noted is not { } noted)
@@ -403,7 +403,7 @@ public sealed class CampaignStore(IDatabase database)
         ];
     }
 
-    /// <summary>All cases are open; false when somebody came into the scope meanwhile.</summary>
+    /// <summary>Marks all cases as opened. Returns false if somebody entered the scope in the meantime.</summary>
     public async Task<bool> OpenedAsync(StoredCampaign campaign, CancellationToken cancel) =>
         (await database.WriteAsync([Opened.With(campaign.Id, campaign.Step)], cancel))[0] == 1;
 
@@ -425,8 +425,8 @@ public sealed class CampaignStore(IDatabase database)
         return state;
     }
 
-    /// <summary>For whom cases of one procedure are still to be opened.</summary>
-    /// <param name="hold">within the commit that opens them: nobody else changes them until then</param>
+    /// <summary>Returns the subjects whose cases of one procedure are not opened yet.</summary>
+    /// <param name="hold">set inside the commit that opens them, to lock the rows until it ends</param>
     public async Task<List<PlannedRow>> PlannedAsync(
         Func<Query[], Task> read,
         StoredCampaign campaign,
@@ -461,7 +461,7 @@ public sealed class CampaignStore(IDatabase database)
         return rows;
     }
 
-    /// <summary>Cases whose subjects are no longer meant and that do not know it yet.</summary>
+    /// <summary>Returns the cases whose subjects have left the scope and that have not been notified yet.</summary>
     public async Task<List<(CaseId Case, string Ground)>> LeavingAsync(
         StoredCampaign campaign,
         CancellationToken cancel
@@ -495,12 +495,12 @@ public sealed class CampaignStore(IDatabase database)
         return cases;
     }
 
-    /// <summary>All cases know of so many moves.</summary>
+    /// <summary>Records that all cases have been notified of the milestone moves so far.</summary>
     public Task MarkNotifiedAsync(StoredCampaign campaign, CancellationToken cancel) =>
         database.WriteAsync([MarkNotified.With(campaign.Id, campaign.Step, campaign.Moves)], cancel);
 
-    /// <summary>All that is counted, by grassroots organisation.</summary>
-    /// <param name="opens">only of this one of the procedures that are opened, from 0</param>
+    /// <summary>Returns all counts, by grassroots organisation.</summary>
+    /// <param name="opens">the index of the one procedure to count, from 0</param>
     public async Task<Dictionary<OrganisationId, Tally>> TalliesAsync(
         StoredCampaign campaign,
         DateOnly today,
@@ -520,7 +520,7 @@ public sealed class CampaignStore(IDatabase database)
     public Task<(long Rows, long Sum)> CountsVersionAsync(StoredCampaign campaign) =>
         database.SingleAsync(ReadCountsVersion.With(campaign.Id, campaign.Step), row => (row.Long(0), row.Long(1)));
 
-    /// <summary>What is counted in some organisations only.</summary>
+    /// <summary>Returns the counts of the given organisations only.</summary>
     public async Task<Dictionary<OrganisationId, Tally>> TalliesAtAsync(
         StoredCampaign campaign,
         IEnumerable<OrganisationId> organisations,
@@ -547,7 +547,7 @@ public sealed class CampaignStore(IDatabase database)
         tally.Add(row.Text(1), row.Int(2));
     }
 
-    /// <summary>The same of several campaigns, by launching case and step; of each what its board shows first.</summary>
+    /// <summary>Returns the counts of several campaigns, by launching case and step. For each it counts what its board shows first.</summary>
     /// <param name="only">null: one sum of all organisations, under the default id</param>
     public async Task<IReadOnlyDictionary<(CaseId, string), Dictionary<OrganisationId, Tally>>> TalliesAsync(
         IEnumerable<(StoredCampaign Campaign, int? Opens)> list,
@@ -598,8 +598,10 @@ public sealed class CampaignStore(IDatabase database)
         return all.ToDictionary(pair => pair.Key, pair => pair.Value.Tallies);
     }
 
-    /// <summary>The same of those alone who have a milestone of their own: looked up, for no sums are kept of them.</summary>
-    /// <param name="path">of the unit in which they are</param>
+    /// <summary>
+    /// Counts only the sub-cases that have the given optional milestone. It reads their rows, because no sums are stored for them.
+    /// </summary>
+    /// <param name="path">the path of the unit that contains them</param>
     public async Task<Dictionary<OrganisationId, Tally>> TalliesAsync(
         StoredCampaign campaign,
         int milestone,
@@ -627,7 +629,7 @@ public sealed class CampaignStore(IDatabase database)
         return tallies;
     }
 
-    /// <summary>Who has not reached a milestone yet, by its day and organisation.</summary>
+    /// <summary>Counts the sub-cases that have not reached a milestone yet, by due day and organisation.</summary>
     public async Task<List<(DateOnly Due, OrganisationId Organisation, int Count)>> WaitingAsync(
         StoredCampaign campaign,
         int milestone,
@@ -644,7 +646,7 @@ public sealed class CampaignStore(IDatabase database)
         return waiting;
     }
 
-    /// <summary>How many are waited for.</summary>
+    /// <summary>Returns how many sub-cases the campaign still waits for.</summary>
     public async Task<int> OpenAsync(StoredCampaign campaign, CancellationToken cancel)
     {
         var open = 0;
@@ -681,11 +683,11 @@ public sealed class CampaignStore(IDatabase database)
     public Task<bool> IsKeeperAsync(StoredCampaign campaign, PersonId person, CancellationToken cancel) =>
         database.AnyAsync(ReadWork.With(campaign.Id, campaign.Step, person), cancel);
 
-    /// <summary>Everybody whose work the launching step is.</summary>
+    /// <summary>Returns everybody who is assigned to the launching step.</summary>
     public Task<List<(PersonId Person, string Name)>> KeepersAsync(StoredCampaign campaign, CancellationToken cancel) =>
         database.ListAsync(ReadKeepers.With(campaign.Id, campaign.Step), row => (row.Person(0), row.Text(1)), cancel);
 
-    /// <summary>Those of the launching cases that count somebody in one of these units.</summary>
+    /// <summary>Returns the launching cases whose campaigns count somebody in one of these units.</summary>
     public async Task<HashSet<CaseId>> WithRowsInAsync(
         IEnumerable<string> paths,
         IEnumerable<CaseId> launching,

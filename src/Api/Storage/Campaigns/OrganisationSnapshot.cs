@@ -6,7 +6,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Campaigns;
 
-/// <summary>What the register notes of organisations beside the tree, read once for all below a unit: their last congress, their profile, their members.</summary>
+/// <summary>Register data about the organisations below a unit, read once: their last congress, their profile and their members.</summary>
 public sealed class OrganisationSnapshot
 {
     private static readonly Statement ReadRecords = new(
@@ -27,7 +27,7 @@ public sealed class OrganisationSnapshot
     private readonly Dictionary<(OrganisationId, string), Value> noted = [];
     private readonly Dictionary<OrganisationId, (int Officials, int Members)> counts = [];
 
-    /// <param name="path">of the unit: "/1/12/"</param>
+    /// <param name="path">the unit's path, such as "/1/12/"</param>
     public static async Task<OrganisationSnapshot> ReadAsync(
         IDatabase database,
         DateOnly on,

@@ -8,7 +8,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Campaigns;
 
-/// <summary>Answers what a case asks about others: those of its campaign in a unit, or all about the same subject.</summary>
+/// <summary>Answers a case's questions about other cases: those of its campaign in a unit, or all about the same subject.</summary>
 internal static class RelatedCases
 {
     private static readonly Statement ReadWithin = new(
@@ -43,7 +43,7 @@ internal static class RelatedCases
     public static async Task<ImmutableArray<RelatedCase>> ReadAsync(Func<Query[], Task> read, RelatedFact fact) =>
         (await ReadManyAsync(read, [fact]))[0];
 
-    /// <summary>What many cases ask, in the same order; one that several of them ask about is read once.</summary>
+    /// <summary>Reads the related cases for many facts, in the same order. A case that several facts need is read once.</summary>
     public static async Task<ImmutableArray<RelatedCase>[]> ReadManyAsync(
         Func<Query[], Task> read,
         IReadOnlyList<RelatedFact> facts

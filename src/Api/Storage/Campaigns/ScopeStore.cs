@@ -7,8 +7,8 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Campaigns;
 
-/// <summary>Somebody whom a launch means.</summary>
-/// <param name="Excluded">why he gets no case: an id of the drawing</param>
+/// <summary>A subject in the scope of a launch.</summary>
+/// <param name="Excluded">why the subject gets no case: an id from the drawing</param>
 public sealed record InScope(
     ScopeKey Key,
     OrganisationId Organisation,
@@ -17,10 +17,10 @@ public sealed record InScope(
     string? Excluded = null
 );
 
-/// <summary>Reads the register of a counting day, for whoever looks for the scope of a campaign.</summary>
+/// <summary>Reads the register as of a counting day, to determine the scope of a campaign.</summary>
 public sealed class ScopeStore(IDatabase database)
 {
-    // what is read of more people than this outlives the collector's next round
+    // with more people per page, the data would survive the next garbage collection
     private const int Page = 1_000;
 
     private static readonly Statement ReadPeople = new(
@@ -31,7 +31,8 @@ public sealed class ScopeStore(IDatabase database)
     private static readonly Statement ReadMembers = Reading(Said("record")),
         ReadStates = Reading($"p.name, {Said("state")}, {Said("organisation")}");
 
-    // Neither a join nor the index of paths is left to choose: with them PostgreSQL reads the whole province for each page. Of a person's rows over the day the one written last answers.
+    // The SQL prevents a join and the use of the path index: with them PostgreSQL reads the whole province for each page. If several rows
+    // of a person cover the day, the one written last counts.
     private static Statement Reading(string columns) =>
         new(
             $"""
@@ -54,7 +55,7 @@ public sealed class ScopeStore(IDatabase database)
     ) => OrganisationSnapshot.ReadAsync(database, on, cancel, path);
 
     /// <summary>The people of a unit, page by page. A page is valid until the next one is asked for.</summary>
-    /// <param name="plain">only name, state and cell are wanted, so nobody's whole record is read</param>
+    /// <param name="plain">read only name, state and cell, not the whole record</param>
     public async IAsyncEnumerable<List<MemberRecord>> MembersAsync(
         string path,
         DateOnly on,
@@ -73,7 +74,7 @@ public sealed class ScopeStore(IDatabase database)
                 cancel,
                 new Query((plain ? ReadStates : ReadMembers).With(ids[0], ids[^1], on, path, end), row =>
                 {
-                    // of some nothing is known on that day
+                    // some people have no record on that day
                     if (row.TextOrNull(plain ? 2 : 1) is not { } known)
                         return;
                     page.Add(

@@ -8,10 +8,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Campaigns;
 
-/// <summary>What a step writes for the campaign to which its case belongs, and for the one that it launches: rows of the same commit.</summary>
+/// <summary>The rows that a step writes, in its own commit, for the campaign that its case belongs to and for one that it launches.</summary>
 internal static class SubCaseCalls
 {
-    /// <summary>The row of a sub-case as its state gives it; null for a case of its own.</summary>
+    /// <summary>Builds a sub-case's row from its state. Returns null if the case is not a sub-case.</summary>
     public static SubCaseRow? RowOf(CaseState @case, string unitPath, OrganisationId grassroots) =>
         @case.Parent is not { } parent
             ? null
@@ -40,8 +40,11 @@ internal static class SubCaseCalls
                 Milestones = parent.Progress?.Milestones ?? [],
             };
 
-    /// <summary>Of a new sub-case its row alone: whoever opens a block of them counts the block.</summary>
-    /// <param name="moved">it hangs elsewhere in the tree than before the step</param>
+    /// <summary>
+    /// Returns the calls that store and recount a sub-case. For a new one it writes only the row, because the opener counts the whole
+    /// block.
+    /// </summary>
+    /// <param name="moved">the step has moved the case to another place in the tree</param>
     public static IEnumerable<Call> OfSubCase(
         CaseState? before,
         CaseState after,
@@ -89,7 +92,7 @@ internal static class SubCaseCalls
         ];
     }
 
-    /// <summary>What the entry launches, adjusts or ends.</summary>
+    /// <summary>Returns the calls for the campaigns that the entry launches, adjusts or ends.</summary>
     public static IEnumerable<Call> OfCampaigns(
         CaseState? before,
         CaseState after,
@@ -171,7 +174,9 @@ internal static class SubCaseCalls
                 yield return SubCaseStatements.End.With(after.Id, step);
     }
 
-    /// <summary>As secret as the launching step, and as whatever it opens: its counts tell of them.</summary>
+    /// <summary>
+    /// Returns the highest class of the launching step and the procedures that it opens, because the counts reveal their cases.
+    /// </summary>
     private static Confidentiality ClassOf(
         CaseState @case,
         string step,

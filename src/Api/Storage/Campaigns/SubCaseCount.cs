@@ -6,12 +6,12 @@ using Procedures.Campaigns;
 namespace Procedures.Api.Storage.Campaigns;
 
 /// <summary>
-/// What changes in the counts of a campaign when many of its rows change together and are known before and after: the same as <see cref="SubCaseStatements"/> says to the database, which
-/// looks at every row for it.
+/// Calculates the changes to a campaign's counts when many rows change together and their old and new values are known. The result is the
+/// same as that of <see cref="SubCaseStatements"/>, which makes the database read every row.
 /// </summary>
 internal sealed class SubCaseCount(CaseId parent, string step)
 {
-    // neighbours are mostly counted alike: where is worked out once for all of them
+    // neighbouring rows mostly have the same count keys, so the keys are calculated once per run
     private readonly List<(SubCaseRow Before, SubCaseRow After, int Count)> runs = [];
 
     public void Change(SubCaseRow before, SubCaseRow after)
@@ -22,7 +22,10 @@ internal sealed class SubCaseCount(CaseId parent, string step)
             runs.Add((before, after, 1));
     }
 
-    /// <summary>In their order, and each commune's number of rows even where it stays: two who count in the same communes come one after the other.</summary>
+    /// <summary>
+    /// The updates, sorted. Each commune's total is included even if unchanged, so two writers in the same communes run one after the
+    /// other.
+    /// </summary>
     public IEnumerable<Call> Calls =>
         runs.SelectMany(run => Changes(run.Before, -run.Count).Concat(Changes(run.After, run.Count)))
             .AggregateBy(entry => entry.Key, 0, (sum, entry) => sum + entry.By)
@@ -38,7 +41,7 @@ internal sealed class SubCaseCount(CaseId parent, string step)
         int by
     ) => Of(row).Prepend("").Select(counted => ((row.Grassroots, counted), by));
 
-    /// <summary>In all that <see cref="Of"/> looks at.</summary>
+    /// <summary>Checks whether two rows are equal in everything that <see cref="Of"/> reads.</summary>
     private static bool AreAlike(SubCaseRow row, SubCaseRow other) =>
         (
             row.Grassroots,
@@ -66,7 +69,7 @@ internal sealed class SubCaseCount(CaseId parent, string step)
             )
         && row.Milestones.AsSpan().SequenceEqual(other.Milestones.AsSpan());
 
-    /// <summary>Where a row is counted, in front of it the number of its procedure.</summary>
+    /// <summary>Returns the count keys of a row, prefixed with its procedure's index unless that is 0.</summary>
     private static IEnumerable<string> Of(SubCaseRow row)
     {
         var opens = ScopeKey.Of(row.Row).Opens;

@@ -8,10 +8,11 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Campaigns;
 
 /// <summary>
-/// What campaigns say to the database. What is counted of a sub-case is said here once, for a single one, a block, a unit that moves and the whole: its state; "added"; "r.&lt;result&gt;";
-/// "x.&lt;reason&gt;"; for milestone n "m.n" reached, "l.n" reached late, "w.n.&lt;day&gt;" not reached and due on that day; and for telling how many are late at all "late"
-/// or "next.&lt;day&gt;". So a board of any day is a sum of short rows. "" is touched first by whoever counts: two that count in one commune come one after the other.
-/// In front of all else stands the number of the procedure, "1:", where a step opens several and it is not the first.
+/// The SQL of campaigns. The count keys of a sub-case are defined here once, for one case, a block, a moving unit and the whole campaign.
+/// The keys are its state, "added", "r.&lt;result&gt;" and "x.&lt;reason&gt;". Milestone n has "m.n" (reached), "l.n" (reached late) and
+/// "w.n.&lt;day&gt;" (not reached, due on that day). "late" and "next.&lt;day&gt;" give the number of cases that are late at all. So the
+/// board of any day is a sum of short rows. Every writer updates the key "" first, so two writers in one commune run one after the other.
+/// If a step opens several procedures, the keys of all but the first have the procedure's index as a prefix, such as "1:".
 /// </summary>
 internal static class SubCaseStatements
 {
@@ -39,7 +40,7 @@ internal static class SubCaseStatements
         end
         """;
 
-    // the first column is the same for all procedures
+    // the empty key is shared by all procedures
     private const string Key =
         "case when opens = 0 or counted = '' then counted else cast(opens as varchar(10)) || ':' || counted end as counted";
 
@@ -52,7 +53,7 @@ internal static class SubCaseStatements
         return $"select column1 as i from (values {string.Join(", ", rows)}) numbers";
     }
 
-    // whoever waits for his case has nothing but a state, and may have been added: at a launch that is most of all rows
+    // a planned row has only a state and perhaps "added", so the other keys are skipped; at a launch most rows are planned
     private static Statement Count(int sign, string which, params Column[] columns) =>
         new(
             $"""
@@ -77,7 +78,7 @@ internal static class SubCaseStatements
     public static readonly Statement CountRows = Count(1, OfRows, Case, Str, Long, Long),
         UncountRows = Count(-1, OfRows, Case, Str, Long, Long);
 
-    /// <summary>Adds to what is kept, where somebody has counted it himself: see <see cref="SubCaseCount"/>.</summary>
+    /// <summary>Adds to the stored counts an amount that the caller has calculated: see <see cref="SubCaseCount"/>.</summary>
     public static readonly Statement AddCount = new(
         """
         insert into sub_case_counts (parent, step, organisation, counted, n) values ($1, $2, $3, $4, $5)
@@ -96,7 +97,10 @@ internal static class SubCaseStatements
     public static readonly Statement CountUnit = Count(1, OfUnit, Case, Str),
         UncountUnit = Count(-1, OfUnit, Case, Str);
 
-    /// <summary>A scope that has just been laid down: whoever is in it is planned, or has a reason for having no case. Rows that are alike are taken together first, for everybody who writes waits for this.</summary>
+    /// <summary>
+    /// Counts a newly stored scope, in which each subject is planned or has a reason for getting no case. Similar rows are grouped first,
+    /// because all other writers wait for this.
+    /// </summary>
     public static readonly Statement CountLaid = new(
         $"""
         insert into sub_case_counts (parent, step, organisation, counted, n)
@@ -112,7 +116,9 @@ internal static class SubCaseStatements
         Str
     );
 
-    /// <summary>The same of a unit, read and not written: for those below the grassroots organisations, of which no sums are kept.</summary>
+    /// <summary>
+    /// Reads the counts of one unit without storing them. It serves units below the grassroots organisations, which have no stored sums.
+    /// </summary>
     public static readonly Statement Within = new(
         $"""
         select counted, count(*) from (select {Key} from (select s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where s.parent = $1 and s.step = $2 and s.unit_path >= $3 and s.unit_path < $4) two) one
@@ -124,7 +130,7 @@ internal static class SubCaseStatements
         Str
     );
 
-    /// <summary>The same of several campaigns.</summary>
+    /// <summary>Reads the counts of one unit for several campaigns.</summary>
     public static readonly ManyStatement WithinMany = new(
         $"""
         select parent, step, counted, count(*) from (select parent, step, {Key} from (select s.parent, s.step, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where s.parent in ($keys) and s.unit_path >= $1 and s.unit_path < $2) two) one
@@ -135,11 +141,11 @@ internal static class SubCaseStatements
         Str
     );
 
-    /// <summary>For whom alone there is a milestone: those who have a day for it, or have reached it.</summary>
+    /// <summary>Returns the condition that a sub-case has a milestone: it has a due day for it, or has reached it.</summary>
     public static string Has(int milestone) =>
         $"(s.due_{milestone + 1} is not null or s.reached_{milestone + 1} is not null)";
 
-    /// <summary>The same of those alone for whom there is a milestone, by grassroots organisation.</summary>
+    /// <summary>Reads the counts of only the sub-cases that have a milestone, by grassroots organisation.</summary>
     public static readonly ImmutableArray<Statement> OfMilestone =
     [
         .. Enumerable
@@ -159,8 +165,9 @@ internal static class SubCaseStatements
     ];
 
     /// <summary>
-    /// What the rows of all campaigns come to, less what is kept of it, where that is not the same. One statement sees one moment, whoever writes meanwhile.
-    /// A campaign that is still preparing is left out: its rows are counted when the last of them is written.
+    /// Reads the differences between the stored counts and the counts calculated from the rows of all campaigns. A single statement sees
+    /// one consistent moment, even during writes. A campaign that is still preparing is left out: its rows are counted when the last of
+    /// them is written.
     /// </summary>
     public static readonly Statement ReadWrong = new(
         $"""
@@ -172,7 +179,7 @@ internal static class SubCaseStatements
         """
     );
 
-    /// <summary>Holds a sub-case's row before it is counted anew.</summary>
+    /// <summary>Locks a sub-case's row before it is recounted.</summary>
     public static readonly Statement HoldCase = new("update sub_cases set state = state where case_id = $1", Case);
     public static readonly ManyStatement HoldCases = new(
         "update sub_cases set state = state where case_id in ($keys)",
@@ -191,7 +198,7 @@ internal static class SubCaseStatements
         Str
     );
 
-    // who was taken out of the scope stays out, whatever his case does
+    // a subject who was removed from the scope stays removed, whatever the case does
     public static readonly Statement Put = new(
         $"""
         insert into sub_cases (parent, step, "row", case_id, organisation, person, unit_path, grassroots, state, result, done_on, late, next_due, added, undone_by, structure, shown, {Days})
@@ -227,8 +234,8 @@ internal static class SubCaseStatements
     };
 
     /// <summary>
-    /// A new case in a row that was planned, by how many milestones its campaign has: of all that comes later the row says nothing yet. Where it hangs is left as it was laid down, so that no index of
-    /// that is touched: see <see cref="Place"/>.
+    /// Stores a new case in a planned row. There is one statement for each number of milestones. Later results are not set yet. The row's
+    /// place in the tree is left unchanged, so its indexes are not touched: see <see cref="Place"/>.
     /// </summary>
     private static readonly ImmutableArray<Statement> Begin =
     [
@@ -292,7 +299,7 @@ internal static class SubCaseStatements
             }),
     ];
 
-    /// <summary>Its case hangs elsewhere than where it was planned.</summary>
+    /// <summary>Moves a row whose case was opened at another place in the tree than planned.</summary>
     public static readonly Statement Place = new(
         "update sub_cases set organisation = $4, unit_path = $5, grassroots = $6 where parent = $1 and step = $2 and \"row\" = $3",
         Case,
@@ -303,8 +310,8 @@ internal static class SubCaseStatements
         Int
     );
 
-    // "added" is who was not meant at the launch: not who was taken out and comes back
-    /// <summary>Into the scope, or into it again.</summary>
+    // "added" marks a subject who was not included at the launch, not one who was removed and comes back
+    /// <summary>Adds a subject to the scope, or adds it again.</summary>
     public static readonly Statement Plan = new(
         $"""
         insert into sub_cases (parent, step, "row", organisation, person, unit_path, grassroots, state, added, late) values ($1, $2, $3, $4, $5, $6, $7, 'planned', true, false)
@@ -331,7 +338,7 @@ internal static class SubCaseStatements
         Str
     );
 
-    /// <summary>Gets no case after all.</summary>
+    /// <summary>Marks a planned subject as getting no case after all.</summary>
     public static readonly Statement Exclude = new(
         "update sub_cases set state = 'excluded', reason = $4 where parent = $1 and step = $2 and \"row\" = $3",
         Case,
@@ -383,21 +390,21 @@ internal static class SubCaseStatements
         Str
     );
 
-    /// <summary>There is something to open, or to end, once more.</summary>
+    /// <summary>Marks a running campaign as having more cases to open or to end.</summary>
     public static readonly Statement Reopen = new(
         "update campaigns set state = 'opening' where case_id = $1 and step = $2 and state = 'running'",
         Case,
         Str
     );
 
-    /// <summary>The case has come back to a step that was over: what is open is waited for again.</summary>
+    /// <summary>Resumes a campaign whose case has returned to its step. The open sub-cases are waited for again.</summary>
     public static readonly Statement Resume = new(
         "update campaigns set state = 'running' where case_id = $1 and step = $2 and state = 'ended'",
         Case,
         Str
     );
 
-    /// <summary>The register notes everybody who gets no case, with the reason.</summary>
+    /// <summary>Annuls the register's records that say who got no case and why.</summary>
     public static readonly Statement AnnulExcluded = new(
         """
         insert into records (kind, person, organisation, unit_path, valid_from, recorded_at, cause, state, replaces, data)
@@ -408,6 +415,7 @@ internal static class SubCaseStatements
         Long
     );
 
+    /// <summary>Writes a record in the register for everybody who gets no case, with the reason.</summary>
     public static readonly Statement NoteExcluded = new(
         """
         insert into records (kind, person, organisation, unit_path, valid_from, recorded_at, cause, data)
@@ -424,7 +432,7 @@ internal static class SubCaseStatements
         Str
     );
 
-    /// <summary>Holds the campaign before its scope is closed.</summary>
+    /// <summary>Locks the campaign before its scope is closed.</summary>
     public static readonly Statement HoldCampaign = new(
         "update campaigns set state = state where case_id = $1 and step = $2",
         Case,
@@ -437,7 +445,7 @@ internal static class SubCaseStatements
         Str
     );
 
-    /// <summary>Its cases are to end, too.</summary>
+    /// <summary>Ends a campaign with a state that makes its cases end too.</summary>
     public static readonly Statement EndAsking = new(
         "update campaigns set state = $3 where case_id = $1 and step = $2",
         Case,
@@ -445,7 +453,7 @@ internal static class SubCaseStatements
         Str
     );
 
-    /// <summary>What <see cref="Days"/> gives, from that column on.</summary>
+    /// <summary>Reads the columns of <see cref="Days"/>, starting at the given column.</summary>
     public static ImmutableArray<MilestoneDay> DaysOf(Row row, int first) =>
         [
             .. Enumerable

@@ -12,12 +12,13 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Campaigns;
 
-/// <summary>Which sub-cases a number of the board stands for.</summary>
-/// <param name="Show">all, open, done, late, added, excluded, removed, undone, or reached, missed, late, result, structure, undone or excluded with an id behind a point: "late.held"</param>
-/// <param name="Units">only in these</param>
+/// <summary>Selects the sub-cases behind a number on the board.</summary>
+/// <param name="Show">all, open, done, late, added, excluded, removed or undone; or else reached, missed, late, result, structure, undone
+/// or excluded followed by a dot and an id: "late.held"</param>
+/// <param name="Units">limits the list to these units</param>
 public sealed record SubCaseFilter(string Show, string? Cursor = null, UnitFilter? Units = null)
 {
-    /// <summary>Of this one of the procedures that the step opens, from 0; null: of all.</summary>
+    /// <summary>The index of one procedure that the step opens, from 0; null for all.</summary>
     public int? Opens { get; init; }
 
     public const string All = "all",
@@ -38,8 +39,8 @@ public sealed record ListedSubCase(SubCaseRow Row, string? Number, string? Name)
 
 /// <summary>Who has the open work of a case.</summary>
 /// <param name="IsOwn">it waits for the viewer</param>
-/// <param name="Sheet">where it stands on a shared sheet; a need-to-know one has a page of its own</param>
-/// <param name="IsVeiled">a need-to-know step of somebody else: only its neutral name is told</param>
+/// <param name="Sheet">its place on a shared sheet; need-to-know work has its own page</param>
+/// <param name="IsVeiled">it is somebody else's need-to-know step, so only its neutral name is shown</param>
 public sealed record OpenWork(
     WorkItemKey Key,
     string Step,
@@ -53,7 +54,7 @@ public sealed record OpenWork(
 /// <summary>The lists behind the numbers of a board, page by page; never a case's state.</summary>
 public sealed class SubCaseStore(IDatabase database)
 {
-    /// <summary>A plan is compared on so many days.</summary>
+    /// <summary>The number of days on which a plan is compared with the actual progress.</summary>
     public const int PlanDays = 5;
     private static readonly ImmutableArray<Statement> ReadPlan =
     [
@@ -74,7 +75,7 @@ public sealed class SubCaseStore(IDatabase database)
     ];
     public const int MostGone = 200;
 
-    // whose case has ended without being done is not meant any more either; why, somebody has to say
+    // an organisation whose case ended without being done has also left the scope; somebody must give the reason
     private static readonly Statement ReadGone = new(
         $"""
         select s.organisation, o.dissolved, o.successor from sub_cases s join organisations o on o.id = s.organisation
@@ -109,7 +110,7 @@ public sealed class SubCaseStore(IDatabase database)
 
     private static readonly ConcurrentDictionary<(string Filter, bool ByDue), Statement> Statements = [];
 
-    // what is late comes first in one commune; over many they stand in the order of the tree
+    // within one commune, late cases come first; across many communes, the order is that of the tree
     private static Statement Reading(string filter, bool byDue) =>
         Statements.GetOrAdd((filter, byDue), key => new Statement(
             $"""
@@ -144,8 +145,8 @@ public sealed class SubCaseStore(IDatabase database)
             Long
         ));
 
-    /// <param name="path">of the unit: "/1/12/"</param>
-    /// <param name="knows">he belongs to the circle of a need-to-know campaign</param>
+    /// <param name="path">the unit's path, such as "/1/12/"</param>
+    /// <param name="knows">the reader belongs to the circle of a need-to-know campaign</param>
     public async Task<(ImmutableArray<ListedSubCase> Items, string? Next)> ReadAsync(
         StoredCampaign campaign,
         Campaign drawn,
@@ -204,7 +205,7 @@ public sealed class SubCaseStore(IDatabase database)
         );
     }
 
-    /// <summary>What is counted in a unit below the grassroots organisations, out of its rows.</summary>
+    /// <summary>Counts a unit below the grassroots organisations from its rows.</summary>
     public async Task<Tally> TallyAsync(
         StoredCampaign campaign,
         string path,
@@ -223,7 +224,7 @@ public sealed class SubCaseStore(IDatabase database)
         return tally;
     }
 
-    /// <summary>The same of several campaigns, by launching case and step, as a <see cref="Tally"/> takes it.</summary>
+    /// <summary>Counts a unit for several campaigns, by launching case and step, in the form that a <see cref="Tally"/> takes.</summary>
     public async Task<ILookup<(CaseId, string), (string Counted, int N)>> CountsAsync(
         IEnumerable<CaseId> launching,
         string path,
@@ -343,7 +344,7 @@ public sealed class SubCaseStore(IDatabase database)
             _ => null,
         };
 
-        // an id of a drawing has letters, figures and hyphens alone
+        // an id in a drawing has only letters, digits and hyphens
         static bool IsId(string id) => id.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-');
     }
 
@@ -412,7 +413,7 @@ public sealed class SubCaseStore(IDatabase database)
     public Task<List<CaseId>> CasesWithinAsync(CaseId launching, string path) =>
         database.ListAsync(ReadTogether.With(launching, path, EndOf(path)), row => row.Case(0));
 
-    /// <summary>Who in a unit gets no case of a campaign, by name.</summary>
+    /// <summary>Returns the names of a unit's subjects who get no case of a campaign.</summary>
     public Task<List<(string Name, string? Reason, string Step)>> ExcludedWithinAsync(CaseId launching, string path) =>
         database.ListAsync(ReadWithout.With(launching, path, EndOf(path)), row =>
             (row.Text(0), row.TextOrNull(1), row.Text(2))

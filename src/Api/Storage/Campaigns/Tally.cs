@@ -4,8 +4,8 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Storage.Campaigns;
 
-/// <summary>What is counted of some sub-cases, as it stands on a day: sums of what <see cref="SubCaseStatements"/> writes.</summary>
-/// <param name="opens">only of this one of the procedures that a step opens, from 0; null: of all together</param>
+/// <summary>The counts of some sub-cases on a day: sums of what <see cref="SubCaseStatements"/> writes.</summary>
+/// <param name="opens">the index of one procedure that the step opens, from 0; null for all together</param>
 public sealed class Tally(DateOnly today, int? opens = null)
 {
     public int Planned { get; private set; }
@@ -16,30 +16,30 @@ public sealed class Tally(DateOnly today, int? opens = null)
     public int Removed { get; private set; }
     public int Added { get; private set; }
 
-    /// <summary>Cases of which something is late, or was.</summary>
+    /// <summary>The cases in which something is or was late.</summary>
     public int Late { get; private set; }
 
     /// <summary>By milestone.</summary>
     public int[] Reached { get; } = new int[Campaign.MostMilestones];
     public int[] LateAt { get; } = new int[Campaign.MostMilestones];
 
-    /// <summary>Of these, those that are still not reached.</summary>
+    /// <summary>The late ones that have still not reached the milestone.</summary>
     public int[] Missed { get; } = new int[Campaign.MostMilestones];
     public SortedDictionary<string, int> Results { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The same by the groups in which results are bounded.</summary>
+    /// <summary>The results, split by the groups in which they are capped.</summary>
     public Dictionary<(string Result, string Group), int> Groups { get; } = [];
 
-    /// <summary>Of a bounded result: how many there may be.</summary>
+    /// <summary>The allowed number of each capped result.</summary>
     public SortedDictionary<string, int> Allowed { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>What the done ones are like: how many have which <see cref="StructureMark"/>.</summary>
+    /// <summary>The number of done cases for each <see cref="StructureMark"/>.</summary>
     public Dictionary<int, int> Marks { get; } = [];
 
-    /// <summary>Those that were done and are so no more, by the step after which.</summary>
+    /// <summary>The cases that were done but no longer are, by the step after which that changed.</summary>
     public SortedDictionary<string, int> Undone { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Why those got no case who are in the scope.</summary>
+    /// <summary>The subjects in the scope who got no case, by reason.</summary>
     public SortedDictionary<string, int> Reasons { get; } = new(StringComparer.Ordinal);
 
     public int Scope => Planned + Open + Done + Ended;
@@ -56,7 +56,9 @@ public sealed class Tally(DateOnly today, int? opens = null)
         return counts;
     }
 
-    /// <summary>Reads how many each bounded result may have; asked of one grassroots organisation, whose committee decides.</summary>
+    /// <summary>
+    /// Calculates the allowed number of each capped result. Call it for one grassroots organisation, whose committee decides.
+    /// </summary>
     public void Allow(Campaign campaign, Func<string, RuleValue> rule)
     {
         foreach (var result in campaign.Results)

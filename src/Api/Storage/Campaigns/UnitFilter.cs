@@ -3,7 +3,10 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Campaigns;
 
-/// <summary>What a board counts: grassroots organisations of one kind, in one area, with one mark, and in them all sub-cases or those alone that have a milestone of their own.</summary>
+/// <summary>
+/// Limits a board to the grassroots organisations of one kind, area or mark. It can also limit it to the sub-cases that have an optional
+/// milestone.
+/// </summary>
 public sealed record UnitFilter(string? Kind = null, string? Area = null, string? Mark = null)
 {
     public static readonly UnitFilter None = new();
@@ -12,7 +15,7 @@ public sealed record UnitFilter(string? Kind = null, string? Area = null, string
     public string? Area { get; init; } = Filled(Area);
     public string? Mark { get; init; } = Filled(Mark);
 
-    /// <summary>Of a campaign that opens several: the procedure whose cases are counted; null: the first.</summary>
+    /// <summary>The procedure to count if the campaign opens several; null for the first.</summary>
     public string? Procedure
     {
         get;
@@ -32,7 +35,7 @@ public sealed record UnitFilter(string? Kind = null, string? Area = null, string
         && (Area is null || organisation.Area == Area)
         && (Mark is null || IsMarked(id, Mark, directory, today));
 
-    /// <summary>What a commune is, all in it are.</summary>
+    /// <summary>Checks whether an organisation has a mark. A commune's mark applies to everything in it.</summary>
     public static bool IsMarked(OrganisationId id, string mark, OrganisationDirectory directory, DateOnly today) =>
         directory.AncestorsAt(id, today).Prepend(id).Any(organisation => directory.HasFlag(organisation, mark, today));
 

@@ -6,20 +6,20 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Cases;
 
-/// <summary>What the search asks of cases beside the filters of their list. Null: it does not matter.</summary>
+/// <summary>Search conditions on cases, in addition to the list's filters. A null condition is ignored.</summary>
 public sealed record CaseSearch
 {
     public string[]? Numbers { get; init; }
 
     public PersonId[]? Subjects { get; init; }
 
-    /// <summary>The ways of the organisations whose own cases are meant.</summary>
+    /// <summary>The paths of the organisations whose own cases are wanted.</summary>
     public string[]? Places { get; init; }
 
     /// <summary>"2025-12", with the procedures that may have cases of it.</summary>
     public (string Id, string[] Procedures)? Period { get; init; }
 
-    /// <summary>Each begins a word of the case's number, title or subject.</summary>
+    /// <summary>Each of these words must begin a word of the case's number, title or subject.</summary>
     public string? Words { get; init; }
 
     /// <summary>The cases of few organisations are read whole and sorted.</summary>

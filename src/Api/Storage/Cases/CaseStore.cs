@@ -14,11 +14,11 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Cases;
 
-/// <param name="Whole">he belongs to the circle of the case; for all others its secret steps are drawn nowhere</param>
+/// <param name="Whole">the reader belongs to the case's circle; other readers get drawings without the secret steps</param>
 /// <param name="Disclosed">steps that were secret for a time and are so no more</param>
 public sealed record SeenDrawings(DefinitionBook Book, bool Whole, IReadOnlyCollection<string>? Disclosed = null)
 {
-    /// <summary>All that he needs to know of a need-to-know case; null: there is no such limit.</summary>
+    /// <summary>The only steps of a need-to-know case that the reader may know; null if there is no such limit.</summary>
     public IReadOnlyCollection<string>? Only { get; init; }
 
     public Definition? Find(string versionId) =>
@@ -80,7 +80,7 @@ public sealed record OpenStep(string Step, DateOnly? Due, bool Statutory)
     /// <summary>The number of its work item.</summary>
     public int Item { get; init; }
 
-    /// <summary>Nothing else waits, and only a circle may know what does: it is told by its neutral name.</summary>
+    /// <summary>Whether only a secret step waits. It is then shown by its neutral name.</summary>
     public bool IsSecret { get; init; }
 }
 
@@ -90,7 +90,7 @@ public sealed record CaseListing(ImmutableArray<CaseListRow> Items, string? Next
 /// <param name="BrokenAt">the first entry that does not fit; null when the chain is whole</param>
 public sealed record ChainReport(bool Whole, int Entries, int? BrokenAt);
 
-/// <summary>Cases through the gate.</summary>
+/// <summary>Reads cases through the gate.</summary>
 public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceData, DraftStore drafts, CaseClock clock)
 {
     private static readonly Statement ReadAny = new(
@@ -121,14 +121,14 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         Case
     );
 
-    /// <summary>Null when there is none, or none for these eyes.</summary>
+    /// <summary>Returns the case, or null if it does not exist or the reader may not see it.</summary>
     public async Task<FoundCase?> FindAsync(ReadScope scope, CaseId id, CancellationToken cancel = default)
     {
         CaseState? state = null;
         string? unitPath = null;
         var entries = ImmutableArray.CreateBuilder<CaseEntry>();
         var (worked, knowsSecret) = (scope.IsHost, scope.IsHost);
-        // what he has done in this very request counts: whoever opens a case is in its circle from that moment on
+        // the reader's acts in this same request count: whoever opens a case is in its circle from that moment on
         if (scope.Now < clock.Now)
             scope = scope with { Now = clock.Now };
         object[] eyes = [id, scope.Person, CircleStatements.PostsOf(scope), scope.Now];
@@ -185,7 +185,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
                 reader: default
             );
 
-    /// <summary>A case around which a circle is drawn, for somebody in it: his look is written down before he sees anything.</summary>
+    /// <summary>Returns a case with a drawn circle to a member of that circle. The access is logged before anything is returned.</summary>
     private async Task<FoundCase?> InCircleAsync(ReadScope scope, FoundCase found, CancellationToken cancel)
     {
         if (Circles.StepsOf(found.State, scope, referenceData.Current.Definitions) is not { } steps)
@@ -202,7 +202,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             Circles.VersionsOf(found.State, steps, referenceData.Current.Definitions),
             scope.Person
         );
-        // a remark or an event may tell of any step
+        // a remark or an event may reveal any step
         return redacted with
         {
             State = Circles.Part(redacted.State, found.State.Class, steps),
@@ -215,7 +215,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         };
     }
 
-    /// <summary>The states of these cases as far as these eyes see them, all in one go: for lists, which need no history.</summary>
+    /// <summary>Returns the states of these cases as the reader may see them, all at once. It is for lists, which need no history.</summary>
     public async Task<IReadOnlyDictionary<CaseId, CaseState>> StatesAsync(
         ReadScope scope,
         IReadOnlyCollection<CaseId> ids,
@@ -242,7 +242,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             .ToDictionary(entry => entry.Key, entry => entry.State!);
     }
 
-    /// <summary>Which of these cases exist for these eyes, and of which they know the secret steps.</summary>
+    /// <summary>Returns which of these cases the reader may see, and in which the reader knows the secret steps.</summary>
     public async Task<(IReadOnlyCollection<CaseId> Visible, IReadOnlySet<CaseId> Known)> SeenAsync(
         ReadScope scope,
         IReadOnlyCollection<CaseId> ids,
@@ -266,8 +266,8 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
 
     private Definition[] VersionsOf(CaseState state) => Redaction.VersionsOf(state, referenceData.Current.Definitions);
 
-    /// <summary>The case as somebody sees it who names something in it of which he may not know; null when he names no such thing.</summary>
-    /// <param name="read">within the step that would do what he asks</param>
+    /// <summary>Returns the redacted case if the command names something that its sender may not know of; otherwise null.</summary>
+    /// <param name="read">reads inside the transaction that would run the command</param>
     internal static async Task<CaseState?> WithoutAsync(
         CaseState @case,
         Command command,
@@ -279,7 +279,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         if (command.By.Person is not { } person || !command.FitsIn(@case))
             return null;
         ReadScope Scope() => ReadScope.Of(person, current.Directory, now.Day) with { Now = now };
-        // of who stands outside a drawn circle the engine knows nothing but that
+        // for somebody outside a drawn circle, the engine needs to know only that they are outside
         if (@case.Circle is not null)
             return
                 Circles.VisibleState(@case, Scope(), current.Definitions, whole: true) is { } part
@@ -412,7 +412,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         );
     }
 
-    /// <summary>How many cases of a state these eyes see.</summary>
+    /// <summary>Counts the cases of a status that the reader may see.</summary>
     public async Task<int> CountAsync(
         ReadScope scope,
         CaseStatus status,
@@ -425,7 +425,9 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             .CountAsync(row => row.Status == status && (!inTrouble || row.Faults > 0), cancel);
     }
 
-    /// <summary>Whether nobody has changed the history behind the product's back. Null when there is no such case for these eyes.</summary>
+    /// <summary>
+    /// Checks that nobody has changed the history directly in the database. Returns null if the reader cannot see such a case.
+    /// </summary>
     public async Task<ChainReport?> VerifyChainAsync(ReadScope scope, CaseId id, CancellationToken cancel = default)
     {
         if (await FindAsync(scope, id, cancel) is not { } seen)
@@ -438,7 +440,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
                     broken = row.Int(0);
                 previous = row.Bytes(10);
             }));
-        // who does not see every entry is not told how many there are
+        // a reader who does not see every entry must not learn how many there are
         return new(
             broken is null,
             seen.Entries.Length,

@@ -44,7 +44,7 @@ public sealed record DeadlineListRow(
 
 public sealed record DeadlineListing(ImmutableArray<DeadlineListRow> Items, string? Next);
 
-/// <summary>Open deadlines through the gate; waits and mails to come are no deadlines.</summary>
+/// <summary>Reads open deadlines through the gate. Waits and scheduled mails do not count as deadlines.</summary>
 public sealed class DeadlineStore
 {
     private readonly IDatabase database;
@@ -156,7 +156,9 @@ public sealed class DeadlineStore
 
 public sealed record DueDeadline(CaseId Case, int Deadline, Instant At);
 
-/// <summary>What fell due, for the job that acts on it. Several hosts share the work: what one has in hand, the others leave alone for a while.</summary>
+/// <summary>
+/// Gives due deadlines to the job that acts on them. Several hosts share the work: what one has claimed, the others skip for a while.
+/// </summary>
 public sealed class DueDeadlineStore
 {
     private const long Lease = 60_000;
@@ -187,7 +189,10 @@ public sealed class DueDeadlineStore
         );
     }
 
-    /// <summary>Takes in hand what fell due by <paramref name="now"/> (case time), the earliest first. What is not acted on within a minute can be taken again.</summary>
+    /// <summary>
+    /// Claims what fell due by <paramref name="now"/> (case time), the earliest first. What is not acted on within a minute can be claimed
+    /// again.
+    /// </summary>
     public async Task<ImmutableArray<DueDeadline>> ClaimAsync(
         Instant now,
         int limit,
@@ -215,7 +220,10 @@ public sealed class DueDeadlineStore
         );
     }
 
-    /// <summary>The earliest instant at or before <paramref name="now"/> for which something is left to do and nobody has it in hand; a movable clock goes from one to the next.</summary>
+    /// <summary>
+    /// Returns the earliest instant at or before <paramref name="now"/> that has unclaimed work. A movable clock steps from one such
+    /// instant to the next.
+    /// </summary>
     public async Task<Instant?> NextAsync(Instant now, CancellationToken cancel = default)
     {
         Instant? next = null;

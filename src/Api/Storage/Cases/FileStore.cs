@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Cases;
 
 public sealed record StoredFile(string Id, string Name, long Size, string Sha256, string Type);
 
-/// <summary>What came of an upload.</summary>
+/// <summary>The result of an upload.</summary>
 public abstract record FileSaving
 {
     private FileSaving() { }
@@ -18,14 +18,17 @@ public abstract record FileSaving
 
     public sealed record TooLarge : FileSaving;
 
-    /// <summary>Whoever sends it has sent very much of late.</summary>
+    /// <summary>The sender has uploaded too much recently.</summary>
     public sealed record TooMuch : FileSaving;
 
-    /// <summary>Its content is none of the kinds that are taken; its name does not count.</summary>
+    /// <summary>The content is not of an accepted type. The file's name is ignored.</summary>
     public sealed record WrongType : FileSaving;
 }
 
-/// <summary>Files as rows: one backup, one transaction. They are staged in parts of their own and belong to a case once a step links them.</summary>
+/// <summary>
+/// Stores files as rows, so they share the backup and the transactions. An upload is staged in parts, and belongs to a case once a step
+/// links it.
+/// </summary>
 public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowances allowances, TimeProvider time)
 {
     private const int PartSize = 256 * 1024;
@@ -68,8 +71,8 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         Long
     );
 
-    /// <summary>Takes an upload as it comes, never whole in memory.</summary>
-    /// <param name="anyType">whoever reads it says himself what he can read</param>
+    /// <summary>Stores an upload as a stream, without holding all of it in memory.</summary>
+    /// <param name="anyType">accept any type, because the code that reads the file checks the format</param>
     public async Task<FileSaving> SaveAsync(
         Stream content,
         string name,
@@ -130,7 +133,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         }
     }
 
-    /// <summary>A file of a case that these eyes see, or their own upload that no step has linked yet.</summary>
+    /// <summary>Returns a file of a case that the reader may see, or the reader's own upload that no step has linked yet.</summary>
     public async Task<StoredFile?> FindAsync(ReadScope scope, string id, CancellationToken cancel = default)
     {
         StoredFile? file = null;
@@ -145,7 +148,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
             return null;
         if (@case is not { } linked)
             return by == scope.Person ? file : null;
-        // whoever may read where it was handed in may read the file
+        // whoever may read the entry that names the file may read the file
         return
             await cases.FindAsync(scope, linked, cancel) is { } found
             && found.Entries.Any(entry => CaseJson.Write(entry.Events).Contains(id, StringComparison.Ordinal))
@@ -153,7 +156,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
             : null;
     }
 
-    /// <summary>A scan that stands in a register of papers. Who may read the register is asked before.</summary>
+    /// <summary>Returns a scan from a register of papers. The caller checks first who may read the register.</summary>
     public async Task<StoredFile?> OfRegisterAsync(string id, CancellationToken cancel = default)
     {
         StoredFile? file = null;
@@ -164,7 +167,9 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         return file;
     }
 
-    /// <summary>The names of a case's files by their ids, for who has read of them through the gate: only what he was shown there may be named.</summary>
+    /// <summary>
+    /// Returns the names of a case's files by id. The caller must show only the names of files that the reader has seen through the gate.
+    /// </summary>
     public async Task<IReadOnlyDictionary<string, string>> NamesAsync(CaseId @case, CancellationToken cancel = default)
     {
         var names = new Dictionary<string, string>();
@@ -212,7 +217,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
     }
 }
 
-/// <summary>What may be uploaded, told by its first bytes; names and headers say what their sender likes.</summary>
+/// <summary>Detects the allowed file types by their first bytes. Names and headers are not trusted, because the sender controls them.</summary>
 public static class FileTypes
 {
     public const string Docx = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
@@ -239,7 +244,7 @@ public static class FileTypes
         return start[..Math.Min(start.Length, BeforePdf)].IndexOf("%PDF-"u8) >= 0 ? "application/pdf" : null;
     }
 
-    /// <summary>The last part of the name without what no file system likes.</summary>
+    /// <summary>Returns the last part of a file name, without the characters that file systems reject.</summary>
     public static string CleanName(string name)
     {
         var last = name.Replace('\\', '/').Split('/')[^1];

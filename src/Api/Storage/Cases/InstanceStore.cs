@@ -33,7 +33,7 @@ public sealed record InstanceRow(
     Instant UpdatedAt
 );
 
-/// <summary>Cases by page for those who look after the procedures; through the same gate as every list.</summary>
+/// <summary>Lists cases page by page for those who maintain the procedures. It uses the same gate as every list.</summary>
 public sealed class InstanceStore(IDatabase database)
 {
     private static readonly Statement ReadVersion = new(
@@ -94,7 +94,7 @@ public sealed class InstanceStore(IDatabase database)
         return ([.. page], total);
     }
 
-    /// <summary>The versions of some cases: who watches them learns from it that something happened, on whatever host.</summary>
+    /// <summary>Returns the versions of some cases. A watcher uses them to notice a change made on any host.</summary>
     public async Task<IReadOnlyDictionary<CaseId, int>> VersionsAsync(
         IEnumerable<CaseId> cases,
         CancellationToken cancel = default

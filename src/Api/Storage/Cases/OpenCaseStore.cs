@@ -7,7 +7,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Cases;
 
-/// <summary>An open case, by whom it is about.</summary>
+/// <summary>An open case's number, with its subject.</summary>
 /// <param name="Person">null: it is about its organisation</param>
 public readonly record struct OpenCaseNumber(PersonId? Person, OrganisationId Organisation, string Number);
 
@@ -70,11 +70,11 @@ public sealed class OpenCaseStore(IDatabase database)
     public Task<(long Open, long OfCampaigns)> CountAtAsync(OrganisationId organisation) =>
         database.SingleAsync(CountAt.With(organisation), row => (row.Long(0), row.Long(1)));
 
-    /// <summary>Those of a unit and below. Need-to-know cases are not among them.</summary>
+    /// <summary>Returns the open cases of a unit and below, except need-to-know cases.</summary>
     public Task<List<CaseId>> WithinAsync(string path) =>
         database.ListAsync(CasesBelow.With(path, SubCaseStore.EndOf(path)), row => row.Case(0));
 
-    /// <summary>What campaigns have opened about a member, also in secret. For the system: nobody is shown them.</summary>
+    /// <summary>Returns the open sub-cases about a member, secret ones included. They are for the system and are shown to nobody.</summary>
     public Task<List<CaseId>> SubCasesAboutAsync(PersonId person, CancellationToken cancel) =>
         database.ListAsync(SubCasesAbout.With(person), row => row.Case(0), cancel);
 

@@ -32,8 +32,8 @@ public sealed record StepTime(string Step, DateOnly OpenedOn, DateOnly? DoneOn, 
 public sealed record StepTimeFilter(string Procedure, string? Version, string Path, FigurePeriod? Opened);
 
 /// <summary>
-/// How long the steps of a procedure took in its latest cases, told by their entries. A bounded number of them: a version with a hundred thousand cases costs no more than one
-/// with three hundred, and the latest say more of today than the oldest.
+/// Calculates from their entries how long the steps of a procedure took in its latest cases. The number of cases is limited, so a hundred
+/// thousand cases cost no more than three hundred. The latest cases also describe the present better than the oldest.
 /// </summary>
 public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
 {
@@ -45,8 +45,8 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
     /// <summary>The times of a case change only with a new entry or a new day.</summary>
     private sealed record CaseOnDay(CaseSummary Case, int Version, DateOnly Day);
 
-    /// <param name="scope">the eyes: cases that they may not know of are left out</param>
-    /// <returns>in how many cases, and each handling in them</returns>
+    /// <param name="scope">the reader's scope; cases outside it are left out</param>
+    /// <returns>the number of cases, and each handling in them</returns>
     public async Task<(int Cases, ImmutableArray<StepTime> Times)> OfAsync(
         StepTimeFilter filter,
         ReadScope scope,

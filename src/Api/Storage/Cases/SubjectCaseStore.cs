@@ -13,7 +13,7 @@ public sealed class SubjectCaseStore(IDatabase database, CaseStore cases)
     public Task<CaseState[]> AboutAsync(ReadScope scope, PersonId person) =>
         ReadAsync(scope, row => row.SubjectPerson == person);
 
-    /// <param name="paths">of the organisations themselves; cases further below are left out</param>
+    /// <param name="paths">the paths of the organisations themselves; cases further below are left out</param>
     public Task<CaseState[]> AtAsync(ReadScope scope, string[] paths, string[] procedures, DateOnly since)
     {
         var first = Instant.StartOf(since);

@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Cases;
 
-/// <summary>How much one person may send in files: the scans of a day at once, then as much as somebody at a scanner goes on with.</summary>
+/// <summary>Limits one person's uploads: a day's scans at once, and then the pace of somebody working at a scanner.</summary>
 public sealed class UploadAllowances : IDisposable
 {
     public const int Megabytes = 500,
@@ -24,7 +24,7 @@ public sealed class UploadAllowances : IDisposable
             })
     );
 
-    /// <summary>Counts what has come; false: it is more than he may.</summary>
+    /// <summary>Counts received bytes. Returns false if they exceed the person's allowance.</summary>
     public bool TryTake(PersonId person, int octets)
     {
         using var lease = people.AttemptAcquire(person, (octets + 1023) / 1024);

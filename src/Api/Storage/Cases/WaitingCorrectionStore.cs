@@ -27,7 +27,7 @@ public sealed class WaitingCorrectionStore(IDatabase database)
     public Task<List<CaseId>> CasesOfAsync(PersonId officer) =>
         database.ListAsync(Read.With(officer), row => row.Case(0));
 
-    /// <summary>To be written with the entry.</summary>
+    /// <summary>Returns the rows to write together with the entry.</summary>
     internal static IEnumerable<Call> Following(CaseId @case, CaseEntry entry)
     {
         foreach (var @event in entry.Events)

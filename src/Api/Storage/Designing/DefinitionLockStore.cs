@@ -6,7 +6,10 @@ namespace Procedures.Api.Storage.Designing;
 /// <param name="Mine">the asking person has it</param>
 public sealed record DefinitionLock(string Name, bool Mine, Instant Until);
 
-/// <summary>Who has a procedure open for editing, on real time: renewed every half minute, forgotten after a minute and a half. It keeps nobody from saving; revisions do.</summary>
+/// <summary>
+/// Records who has a procedure open for editing. A lock is renewed every 30 seconds and expires after 90, in real time. It does not prevent
+/// saving; revisions do that.
+/// </summary>
 public sealed class DefinitionLockStore(IDatabase database, TimeProvider time)
 {
     private static readonly TimeSpan Lasts = TimeSpan.FromSeconds(90);
@@ -34,7 +37,9 @@ public sealed class DefinitionLockStore(IDatabase database, TimeProvider time)
         Int
     );
 
-    /// <summary>Takes or renews the lock; somebody else's only when it has run out or is taken over on purpose. Answers who has it now.</summary>
+    /// <summary>
+    /// Takes or renews the lock, and returns its holder. Somebody else's lock is taken only if it has expired or the caller takes it over.
+    /// </summary>
     public async Task<DefinitionLock> TakeAsync(
         string procedure,
         PersonId person,
@@ -48,7 +53,7 @@ public sealed class DefinitionLockStore(IDatabase database, TimeProvider time)
         return await FindAsync(procedure, person, cancel) ?? new DefinitionLock(name, true, now + Lasts);
     }
 
-    /// <summary>Who has it; null: nobody.</summary>
+    /// <summary>Returns the lock's holder, or null.</summary>
     public async Task<DefinitionLock?> FindAsync(string procedure, PersonId person, CancellationToken cancel = default)
     {
         DefinitionLock? found = null;

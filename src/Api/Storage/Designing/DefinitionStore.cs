@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.Designing;
 /// <summary>The procedures of this installation, all versions.</summary>
 public sealed class DefinitionStore(IDatabase database, ReferenceDataCache referenceData, TimeProvider time)
 {
-    // a version behind one that is here already is not the one in force, nor is one of a procedure that the office has stopped using
+    // a version is not put in force if a later one exists, or if the office has stopped using the procedure
     private static readonly Statement Insert = new(
         """
         insert into definitions (version_id, procedure, version, published, name, json, created_at, revision, saved_at, author_name, published_at)
@@ -46,7 +46,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
     /// <summary>A version that was published once; null when there is none.</summary>
     public Definition? Find(string versionId) => referenceData.Current.Definitions.Find(versionId);
 
-    /// <summary>The version of a case; refuses one that is not here.</summary>
+    /// <summary>Returns a case's version. Throws if it does not exist.</summary>
     public Definition Get(string procedure, string versionId) =>
         referenceData.Current.Definitions.Find(versionId)
         ?? throw new KeyNotFoundException($"There is no version {versionId} of {procedure}.");
@@ -59,9 +59,10 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
         return json;
     }
 
-    /// <summary>Adds a version; one that is here already stays as it is, for published versions never change.</summary>
-    /// <returns>false when it was here</returns>
-    /// <exception cref="DefinitionRefusedException">To be published, and an error stands in the way: no case could run it to its end.</exception>
+    /// <summary>Adds a version. An existing one is left unchanged, because published versions never change.</summary>
+    /// <returns>false if it already existed</returns>
+    /// <exception cref="DefinitionRefusedException">The version is to be published but has an error, so no case could run it to its
+    /// end.</exception>
     public async Task<bool> ImportAsync(string json, bool publish, CancellationToken cancel = default)
     {
         var document = WorkflowDocument.Parse(json);
@@ -83,7 +84,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
         var files = await NewFilesAsync(folder, cancel);
         if (files.Count == 0)
             return;
-        // one may open cases of another, so each is checked as if all were here
+        // one drawing may open cases of another, so each is checked as if all were already imported
         var definitions = referenceData.Current.Definitions.With(files.Select(file => file.Definition));
         var facts = ReferenceDataCache.CheckFacts(
             referenceData.Current with
@@ -144,7 +145,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
         return null;
     }
 
-    /// <summary>The first call inserts the version, and touches no row when it is here already.</summary>
+    /// <summary>Returns the calls that add a version. The first inserts it, and touches no row if it already exists.</summary>
     private Call[] Adding(Definition definition, string json, bool publish)
     {
         var now = Instant.From(time.GetUtcNow());

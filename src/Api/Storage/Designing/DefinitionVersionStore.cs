@@ -14,7 +14,7 @@ namespace Procedures.Api.Storage.Designing;
 /// <param name="Revision">grows with every saving of the procedure</param>
 /// <param name="PublishedAt">null: a draft</param>
 /// <param name="Undone">its publication was undone before anybody acted under it</param>
-/// <param name="IsLatest">no later version of the procedure is here</param>
+/// <param name="IsLatest">no later version of the procedure exists</param>
 public sealed record DefinitionVersion(
     string Id,
     string Procedure,
@@ -44,9 +44,9 @@ public sealed record DefinitionVersion(
         : Retired;
 }
 
-/// <summary>What somebody wants to save: the drawing, on top of which version and revision he drew it.</summary>
-/// <param name="Revision">null: the version's id says it alone</param>
-/// <param name="OnTop">the version that he edited; null: the revision says it alone, or the procedure is new</param>
+/// <summary>A drawing to save, with the version and revision on which it is based.</summary>
+/// <param name="Revision">null if the version's id alone identifies the base</param>
+/// <param name="OnTop">the version that was edited; null if the revision alone identifies the base, or the procedure is new</param>
 public sealed record DefinitionSaving(
     string Procedure,
     string? OnTop,
@@ -57,7 +57,7 @@ public sealed record DefinitionSaving(
     string AuthorName
 );
 
-/// <summary>The versions of all procedures for those who draw them. Cases ask <see cref="DefinitionStore"/>, which knows those that were published.</summary>
+/// <summary>The versions of all procedures, for designers. Cases use <see cref="DefinitionStore"/>, which has the published ones.</summary>
 public sealed class DefinitionVersionStore(
     IDatabase database,
     ReferenceDataCache referenceData,
@@ -118,7 +118,7 @@ public sealed class DefinitionVersionStore(
         Flag
     );
 
-    // the latest is asked for in the statement itself: a case that is opened meanwhile keeps its version
+    // the statement itself checks for cases, so a case that is opened in the meantime keeps its version
     private static readonly Statement Delete = new(
         $"delete from definitions where version_id = $1 and not published and not exists (select 1 from {CaseRows.ForSystem} where definition_version = $1)",
         Str
@@ -132,7 +132,7 @@ public sealed class DefinitionVersionStore(
         Str
     );
 
-    /// <summary>Puts a version into force or out of it, for who has more to write in the same commit.</summary>
+    /// <summary>Returns the call that puts a version into force or out of it, for callers that write more in the same commit.</summary>
     public static Call Setting(string versionId, bool inForce) => SetPublished.With(versionId, inForce);
 
     public static Query InForce(string versionId, Action<bool> found) =>
@@ -157,7 +157,7 @@ public sealed class DefinitionVersionStore(
         return json;
     }
 
-    /// <summary>Several drawings in one journey, by version.</summary>
+    /// <summary>Reads several drawings in one round trip, by version.</summary>
     public async Task<IReadOnlyDictionary<string, string>> JsonAsync(
         IEnumerable<string> versionIds,
         CancellationToken cancel = default
@@ -174,7 +174,7 @@ public sealed class DefinitionVersionStore(
     }
 
     /// <summary>
-    /// Saves a draft: over the one that was seen, or as a new version behind a published one. The drawing is written for the version's id and number.
+    /// Saves a draft over the one that was edited, or as a new version after a published one. The drawing gets the version's id and number.
     /// </summary>
     /// <returns>the version as saved; null when somebody has saved since, or the version seen is not the latest</returns>
     public async Task<DefinitionVersion?> SaveAsync(DefinitionSaving saving, CancellationToken cancel = default)
@@ -219,7 +219,7 @@ public sealed class DefinitionVersionStore(
 
     /// <summary>New cases begin with this draft from now on; the version before it is retired. <paramref name="also"/> is written with it.</summary>
     /// <param name="json">the drawing</param>
-    /// <param name="record">writes the entries of the audit log, which stand or fall with the publication</param>
+    /// <param name="record">writes the entries of the audit log, which are committed or rolled back with the publication</param>
     /// <returns>false when the draft was saved, published or deleted meanwhile</returns>
     public async Task<bool> PublishAsync(
         DefinitionVersion draft,

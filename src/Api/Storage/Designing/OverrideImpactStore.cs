@@ -14,8 +14,8 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Designing;
 
-/// <summary>An open case that something entered by the office reaches.</summary>
-/// <param name="Step">the step that waits there and uses it; null: it comes later, or was done before</param>
+/// <summary>An open case that an override affects.</summary>
+/// <param name="Step">the waiting step that uses the override; null if that step comes later or is already done</param>
 public sealed record ReachedCase(
     CaseId Id,
     string Number,
@@ -25,12 +25,12 @@ public sealed record ReachedCase(
     string? Step
 );
 
-/// <summary>The open cases and deadlines that a change of what the office keeps would touch.</summary>
+/// <summary>Finds the open cases and deadlines that a change of the office's overrides would affect.</summary>
 public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, ProvinceSums sums)
 {
     private static readonly CaseStatus[] Open = [CaseStatus.Running, CaseStatus.Suspended];
 
-    /// <summary>How many cases of each procedure run, of those that one may see.</summary>
+    /// <summary>Counts the running cases of each procedure that the reader may see.</summary>
     public async Task<IReadOnlyDictionary<string, int>> RunningAsync(
         ReadScope scope,
         CancellationToken cancel = default
@@ -57,7 +57,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
                 .ToDictionaryAsync(group => group.Key, group => group.Count, cancel);
     }
 
-    /// <summary>The open cases of some procedures, those first that stand at one of the steps.</summary>
+    /// <summary>Returns the open cases of some procedures. Those that wait at one of the steps come first.</summary>
     /// <param name="steps">as "procedure/step"</param>
     public async Task<(ImmutableArray<ReachedCase> Cases, int There)> CasesAsync(
         ReadScope scope,
@@ -70,7 +70,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
         await using var db = database.Open();
         var open = db.CasesVisibleTo(scope)
             .Where(row => Open.Contains(row.Status) && procedures.Contains(row.Procedure));
-        // what only a circle may know of waits in no count
+        // need-to-know steps are not counted as waiting
         var there =
             from row in open
             join item in db.WorkItems on row.Id equals item.CaseId
@@ -136,9 +136,12 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
         );
     }
 
-    /// <summary>The running deadlines to which the rules of a register give another due day than their row has, the earliest first. Those of a circle are among them: who shows them leaves them out.</summary>
+    /// <summary>
+    /// Returns the running deadlines whose due day would change under the given rules, the earliest first. Need-to-know deadlines are
+    /// included, so a caller that shows the list must leave them out.
+    /// </summary>
     /// <param name="rules">ids of the rules that have changed</param>
-    /// <param name="from">the first day on which one of them says something else</param>
+    /// <param name="from">the first day on which one of them has a different value</param>
     public async Task<ImmutableArray<DeadlineMove>> MovesAsync(
         ReferenceData referenceData,
         IReadOnlyCollection<string> rules,
@@ -187,7 +190,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
                 || !referenceData.Rules.TryAt(rule, deadline.row.Start, out var value, referenceData.Province)
             )
                 continue;
-            // a rule may be chosen by another day of the case than that from which it is counted
+            // the day that selects a rule value may differ from the day from which the deadline is counted
             if (
                 value.Content is DurationRule { ChosenBy: { } field }
                 && (await cases.FindAsync(ReadScope.ForSystem, deadline.row.CaseId, cancel))?.State.LatestDay(field)
@@ -221,7 +224,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
         return moves.ToImmutable();
     }
 
-    /// <summary>The deadlines of a drawing that are counted by one of the rules; none that a fixed day ends.</summary>
+    /// <summary>Returns the deadlines of a drawing that are counted by one of the rules, except those with a fixed due day.</summary>
     private static IEnumerable<(string Of, string Rule)> DeadlinesBy(
         Definition definition,
         IReadOnlyCollection<string> rules

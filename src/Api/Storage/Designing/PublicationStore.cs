@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.Designing;
 /// <summary>A group of running cases: those of a version that wait at a step. A null step stands for those whose step is shown to nobody.</summary>
 public sealed record CaseGroup(string Version, string? Step);
 
-/// <param name="Move">the groups that come along</param>
+/// <param name="Move">the groups that migrate to the new version</param>
 /// <param name="Mapping">steps that vanished, each with the step that takes its place</param>
 /// <param name="Total">how many cases were to move when it was asked</param>
 public sealed record AskedMove(
@@ -38,8 +38,8 @@ public sealed record Publication(
     Instant? UndoneAt
 );
 
-/// <summary>An open case as publishing looks at it.</summary>
-/// <param name="Shown">whether the viewer may know of it: a need-to-know case moves with its group and is in no number</param>
+/// <summary>An open case, with the data that publishing needs.</summary>
+/// <param name="Shown">whether the viewer may know of it; a hidden need-to-know case moves with its group but is not counted</param>
 public sealed record OpenCaseRow(CaseId Id, string Version, bool Shown);
 
 /// <summary>Publications, and the running cases that they move.</summary>
@@ -154,13 +154,13 @@ public sealed class PublicationStore(IDatabase database)
         return ids;
     }
 
-    /// <summary>Some cases as they stand.</summary>
+    /// <summary>Returns the current states of some cases.</summary>
     public async Task<IReadOnlyCollection<CaseState>> StatesAsync(
         IEnumerable<CaseId> cases,
         CancellationToken cancel = default
     ) => (await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), cases)).Values;
 
-    /// <summary>How many cases of each version these eyes see, and how many of them still run.</summary>
+    /// <summary>Counts the cases of each version that the reader may see, and how many of them still run.</summary>
     public async Task<IReadOnlyDictionary<string, (int All, int Open)>> CountAsync(
         string procedure,
         ReadScope scope,

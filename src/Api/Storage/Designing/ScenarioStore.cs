@@ -4,7 +4,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Designing;
 
-/// <summary>A story of a procedure. <c>Author</c> is null for one that comes with the program: it is read, never written.</summary>
+/// <summary>A scenario of a procedure. <c>Author</c> is null for a shipped one, which is read-only.</summary>
 public sealed record StoredScenario(string Name, string Json, string? Author, Instant? At)
 {
     private const int LongestName = 80;
@@ -15,7 +15,7 @@ public sealed record StoredScenario(string Name, string Json, string? Author, In
         name.Length <= LongestName && !name.Contains('/', StringComparison.Ordinal) && !string.IsNullOrWhiteSpace(name);
 }
 
-/// <summary>The stories of each procedure: files beside its drawing, and what administrators saved.</summary>
+/// <summary>The scenarios of each procedure: files beside its drawing, and those that administrators saved.</summary>
 public sealed class ScenarioStore
 {
     private static readonly Statement List = new(
@@ -51,7 +51,7 @@ public sealed class ScenarioStore
 
     public bool IsShipped(string procedure, string name) => shipped[procedure].Any(scenario => scenario.Name == name);
 
-    /// <summary>Those that come with the program first. An updated copy replaces the shipped scenario of its name.</summary>
+    /// <summary>Returns a procedure's scenarios, the shipped ones first. An updated copy replaces the shipped scenario of its name.</summary>
     public async Task<ImmutableArray<StoredScenario>> OfAsync(string procedure, CancellationToken cancel = default)
     {
         var saved = new List<StoredScenario>();

@@ -8,7 +8,9 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.FactLoading;
 
-/// <summary>What cases ask about the work of a part of the tree: how its cases have ended, who came to their meetings, how much is past its day.</summary>
+/// <summary>
+/// Answers a case's questions about a part of the tree: how its cases ended, who attended their meetings, and how much work is overdue.
+/// </summary>
 internal static class CaseTallies
 {
     // a case of a period counts by its month, any other by the day on which it was opened

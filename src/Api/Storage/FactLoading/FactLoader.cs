@@ -29,19 +29,21 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
 
     public CaseId Case { get; init; }
 
-    /// <summary>Whose eyes a look at the form has: what another case says is told only to who may know of that case.</summary>
+    /// <summary>
+    /// The scope of the person who views the form. Data of another case is returned only if that person may know of that case.
+    /// </summary>
     public ReadScope? Eyes { get; init; }
 
-    /// <summary>What several steps of one commit ask alike: people's records, rolls and accounts.</summary>
+    /// <summary>A cache of facts that several steps of one commit share: people's records, rolls and accounts.</summary>
     public Dictionary<FactKey, object?>? Known { get; init; }
 
-    /// <summary>What was read of the register beforehand, for many commits.</summary>
+    /// <summary>Register facts that were read in advance, for many commits.</summary>
     public IReadOnlyDictionary<FactKey, object?>? Noted { get; init; }
 
     /// <summary>What the same commit has changed already.</summary>
     public Unwritten? Unwritten { get; init; }
 
-    /// <summary>With what others have asked before: the engine need not begin again for each of them.</summary>
+    /// <summary>Adds the facts that other steps have already loaded, so the engine need not restart for each of them.</summary>
     public Facts Knowing(Facts facts)
     {
         foreach (var (key, value) in Known ?? [])
@@ -53,7 +55,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     public async Task AddAsync(Facts facts, IEnumerable<FactKey> keys)
     {
         var many = keys.ToArray();
-        // a list of a whole commune is asked for at once
+        // many keys, such as those of a whole commune, are read at once
         var together =
             many.Length > 1 && Known is null && Unwritten is null ? await FactQueries.ReadAsync(read, many, now) : null;
         foreach (var key in many)
@@ -89,7 +91,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         return answer();
     }
 
-    /// <summary>What takes more than one question, or looks at this case.</summary>
+    /// <summary>Loads a fact that needs more than one query, or that depends on this case.</summary>
     private async Task<object?> LoadInStepsAsync(FactKey key) =>
         key switch
         {
@@ -180,7 +182,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
 
     internal Task ReadAsync(Query query) => read([query]);
 
-    /// <summary>Everybody who has stood on the lists of an organisation since a day.</summary>
+    /// <summary>Returns everybody who has been on an organisation's lists since a day.</summary>
     public async Task<IReadOnlyList<PersonId>> PeopleAtAsync(OrganisationId organisation, DateOnly? since)
     {
         var people = new List<PersonId>();
@@ -190,7 +192,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         return people;
     }
 
-    /// <summary>The last one typed, of those of which the reader may know.</summary>
+    /// <summary>Returns the most recently entered meeting that the reader may know of.</summary>
     private async Task<SharedMeeting?> MeetingAsync(SharedMeetingFact fact)
     {
         if (Eyes is not { } eyes)

@@ -9,10 +9,10 @@ using Procedures.Votes;
 
 namespace Procedures.Api.Storage.FactLoading;
 
-/// <summary>Facts that one question to the database answers: many of them are read in one round trip.</summary>
+/// <summary>Facts that a single query answers. Many of them are read in one round trip.</summary>
 internal static class FactQueries
 {
-    /// <summary>How a fact is read, and what its rows say once they are there; null: it takes more than that.</summary>
+    /// <summary>Returns a fact's query and a function that gives its value afterwards. Returns null if one query is not enough.</summary>
     public static (Query Query, Func<object?> Answer)? Of(FactKey key, Instant now) =>
         key switch
         {
@@ -25,8 +25,8 @@ internal static class FactQueries
             _ => null,
         };
 
-    /// <summary>Reads many facts at once, those of people together; what takes more than one question each is left out.</summary>
-    /// <param name="histories">of people, as far as they have been read; those that are read now come to them</param>
+    /// <summary>Reads many facts at once, and batches those about people. Facts that need more than one query are left out.</summary>
+    /// <param name="histories">the people's histories that are already read; newly read ones are added</param>
     public static async Task<Dictionary<FactKey, object?>> ReadAsync(
         Func<Query[], Task> read,
         IReadOnlyCollection<FactKey> keys,

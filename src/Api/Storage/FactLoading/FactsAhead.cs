@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.FactLoading;
 
-/// <summary>What a case is asked: cases at the same step of the same drawing are asked alike.</summary>
+/// <summary>The point at which a case is evaluated. Cases at the same step of the same drawing need the same kinds of facts.</summary>
 internal readonly record struct AskedAt(string Version, string Step, bool Confirms)
 {
     /// <summary>A case that is about to be opened.</summary>
@@ -18,10 +18,11 @@ internal readonly record struct AskedAt(string Version, string Step, bool Confir
 }
 
 /// <summary>
-/// Reads what many cases are going to ask, each about itself, in one round trip: as soon as one of them shows what it is. Without that the engine begins anew with each fact of each case.
+/// Prefetches facts for many cases in one round trip, once the first case has shown which facts are needed. Without this, the engine would
+/// restart for each fact of each case.
 /// </summary>
-/// <param name="known">what has been read</param>
-/// <param name="histories">of people, as far as they have been read</param>
+/// <param name="known">the facts that are already read</param>
+/// <param name="histories">the people's histories that are already read</param>
 internal sealed class FactsAhead(
     Func<Query[], Task> read,
     Instant now,
@@ -29,13 +30,13 @@ internal sealed class FactsAhead(
     Dictionary<PersonId, List<MemberRow>>? histories = null
 )
 {
-    /// <summary>Who asks for something else still is one of a few: nobody reads for all what he needs.</summary>
+    /// <summary>How often to learn for one step. A case that still needs other facts is rare, so those are not read for all.</summary>
     private const int MostTimes = 3;
 
     private readonly Dictionary<AskedAt, List<(Asker By, FactKey[] Keys)>> learned = [];
 
-    /// <summary>One has been asked, and had to ask for facts that nobody had foreseen.</summary>
-    /// <param name="others">who comes after it</param>
+    /// <summary>Learns from a case that needed unexpected facts, and reads the same facts for the other cases.</summary>
+    /// <param name="others">the cases that come after it</param>
     public async Task LearnAsync(AskedAt at, Asker by, IReadOnlyCollection<FactKey> asked, IEnumerable<Asker> others)
     {
         if (!learned.TryGetValue(at, out var times))
@@ -53,7 +54,7 @@ internal sealed class FactsAhead(
             known[key] = value;
     }
 
-    /// <summary>Hands over what the case is going to ask, as far as that is known and still so.</summary>
+    /// <summary>Adds the facts that the case will need, if they are already read and still valid.</summary>
     public Facts Give(AskedAt at, Asker to, Facts facts, Unwritten? unwritten = null)
     {
         foreach (var (by, keys) in learned.GetValueOrDefault(at) ?? [])

@@ -4,8 +4,8 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.FactLoading;
 
 /// <summary>
-/// What the rows of one commit have changed so far and nobody can read yet. Who asks for any of it waits for the next commit, and so finds what he would find
-/// if each had one of its own.
+/// The changes of one commit that cannot be read yet. A command that needs any of them waits for the next commit. It thus sees the same
+/// data as if every command had its own commit.
 /// </summary>
 /// <param name="issued">papers that the commits before this one have written: several cases may name one paper</param>
 public sealed class Unwritten(IReadOnlySet<string> issued)
@@ -22,10 +22,10 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
     /// <summary>Papers that came with these rows: issuer, series and number.</summary>
     public HashSet<string> Papers { get; } = [];
 
-    /// <summary>Neither the register nor a book of papers.</summary>
+    /// <summary>Whether only cases have changed, and neither the register nor a book of papers.</summary>
     public bool IsOfCasesAlone => !register && Papers.Count == 0;
 
-    /// <summary>What these change when each gets his case and nothing else comes of it.</summary>
+    /// <summary>Returns the changes of these openings, assuming that each opens its case and changes nothing else.</summary>
     public static Unwritten Of(string procedure, IReadOnlyList<OpenCase> openings)
     {
         var all = new Unwritten(new HashSet<string>());
@@ -35,7 +35,7 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
         return all;
     }
 
-    /// <summary>What all of these have changed; nothing is added to them any more.</summary>
+    /// <summary>Combines the changes of several parts. The parts must not change afterwards.</summary>
     public static Unwritten Of(Unwritten[] parts)
     {
         var all = new Unwritten(new HashSet<string>())
@@ -44,7 +44,7 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
             register = parts.Any(part => part.register),
             others = parts.Any(part => part.others),
         };
-        // cases and their subjects are many and seldom asked for: they stay where they are
+        // cases and their subjects are many and seldom needed, so they are not copied
         foreach (var part in parts)
         {
             all.procedures.UnionWith(part.procedures);
@@ -66,7 +66,7 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
             subjects.Add(about);
         foreach (var paper in accepted.Events.Only<PaperIssued>())
         {
-            // each issuer counts for himself: two cells have a number 1 each
+            // each issuer has its own numbers: two cells can both have a number 1
             var name = $"{paper.Paper.Issuer}/{paper.Series}/{paper.Paper.Number}";
             if (!issued.Contains(name) && Papers.Add(name))
                 serials.Add(PaperNumbers.SerialOf(paper.Paper.Number));
@@ -104,5 +104,5 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
         };
 }
 
-/// <summary>Something was asked for that this very commit changes.</summary>
+/// <summary>Thrown when a command needs a fact that this same commit changes.</summary>
 internal sealed class AskedTooEarly : Exception;

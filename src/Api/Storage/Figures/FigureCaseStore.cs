@@ -13,12 +13,13 @@ namespace Procedures.Api.Storage.Figures;
 
 /// <summary>A case that a figure counts, or could count.</summary>
 /// <param name="Case">null: the organisation has none yet</param>
-/// <param name="Counts">what it adds to the figure: 0 or 1 of 1; of a text so many members of those who are to hear it</param>
+/// <param name="Counts">what it adds to the figure: 0 or 1 out of 1; for a text, the members who heard it out of those who must</param>
 /// <param name="On">when it was raised, or is due</param>
 public readonly record struct FigureCase(CaseId? Case, OrganisationId Organisation, FigureNumber Counts, DateOnly? On);
 
 /// <summary>
-/// The cases behind the figures of a unit, one by one: a figure is the sum of the rows that its list shows. Need-to-know cases are among none of them.
+/// Reads the cases behind the figures of a unit. A figure is the sum of the rows that its list shows. Need-to-know cases are never
+/// included.
 /// </summary>
 public sealed class FigureCaseStore(
     IDatabase database,
@@ -37,10 +38,10 @@ public sealed class FigureCaseStore(
 
     private static readonly string InScope = "s.state in ('open', 'done', 'ended')";
 
-    // by their procedure, of which there are few: plain days of opening would have all cases of these years read
+    // "+ 0" makes the database search by procedure, which has few cases; by opening day it would read all cases of these years
     private const string Opened = "(c.opened_at + 0)";
 
-    // who has his answer waits for nothing but the next meeting, where it is told; an accusation was never sent to the level above
+    // an answered proposal waits only for the next meeting, where the answer is announced; an accusation was never sent to the level above
     private static readonly Statement ReadProposals = new(
         $"""
         select c.id, c.organisation, c.opened_at, case when c.outcome is not null or exists (select 1 from work_items w where w.case_id = c.id and w.outcome = $6) then 1 else 0 end
@@ -68,7 +69,7 @@ public sealed class FigureCaseStore(
         Str
     );
 
-    // an answer has one milestone; whoever is due and has not given one has reached nobody
+    // an answer has one milestone; an organisation that is due and has not answered has reached no members
     private static readonly Statement ReadTexts = new(
         $"select c.id, c.organisation, s.due_1, s.shown, case when s.reached_1 is null then 0 else 1 end, count(*) {OfCampaigns} and c.status <> 'withdrawn' and s.due_1 >= $6 and s.due_1 <= $7 group by 1, 2, 3, 4, 5",
         Str,
@@ -100,8 +101,8 @@ public sealed class FigureCaseStore(
                 or Figure.Congresses
                 or Figure.LateTransfers;
 
-    /// <summary>By figure; one of which nothing can be known in the period is missing.</summary>
-    /// <param name="path">the unit's own way</param>
+    /// <summary>Returns the cases of each figure. A figure that cannot be known for the period is missing.</summary>
+    /// <param name="path">the unit's own path</param>
     /// <param name="only">null: all figures that count cases</param>
     public async Task<IReadOnlyDictionary<string, IReadOnlyList<FigureCase>>> OfAsync(
         string path,
@@ -156,7 +157,7 @@ public sealed class FigureCaseStore(
             found[Figure.Informed] = [.. texts.Values];
         if (only is null or Figure.Congresses && await CongressesAsync(path, period, cancel) is { } congresses)
             found[Figure.Congresses] = congresses;
-        // what was late on another day nobody knows any more
+        // lateness is known only for today, not for other days
         if (only is null or Figure.LateTransfers && period.Last == today)
             found[Figure.LateTransfers] = await LateTransfersAsync(path, today, cancel);
         return found;
@@ -171,11 +172,11 @@ public sealed class FigureCaseStore(
         }
     }
 
-    /// <summary>What a figure comes to.</summary>
+    /// <summary>Calculates a figure from its rows.</summary>
     public static FigureNumber NumberOf(string figure, IReadOnlyList<FigureCase> rows) =>
         figure == Figure.LateTransfers ? new(rows.Count) : FigureNumber.Sum(rows.Select(row => row.Counts));
 
-    /// <summary>Each with the earliest day on which something in it was due.</summary>
+    /// <summary>Returns the late transfers, each with the earliest day on which something in it was due.</summary>
     private async Task<IReadOnlyList<FigureCase>> LateTransfersAsync(
         string path,
         DateOnly today,

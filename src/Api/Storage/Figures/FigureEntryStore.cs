@@ -5,7 +5,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Figures;
 
-/// <summary>Targets and typed numbers. Rows are only added; the latest one stands.</summary>
+/// <summary>Stores targets and typed numbers. Rows are only added, and the latest one counts.</summary>
 public sealed class FigureEntryStore(IDatabase database)
 {
     private const string Columns = "kind, figure, first_day, last_day, number, source";
@@ -43,7 +43,7 @@ public sealed class FigureEntryStore(IDatabase database)
     /// <summary>Grows with every entry.</summary>
     public Task<long> VersionAsync() => database.SingleAsync(ReadLast.With(), row => row.Long(0));
 
-    /// <summary>Those of an organisation that stand.</summary>
+    /// <summary>Returns an organisation's current entries.</summary>
     public async Task<ImmutableArray<FigureEntry>> OfAsync(
         OrganisationId organisation,
         CancellationToken cancel = default
@@ -67,7 +67,7 @@ public sealed class FigureEntryStore(IDatabase database)
         return FigureEntry.Standing(entries);
     }
 
-    /// <summary>What every organisation has to reach.</summary>
+    /// <summary>Returns every organisation's target for a figure and year.</summary>
     public async Task<IReadOnlyDictionary<OrganisationId, long>> TargetsAsync(
         string figure,
         FigurePeriod year,

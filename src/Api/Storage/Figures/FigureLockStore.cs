@@ -58,7 +58,7 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
-    /// <summary>Null: it has not locked them.</summary>
+    /// <summary>Returns an organisation's locked figures, or null if it has not locked them.</summary>
     public async Task<FigureLock?> OfAsync(
         OrganisationId organisation,
         FigurePeriod period,
@@ -75,7 +75,7 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
         return found;
     }
 
-    /// <summary>How many of those directly below have locked a period, of all that are to.</summary>
+    /// <summary>Counts the units directly below that have locked a period, and all that must lock it.</summary>
     public async Task<(int Locked, int All)> BelowAsync(
         OrganisationId organisation,
         FigurePeriod period,
@@ -92,7 +92,7 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
             );
     }
 
-    /// <summary>Everything that was locked of a period.</summary>
+    /// <summary>Returns all locks of a period, by organisation.</summary>
     public async Task<Dictionary<OrganisationId, FigureLock>> AllAsync(
         FigurePeriod period,
         CancellationToken cancel = default
@@ -108,7 +108,7 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
         return found;
     }
 
-    /// <summary>With how many members organisations have closed the half-year or the year that ended the day before.</summary>
+    /// <summary>Returns the member counts that organisations locked for the half-year or year that ended the day before.</summary>
     public async Task<Dictionary<OrganisationId, long>> ClosedBeforeAsync(
         DateOnly first,
         CancellationToken cancel = default
@@ -116,7 +116,7 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
     {
         var closed = new Dictionary<OrganisationId, long>();
         var last = first.AddDays(-1);
-        // of both the year is what was sent last
+        // if both are locked, the year wins, because it was sent last
         foreach (
             var period in new[]
             {

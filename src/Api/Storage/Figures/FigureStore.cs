@@ -17,11 +17,12 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Figures;
 
-/// <summary>How the cells of a unit keep their meetings.</summary>
-/// <param name="Keeping">met in every month and with a topic in every quarter, of those that owed all of them</param>
+/// <summary>How regularly the cells of a unit hold their meetings.</summary>
+/// <param name="Keeping">the cells that met every month and held a thematic meeting every quarter, out of those that owed all these
+/// meetings</param>
 public sealed record CellMeetingCounts(FigureNumber Keeping)
 {
-    /// <summary>Whom <see cref="Keeping"/> counts: the cells that owed all meetings, and whether each met.</summary>
+    /// <summary>The cells that <see cref="Keeping"/> counts: those that owed all meetings, and whether each held them.</summary>
     public ImmutableArray<(OrganisationId Cell, bool Keeps)> Owing { get; init; } = [];
 }
 
@@ -32,22 +33,22 @@ public sealed record OwedMeeting(string CellPath, Period Month, string? Outcome)
     public bool IsHeld => Outcome == PeriodMeeting.Held;
 }
 
-/// <summary>What organisations had said of themselves by a day, and what their congresses had decided.</summary>
+/// <summary>The organisations' profiles on a day, and the number of seats that their congresses had set.</summary>
 public sealed record SaidByOrganisations(
     IReadOnlyDictionary<OrganisationId, CellProfile> Profiles,
     IReadOnlyDictionary<OrganisationId, int> Seats
 );
 
-/// <summary>What cases and records say of a unit, counted by the database. Need-to-know cases are in no count.</summary>
+/// <summary>Counts a unit's cases and records in the database. Need-to-know cases are never counted.</summary>
 public sealed class FigureStore(IDatabase database, ReferenceDataCache referenceData)
 {
-    // out of the index of periods alone: a plain unit_path would have its own one read instead, with every case
+    // forces the index of periods: with a plain unit_path the database would use that column's index and read every case
     private const string Way = "(unit_path || '')";
 
     private static readonly string Meetings =
         $"from {CaseRows.ForAnybody} c where procedure in ($keys) and period >= $1 and period <= $2 and {Way} >= $3 and {Way} < $4 and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}')";
 
-    // by what a cell is: one that came later, or was dissolved, did not owe all
+    // grouped by cell: a cell that was founded later, or was dissolved, did not owe all meetings
     private static readonly ManyStatement ReadKept = new(
         $"select {Way}, count(distinct period), count(distinct case when outcome = '{PeriodMeeting.Held}' then period end) {Meetings} group by {Way}",
         Str,
@@ -76,7 +77,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         Str
     );
 
-    // the latest row stands; one in whose place another has come is left out, whether that one counts or not
+    // the latest row counts; a replaced row is left out, whether or not its replacement counts
     private static readonly Statement ReadSaid = new(
         $"""
         select r.kind, r.organisation, r.data from records r
@@ -102,7 +103,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         return new(profiles, seats);
     }
 
-    /// <param name="path">the unit's own way</param>
+    /// <param name="path">the unit's own path</param>
     public async Task<CellMeetingCounts> MeetingsAsync(
         string path,
         FigurePeriod period,
@@ -123,7 +124,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         if (months.Length == 0 || regular.Length == 0)
             return new(FigureNumber.Unknown);
         await database.ReadAsync(cancel, [.. Periods(regular, months), .. Periods(thematic, quarters)]);
-        // a period in which nobody had a case was before the program
+        // a period without any case lies before the program was introduced
         Period[] over = [.. months.Where(month => withCases.Contains(month.Id) && IsOver(month))],
             overQuarters = [.. quarters.Where(quarter => withCases.Contains(quarter.Id) && IsOver(quarter))];
         var owed = new Dictionary<string, int>();
@@ -174,7 +175,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         bool IsOver(Period otherPeriod) => MeetingPeriods.IsOver(otherPeriod, referenceData.Current, today);
     }
 
-    /// <summary>One for each cell and month that has a case. Of two cases the one that was held counts.</summary>
+    /// <summary>Returns one meeting for each cell and month that has a case. If there are two cases, the held meeting counts.</summary>
     public async Task<IReadOnlyCollection<OwedMeeting>> OwedAsync(string path, IEnumerable<Period> months)
     {
         var owed = new Dictionary<(string, string), OwedMeeting>();

@@ -16,7 +16,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Figures;
 
-/// <summary>Reads what forms count beside the members themselves: ratings, awards, badges, cards, and what admissions asked of people.</summary>
+/// <summary>Reads what report forms count besides members: ratings, awards, badges, cards, and the data entered at admission.</summary>
 public sealed class FormFactStore(IDatabase database, RatingStore ratings, ReferenceDataCache referenceData)
 {
     private const string Standing =
@@ -29,7 +29,7 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
         Day
     );
 
-    // only a case gives out cards; a list from outside brings those that people have
+    // only a case issues cards; an import brings in cards that people already have
     private static readonly Statement ReadCards = new(
         $"select r.organisation, r.unit_path, r.data from records r where r.kind = '{RecordKinds.Card}' and r.number is not null and r.cause like '%/%' and r.valid_from >= $1 and r.valid_from <= $2 and {Standing}",
         Day,
@@ -42,13 +42,13 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
         Str
     );
 
-    // what somebody is asked about himself stands in the first entries
+    // the applicant's personal data is in the first entries
     private static readonly ManyStatement ReadFirst = new(
         $"select {Entries.Columns}, case_id from case_events where number <= 4 and case_id in ($keys)",
         Case
     );
 
-    /// <summary>By the place where it was noted.</summary>
+    /// <summary>Returns a period's counts, by the organisation where each was recorded.</summary>
     public async Task<ImmutableArray<NotedFigure>> OfAsync(FigurePeriod period, CancellationToken cancel)
     {
         var counts = new Dictionary<(OrganisationId, string), long>();
@@ -82,7 +82,7 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
         }
     }
 
-    /// <summary>What the forms of their admissions say of people; who came in without a case is not among them.</summary>
+    /// <summary>Returns people's data from their admission forms. People who joined without a case are left out.</summary>
     public async Task<IReadOnlyDictionary<PersonId, AdmittedPerson>> AdmissionsAsync(
         IEnumerable<PersonId> people,
         CancellationToken cancel

@@ -8,17 +8,17 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Figures;
 
 /// <summary>
-/// The register's people in memory, as figures count them. Rows are only ever added, so a count says whether there is anything new, and then only the histories of those are
-/// read to whom something was added.
+/// Caches the register's people for the figures. Rows are only ever added, so a count shows whether anything is new. Then only the
+/// histories of the people with new rows are read.
 /// </summary>
 public sealed class MemberBookCache(IDatabase database) : IDisposable
 {
-    /// <summary>Two hosts write at once, and a row with a lower number may come later: so far back it is looked for.</summary>
+    /// <summary>How many rows back to look. When two hosts write at once, a row with a lower id may appear later.</summary>
     private const int Overlap = 1_000;
 
     private static readonly Statement ReadCount = new("select count(*) from member_rows");
 
-    // It changes with every new row, also with one that comes late. Only then are all rows counted.
+    // This mark changes with every new row, even one that appears late. All rows are counted only when it changes.
     private static readonly Statement ReadMark = new(
         $"""
         select coalesce(max(id), 0), count(*), (select version from register_version where id = 1)
@@ -40,7 +40,7 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
     private volatile Known? known;
     private volatile RowCount? counted;
 
-    /// <summary>As the register is now. The first time takes a second for a province.</summary>
+    /// <summary>Returns the current register. The first call takes a second for a province.</summary>
     public async Task<MemberBook> CurrentAsync(CancellationToken cancel = default)
     {
         var rows = await CountAsync(cancel);

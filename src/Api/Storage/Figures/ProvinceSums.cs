@@ -45,7 +45,7 @@ public sealed class ProvinceSums(
                     ? kept
                     : cache.Set(place, own, Lifetime);
 
-        // Whoever comes during the count waits for it. If it fails, or its reader leaves, the others count for themselves.
+        // Callers that arrive during the count wait for it. If it fails or its caller cancels, the others count for themselves.
         try
         {
             return await shared.Sum.Value;
@@ -63,7 +63,7 @@ public sealed class ProvinceSums(
     public Task<T> OfUnitAsync<T>(OrganisationId unit, object key, Func<Task<T>> count) =>
         unit == referenceData.Current.Directory.Root ? GetAsync(key, count) : count();
 
-    /// <summary>For an act whose result must show at once.</summary>
+    /// <summary>Drops a cached sum, for an act whose result must show at once.</summary>
     public void Forget<T>(object key) => cache.Remove((typeof(T), key));
 
     private sealed record Kept<T>(object Stamp, Lazy<Task<T>> Sum);

@@ -4,8 +4,8 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.History;
 
 /// <summary>
-/// The time of cases. In production it is the real time; with Clock:Start set (demo and tests) it starts there and can be moved forward. Sign-in,
-/// tokens, retries and keys never ask it.
+/// The clock of cases. In production it is the real time. With Clock:Start set (demo and tests) it starts there and can be moved forward.
+/// Sign-in, tokens, retries and keys never use it.
 /// </summary>
 public sealed class CaseClock
 {
@@ -41,7 +41,7 @@ public sealed class CaseClock
         await settings.SetAsync(OffsetSetting, offset.ToString(CultureInfo.InvariantCulture), cancel);
     }
 
-    /// <summary>Goes on where the last run of the host stopped counting from, or begins at the start.</summary>
+    /// <summary>Restores the offset that the host's last run stored, or begins at the start.</summary>
     internal async Task LoadAsync(SettingStore settings, CancellationToken cancel)
     {
         if (start is not { } begin)
@@ -52,13 +52,15 @@ public sealed class CaseClock
             await BeginAsync(settings, cancel);
     }
 
-    /// <summary>The day it is when nothing has been moved.</summary>
+    /// <summary>The current day if the clock has not been moved.</summary>
     public DateOnly FirstDay => (start ?? Real).Day;
 
-    /// <summary>Shows an earlier time, before the host listens: what a demo begins with has happened on its own days. <see cref="BeginAsync"/> ends it.</summary>
+    /// <summary>
+    /// Sets an earlier time before the host accepts requests, so a demo's initial data gets past dates. <see cref="BeginAsync"/> ends this.
+    /// </summary>
     public void LiveAt(Instant earlier) => Interlocked.Exchange(ref offset, earlier.Milliseconds - Real.Milliseconds);
 
-    /// <summary>Shows the start, or the real time where none is set.</summary>
+    /// <summary>Sets the clock to the start, or to the real time if no start is set.</summary>
     public async Task BeginAsync(SettingStore settings, CancellationToken cancel)
     {
         Interlocked.Exchange(ref offset, start is { } begin ? begin.Milliseconds - Real.Milliseconds : 0);
@@ -66,7 +68,7 @@ public sealed class CaseClock
             await settings.SetAsync(OffsetSetting, offset.ToString(CultureInfo.InvariantCulture), cancel);
     }
 
-    /// <summary>"2026-01-05T08:00" means Vietnamese time; "now" is the real time, as nothing is.</summary>
+    /// <summary>Parses a start time. "2026-01-05T08:00" means Vietnamese time. "now" or an empty text means the real time.</summary>
     public static Instant? Parse(string? text)
     {
         if (string.IsNullOrWhiteSpace(text) || text == "now")

@@ -15,7 +15,7 @@ internal static class EventChain
     public const int Format = 1;
     public static readonly byte[] Start = new byte[32];
 
-    /// <summary>Of the payload's text, however it is packed.</summary>
+    /// <summary>Returns the digest of the payload's text, regardless of how it is packed.</summary>
     public static byte[] DigestOf(ReadOnlySpan<byte> payload) => Hashes.Of(payload);
 
     /// <summary>
@@ -27,7 +27,7 @@ internal static class EventChain
 
     public static byte[] HashOf(CaseId @case, CaseEntry entry, int format, byte[] digest, byte[] previous)
     {
-        // JSON keeps the parts apart, whatever stands in a name.
+        // JSON keeps the parts separate, whatever characters a name contains.
         var envelope = JsonSerializer.SerializeToUtf8Bytes(
             new string?[]
             {

@@ -8,7 +8,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.History;
 
-/// <summary>A case as one person may see it: secret steps outside whose circle he stands are taken out of everything.</summary>
+/// <summary>A case as one person may see it. Secret steps are removed everywhere if that person is outside their circle.</summary>
 /// <param name="Drawings">the versions of its procedure, as far as the same person may know them</param>
 public sealed record FoundCase(
     CaseState State,
@@ -17,10 +17,10 @@ public sealed record FoundCase(
     SeenDrawings Drawings
 )
 {
-    /// <summary>What is said to wait where nothing else does: the neutral name of a secret step.</summary>
+    /// <summary>The neutral name of a secret step, shown as waiting when no visible step waits.</summary>
     public Text? Meanwhile { get; init; }
 
-    /// <summary>The version on which it runs.</summary>
+    /// <summary>The version on which the case runs.</summary>
     public Definition Drawing =>
         Drawings.Find(State.DefinitionVersion)
         ?? throw new KeyNotFoundException($"There is no version {State.DefinitionVersion} of {State.Procedure}.");

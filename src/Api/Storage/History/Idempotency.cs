@@ -17,10 +17,10 @@ public sealed record Idempotency(PersonId User, string Route, string Key, string
 
     private const int HashBytes = 16;
 
-    /// <summary>Who asked what: by which the answer is found again.</summary>
+    /// <summary>The hash of user, route and key. The stored answer is found by it.</summary>
     internal byte[] Request => Hash($"{User} {Route} {Key}");
 
-    /// <summary>What stood in it.</summary>
+    /// <summary>The hash of the request's body.</summary>
     internal byte[] Body => Hash(BodyHash);
 
     private static byte[] Hash(string text) => SHA256.HashData(Encoding.UTF8.GetBytes(text))[..HashBytes];

@@ -5,7 +5,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.History;
 
-/// <summary>Everything that the hot path says to the database. Both read the same words.</summary>
+/// <summary>All SQL statements of the hot path. Both databases use the same text.</summary>
 internal static class StepStatements
 {
     public static readonly Statement ReadCase = new(
@@ -37,7 +37,7 @@ internal static class StepStatements
         Int
     );
 
-    /// <summary>How many persons go in one statement that is made for them.</summary>
+    /// <summary>The number of persons in one statement that reads many persons.</summary>
     public const int Many = 50;
 
     public static readonly ManyStatement ReadHistories = new(
@@ -50,7 +50,7 @@ internal static class StepStatements
         Int
     );
 
-    // of a person's rows over the day the one written last answers
+    // if several rows of a person cover the day, the one written last counts
     public static readonly Statement ReadRoll = new(
         """
         select record, case when exists (select 1 from persons p where p.id = r.person and p.email is not null) then 1 else 0 end from member_rows r where organisation = $1 and valid_from <= $2 and (valid_to is null or valid_to >= $2)
@@ -123,7 +123,7 @@ internal static class StepStatements
         Int
     );
 
-    // the class of the reader's own work in the case tells whether he is in its circle
+    // the class of the reader's own work in the case shows whether the reader is in its circle
     public static readonly Statement ReadMeetings = new(
         $"""
         select m.sheet, c.number, m.class, c.unit_path,
@@ -138,7 +138,7 @@ internal static class StepStatements
         Case
     );
 
-    // of whom only the month or the year of birth is known, the first day stands there
+    // if only the month or year of birth is known, birth_date holds its first day
     public static readonly Statement FindApplicant = new(
         """
         select id, name, cell from persons where search = $1 and state in ('sympathiser', 'applicant')
@@ -321,7 +321,8 @@ internal static class StepStatements
         Int
     );
 
-    // a person without an address gets no mail, and the row says so; the others read it in the morning's mail. What was taken back before it was told may be called for again
+    // A person without an address gets no mail, and the row records that. The others read it in the morning mail. A mail that was taken
+    // back before it was sent may be queued again.
     public static readonly Statement QueueMail = new(
         """
         insert into outbox (key, kind, case_id, class, person, name, address, entry, queued_at, due_at, attempts, state)
@@ -342,7 +343,7 @@ internal static class StepStatements
         Long
     );
 
-    /// <summary>What entries called for that were taken back: nobody is told of it any more. Of reminders each is asked for itself.</summary>
+    /// <summary>Cancels the unsent mails of entries that were taken back. Reminders are checked one by one instead.</summary>
     public static readonly Statement OutdateMails = new(
         "update outbox set state = 'outdated' where case_id = $1 and entry >= $2 and entry < $3 and kind <> 'reminder' and state in ('gathering', 'queued', 'bounced', 'given-up')",
         Case,
@@ -376,7 +377,7 @@ internal static class StepStatements
         Flag
     );
 
-    /// <summary>The paper for which a number was held has come.</summary>
+    /// <summary>Releases a held number when its paper is issued.</summary>
     public static readonly Statement EndHold = new(
         "delete from papers where issuer = $1 and series = $2 and book = $3 and serial = $4 and state = 'held'",
         Int,
@@ -424,7 +425,7 @@ internal static class StepStatements
         PutsRow = true,
     };
 
-    // somebody has said that this is another person than those of the same name and birthday
+    // the user has said that this person is not one of those with the same name and birthday
     public static readonly Statement OpenAnother = new(
         "insert into open_subjects (procedure, subject_key, another, case_id) select $1, $2, coalesce(max(another) + 1, 0), $3 from open_subjects where procedure = $1 and subject_key = $2",
         Str,
@@ -432,7 +433,7 @@ internal static class StepStatements
         Case
     );
 
-    // the case may have it already; somebody else's row is another matter
+    // does nothing if this case already has the row; a row of another case does not count
     public static readonly Statement KeepSubject = new(
         "insert into open_subjects (procedure, subject_key, case_id) select $1, $2, $3 where not exists (select 1 from open_subjects where procedure = $1 and subject_key = $2 and case_id = $3)",
         Str,
@@ -484,7 +485,7 @@ internal static class StepStatements
         Str
     );
 
-    /// <summary>What else waits at a step with somebody, the oldest first.</summary>
+    /// <summary>Reads the other cases that wait for a person at a step, oldest first.</summary>
     public static readonly Statement ReadWaiting = new(
         $"""
         select c.id, c.number, c.subject_name, c.organisation from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id
@@ -497,7 +498,7 @@ internal static class StepStatements
         Case
     );
 
-    // what was replaced stands there for whoever asks what was known then
+    // replaced records are skipped here, but stay in the table for queries about what was known earlier
     private const string Noted = """
         and r.kind = $2 and (r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.{0} = $1 and n.kind = $2 and n.replaces = r.id) order by r.valid_from, r.id
         """;
@@ -525,7 +526,7 @@ internal static class StepStatements
         Str
     );
 
-    /// <summary>The open cases about somebody of which only their circle knows.</summary>
+    /// <summary>Reads the open need-to-know cases about a person.</summary>
     public static readonly Statement ReadRestricted = new(
         $"""
         select id from {CaseRows.ForSystem} c where subject_person = $1 and {ByClass.NeedToKnow} and closed_at is null
@@ -623,7 +624,7 @@ internal static class StepStatements
 
     public static readonly Statement DropDrafts = new("delete from drafts where case_id = $1 and item = $2", Case, Int);
 
-    // above everybody who was imported meanwhile
+    // the new id is higher than that of everybody imported in the meantime
     public static readonly Statement TakePersonId = new(
         """
         insert into settings (name, value) values ('last-person', (select cast(coalesce(max(id), 0) + 1 as varchar(20)) from persons))

@@ -7,25 +7,25 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.History;
 
 /// <summary>
-/// States of cases as they are stored. A closed case has none: it changes no more and is seldom read, so it is folded from its entries when somebody
-/// looks. Its row keeps the digest of the state's text for the replay. One that was opened and nothing else has none either: its first entry says all there is to know, and of a campaign
-/// most cases wait like that for weeks.
+/// Reads the stored states of cases. A closed case has no stored state: it no longer changes and is seldom read, so it is rebuilt from its
+/// entries on demand. Its row keeps the digest of the state's text for the replay. A case that was only opened has no stored state either,
+/// because its first entry holds everything. Most cases of a campaign wait like that for weeks.
 /// </summary>
 internal static class StoredCases
 {
-    /// <summary>So many histories are held at a time.</summary>
+    /// <summary>The number of histories that are held in memory at a time.</summary>
     private const int Histories = 200;
 
     private const int LargestKept = 4 * 1024;
 
-    /// <summary>To send a sheet reads each of its cases three times. The key is the stored bytes, so no state is ever stale.</summary>
+    /// <summary>A cache, because sending a sheet reads each case three times. The key is the stored bytes, so a state is never stale.</summary>
     private static readonly Recent<byte[], CaseState> RecentStates = new(
         places: 256,
         Parse,
         EqualityComparer<byte[]>.Create((first, second) => first.AsSpan().SequenceEqual(second), HashOf)
     );
 
-    /// <summary>Up to an entry.</summary>
+    /// <summary>Reads a case's entries up to a given number.</summary>
     public static readonly Statement ReadEntries = new(
         $"select {Entries.Columns} from case_events where case_id = $1 and number <= $2 order by number",
         Case,
@@ -45,7 +45,7 @@ internal static class StoredCases
         Case
     );
 
-    /// <summary>Where a statement reads the state of a case, for <see cref="StateOf"/>.</summary>
+    /// <summary>Returns the SQL expression that reads a case's state, for <see cref="StateOf"/>.</summary>
     /// <param name="cases">what the statement calls the table</param>
     public static string Of(string cases) =>
         $"coalesce({cases}.state, case when {cases}.version = 1 and {cases}.closed_at is null then (select f.payload from case_events f where f.case_id = {cases}.id and f.number = 1) end)";
@@ -54,7 +54,7 @@ internal static class StoredCases
     public static CaseState? StateOf(Row row, int column) =>
         row.DecryptedBytesOrNull(column) is { } packed ? Read(packed) : null;
 
-    /// <summary>A state, or the entry that stands for it.</summary>
+    /// <summary>Reads a state from its packed form or from the case's first entry.</summary>
     public static CaseState Read(byte[] packed) =>
         packed.Length <= LargestKept ? RecentStates.Of(packed) : Parse(packed);
 
@@ -73,7 +73,10 @@ internal static class StoredCases
         return hash.ToHashCode();
     }
 
-    /// <summary>Cases as they stand, in the order in which they are asked for: a few commands, however many they are, and one round trip where the database can and none of them is closed.</summary>
+    /// <summary>
+    /// Reads the current states of cases, in the requested order. It needs few commands for any number of cases, and one round trip if the
+    /// database supports that and no case is closed.
+    /// </summary>
     /// <param name="beside">what else is read in the same round trip</param>
     public static async Task<Dictionary<CaseId, CaseState>> ReadAsync(
         Func<Query[], Task> read,
@@ -101,7 +104,7 @@ internal static class StoredCases
         return asked.Where(states.ContainsKey).ToDictionary(id => id, id => states[id]);
     }
 
-    /// <summary>A closed case as it stood after an entry.</summary>
+    /// <summary>Rebuilds a closed case as it was after an entry.</summary>
     public static async Task<CaseState> ClosedAsync(Func<Query[], Task> read, CaseId id, int version) =>
         (await ClosedAsync(read, new Dictionary<CaseId, int> { [id] = version }))[id];
 
@@ -128,7 +131,7 @@ internal static class StoredCases
     public static CaseState? Fold(IReadOnlyCollection<CaseEntry> entries) =>
         entries.Any(entry => entry.Events.IsEmpty) ? null : CaseEntry.Fold(entries);
 
-    /// <summary>What the row alone says of a closed case whose history was destroyed.</summary>
+    /// <summary>Builds the state of a closed case whose history was destroyed, from its row alone.</summary>
     public static async Task<CaseState> OutlineAsync(Func<Query[], Task> read, CaseId id) =>
         (await OutlinesAsync(read, [id])).GetValueOrDefault(id)
         ?? throw new KeyNotFoundException($"There is no case {id}.");

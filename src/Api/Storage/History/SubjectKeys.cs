@@ -10,11 +10,16 @@ namespace Procedures.Api.Storage.History;
 /// <summary>Keyed hashes that say whom a case is about, without naming anybody.</summary>
 internal static class SubjectKeys
 {
-    /// <summary>For what a subject has a case once: itself, with the period and the values that its opening names.</summary>
+    /// <summary>
+    /// Returns the key for which only one case may exist: the subject, with the period and the values that its opening names.
+    /// </summary>
     public static byte[] Of(Subject subject, Occasion? occasion, byte[] key) =>
         occasion is null ? Of(subject, key) : Hashes.Keyed(key, Of(subject, key), Encoding.UTF8.GetBytes(occasion.Key));
 
-    /// <summary>Who may have one open case of a procedure: a member is his number, an applicant (whose number may be new) his name, with its marks, and date of birth.</summary>
+    /// <summary>
+    /// Returns the key that may have one open case per procedure. For a member it is the person number. For an applicant, whose number may
+    /// be new, it is the name (with diacritics) and the date of birth.
+    /// </summary>
     public static byte[] Of(Subject subject, byte[] key) =>
         Hashes.Keyed(
             key,

@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Imports;
 
-/// <summary>Where an import is on its way. The names stand in the database and in the API.</summary>
+/// <summary>The states of an import. The names are used in the database and in the API.</summary>
 public static class ImportStates
 {
     public const string Reading = "reading",
@@ -16,11 +16,11 @@ public static class ImportStates
         Left = "left";
 }
 
-/// <summary>An import as it stands.</summary>
-/// <param name="Reach">whose organisations and people it may change</param>
-/// <param name="Scope">whose list the file is</param>
-/// <param name="AsOf">what it changes holds from this day on</param>
-/// <param name="Answers">by the id of a question, of a post that somebody leaves, or the place of a line</param>
+/// <summary>An import in its current state.</summary>
+/// <param name="Reach">the unit whose organisations and people it may change</param>
+/// <param name="Scope">the organisation whose list the file is</param>
+/// <param name="AsOf">the day from which its changes are valid</param>
+/// <param name="Answers">keyed by the id of a question, the id of a post that somebody leaves, or the position of a line</param>
 /// <param name="Seen">the last row of members' histories that the preview has seen</param>
 public sealed record Import(
     int Number,
@@ -56,7 +56,7 @@ public sealed record ImportCounts(
     int Missing = 0
 )
 {
-    /// <summary>Lines of the file; whoever is missing has none.</summary>
+    /// <summary>The number of lines in the file. Missing people have no line, so they are not counted.</summary>
     public int Lines => New + Changed + Same + Conflict + Error + Skipped;
 
     /// <summary>What confirming would write.</summary>
@@ -90,8 +90,8 @@ public sealed record ImportCounts(
 }
 
 /// <summary>What was found out about a file.</summary>
-/// <param name="Refused">why nothing of it can be used</param>
-/// <param name="Posts">who leaves a cell in which he holds a post: whether that ends is asked</param>
+/// <param name="Refused">why the file cannot be used at all</param>
+/// <param name="Posts">for each person who leaves a cell and holds a post there, the question whether the post ends</param>
 public sealed record ImportHead(
     ReadNote? Refused,
     ImmutableArray<ReadSheet> Sheets,
@@ -103,10 +103,10 @@ public sealed record ImportHead(
     ImmutableArray<ImmutableArray<string>> FirstRows
 );
 
-/// <summary>What came of confirming, and of undoing it.</summary>
+/// <summary>The result of confirming an import, and of undoing it.</summary>
 /// <param name="Written">lines written into the register</param>
-/// <param name="Late">lines that somebody else's change had overtaken: left out, to be chosen</param>
-/// <param name="Kept">who stayed when it was undone, because something came of him since; the first of them</param>
+/// <param name="Late">lines whose data somebody else changed after the preview; they are left out until the user chooses</param>
+/// <param name="Kept">the first names of those who stayed after the undo, because something has happened to them since</param>
 /// <param name="Posts">posts that it ended</param>
 public sealed record ImportOutcome(int Written, int Late, ImmutableArray<int> Posts)
 {
@@ -115,8 +115,8 @@ public sealed record ImportOutcome(int Written, int Late, ImmutableArray<int> Po
     public ImmutableArray<string> Kept { get; init; } = [];
 }
 
-/// <summary>A line with what becomes of it, as pages and the API show it.</summary>
-/// <param name="Person">whom it means; somebody new has his number already</param>
+/// <summary>A line with its result, as pages and the API show it.</summary>
+/// <param name="Person">the person whom the line refers to; a new person already has a number</param>
 public sealed record ImportLine(
     int Number,
     LinePlace At,
@@ -128,7 +128,7 @@ public sealed record ImportLine(
     LineRemarks Told
 )
 {
-    /// <summary>Of an organisation with a code of its own.</summary>
+    /// <summary>The organisation's code, if it has its own.</summary>
     public string? Code { get; init; }
     public string? Post { get; init; }
     public OrganisationId? PostAt { get; init; }
@@ -137,7 +137,7 @@ public sealed record ImportLine(
     public long CardKey { get; init; }
 }
 
-/// <summary>What is said of a line beside its values.</summary>
+/// <summary>The remarks on a line, besides its values.</summary>
 public sealed record LineRemarks(
     ImmutableArray<FieldChange> Changes,
     Text? Reason = null,
@@ -148,7 +148,7 @@ public sealed record LineRemarks(
     public static readonly LineRemarks Nothing = new([]);
 }
 
-/// <summary>How what belongs to an import stands in columns.</summary>
+/// <summary>Converts an import's data to and from the JSON in its columns.</summary>
 public static class ImportJson
 {
     public static string Write<T>(T value) => JsonSerializer.Serialize(value, CaseJson.Options);

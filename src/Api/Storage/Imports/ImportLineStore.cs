@@ -6,7 +6,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Imports;
 
-/// <summary>A post that a file gives somebody: offered on the page of posts, never given by the import.</summary>
+/// <summary>A post that a file names for somebody. The page of posts offers it; the import never assigns it.</summary>
 /// <param name="Role">null: the words were not understood</param>
 public sealed record OfferedPost(PersonId Person, string Name, string? Role, OrganisationId? At, string Words);
 
@@ -54,7 +54,7 @@ public static class ImportLineStore
         """
     );
 
-    /// <summary>Lines of a state, from after a number on.</summary>
+    /// <summary>Returns a page of the lines in a state, after a given line number.</summary>
     public static async Task<(ImmutableArray<ImportLine> Lines, int? Next)> OfAsync(
         IDatabase database,
         int import,
@@ -76,7 +76,7 @@ public static class ImportLineStore
         return (lines.ToImmutable(), more ? lines[^1].Number : null);
     }
 
-    /// <summary>"Đảng viên!20".</summary>
+    /// <summary>Finds a line by its sheet and row, such as "Đảng viên!20".</summary>
     public static async Task<ImportLine?> FindAsync(IDatabase database, int import, string place)
     {
         var mark = place.LastIndexOf('!');
@@ -106,7 +106,7 @@ public static class ImportLineStore
         return offered.ToImmutable();
     }
 
-    /// <summary>Lists of both kinds stand in one table; only people have cells.</summary>
+    /// <summary>Checks whether a line is about a member. Both kinds of list share one table, and only members' lines have cells.</summary>
     private static bool IsMember(string line) => line.Contains("\"cells\":", StringComparison.Ordinal);
 
     private static ImportLine Read(Row row) =>
@@ -134,7 +134,7 @@ public static class ImportLineStore
             CardKey = row.IsNull(13) ? 0 : row.Long(13),
         };
 
-    /// <summary>Numbers for people who may come: whoever is left out leaves a gap, and nobody else gets it.</summary>
+    /// <summary>Reserves person numbers for people who may be added. An unused number stays a gap and is never given to anybody else.</summary>
     public static Task<int> ReservePersonIdsAsync(IDatabase database, int count, CancellationToken cancel) =>
         database.RunAsync(
             async session =>
@@ -152,7 +152,7 @@ public static class ImportLineStore
             cancel
         );
 
-    /// <summary>Writes a block of lines beside the register.</summary>
+    /// <summary>Stages a block of lines, without changing the register.</summary>
     public static Task AddAsync(
         IDatabase database,
         int import,

@@ -5,14 +5,14 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Imports;
 
-/// <summary>What confirming and undoing say to the database. Whole lists are copied inside it: nothing of them passes through memory.</summary>
+/// <summary>The SQL for confirming and undoing imports. Whole lists are copied inside the database and never pass through memory.</summary>
 internal static class ImportStatements
 {
     private const string Fresh = "import = $1 and state = 'new' and seen is null";
 
     public static readonly Statement LastMemberRow = new("select coalesce(max(id), 0) from member_rows");
 
-    // whoever was changed since the preview
+    // the people who were changed after the preview
     public static readonly Statement Overtaken = new(
         """
         select number, name from import_rows r where import = $1 and state in ('new', 'changed') and seen is not null
@@ -90,7 +90,8 @@ internal static class ImportStatements
         Str
     );
 
-    // a case, a post, an account or a correction since; what came with the import itself does not count, nor what would tell of a need-to-know case
+    // Keeps people who have had a case, a post, an account or a correction since the import. The import's own changes do not count, nor
+    // does anything that would reveal a need-to-know case.
     public static readonly Statement KeepPeople = new(
         $"""
         update import_rows set kept = true where import = $1 and state in ('new', 'changed') and (

@@ -32,7 +32,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         """;
     private const int Block = 5_000;
 
-    // how long a host that reads may be silent before another one begins anew
+    // how long a reading host may be silent before another host starts again
     private static readonly TimeSpan InHand = TimeSpan.FromSeconds(20);
 
     private static readonly Statement Add = new(
@@ -163,14 +163,14 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         return found.ToImmutable();
     }
 
-    /// <summary>The next one that this host may read; null when there is none.</summary>
+    /// <summary>Claims the next import that this host may read. Returns null if there is none.</summary>
     public async Task<Import?> TakeAsync(CancellationToken cancel)
     {
         var waiting = new List<int>();
         await database.ReadAsync(cancel, new Query(Waiting.With(), row => waiting.Add(row.Int(0))));
         foreach (var number in waiting)
         {
-            // a SQLite file has one host: whoever else had it in hand is no more
+            // a SQLite file has only one host, so any earlier holder of the claim is gone
             var silent = database.SkipLocked.Length == 0 ? new Instant(long.MaxValue) : Now;
             if ((await database.WriteAsync([Take.With(number, host, Now + InHand, silent)], cancel))[0] == 1)
                 return await FindAsync(number, cancel);
@@ -178,7 +178,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         return null;
     }
 
-    /// <summary>False: it was left meanwhile, or another host has it.</summary>
+    /// <summary>Records progress. Returns false if the import was abandoned in the meantime, or another host has it.</summary>
     public async Task<bool> ProgressAsync(Import import, int lines, CancellationToken cancel) =>
         (await database.WriteAsync([Progress.With(import.Number, import.Version, lines, Now + InHand)], cancel))[0]
         == 1;
@@ -212,7 +212,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
             )
         )[0] == 1;
 
-    /// <summary>False: somebody else has answered, confirmed or left it meanwhile.</summary>
+    /// <summary>Stores the answers. Returns false if somebody else has answered, confirmed or abandoned the import in the meantime.</summary>
     public async Task<bool> AnswerAsync(Import import, ImmutableDictionary<string, string> answers, bool again) =>
         (
             await database.WriteAsync([
@@ -237,7 +237,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         return counts;
     }
 
-    /// <summary>Nothing of it was written, and nothing of the file is kept.</summary>
+    /// <summary>Abandons an import. Nothing was written to the register, and nothing of the file is kept.</summary>
     public async Task<bool> LeaveAsync(Import import, CancellationToken cancel = default)
     {
         if ((await database.WriteAsync([Leaving.With(import.Number)], cancel))[0] == 0)
@@ -248,7 +248,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         return true;
     }
 
-    /// <summary>In pieces, so that nobody waits.</summary>
+    /// <summary>Deletes an import's lines in small blocks, so that other writers need not wait.</summary>
     public async Task DropLinesAsync(int number, CancellationToken cancel)
     {
         var last = 0;
@@ -257,7 +257,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
             await database.WriteAsync([DropLines.With(number, from, from + Block)], cancel);
     }
 
-    /// <summary>Imports that nobody has confirmed for so long.</summary>
+    /// <summary>Returns the unconfirmed imports that are older than the given age.</summary>
     public async Task<ImmutableArray<Import>> OlderThanAsync(TimeSpan age, CancellationToken cancel)
     {
         var found = ImmutableArray.CreateBuilder<Import>();

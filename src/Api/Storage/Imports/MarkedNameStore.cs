@@ -10,7 +10,7 @@ public sealed record MarkedName(PersonId Person, string Name, OrganisationId Cel
 /// <summary>Finds the members whose names have a mark that Unicode cannot join with its letter, such as the breve of "ơ̆".</summary>
 public sealed class MarkedNameStore(IDatabase database)
 {
-    /// <summary>Within the units of whoever asks, in the order of the list of members.</summary>
+    /// <summary>Lists them within the reader's units, in the order of the list of members.</summary>
     public async Task<IReadOnlyList<MarkedName>> ListAsync(ReadScope scope, CancellationToken cancel = default)
     {
         await using var db = database.Open();

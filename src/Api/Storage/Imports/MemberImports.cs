@@ -8,8 +8,8 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Storage.Imports;
 
-/// <summary>What a step of an import has written, beside what it tells.</summary>
-/// <param name="After">the posts and the tree as they are then; null when they stay</param>
+/// <summary>The result of confirming or undoing an import, with its changes to the tree.</summary>
+/// <param name="After">the posts and the tree afterwards; null if they are unchanged</param>
 public sealed record ImportWritten(ImportOutcome Outcome, OrganisationDirectory? After = null);
 
 /// <summary>Writes a list of members into the register, or takes it back: inside the one transaction of the act.</summary>
@@ -28,7 +28,7 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
         new("Chi bộ này không còn hoạt động.", "This cell no longer exists.")
     );
 
-    /// <param name="act">the entry of the protocol</param>
+    /// <param name="act">the entry of the audit log</param>
     public async Task<ImportWritten> ConfirmAsync(
         ITransaction session,
         Import import,
@@ -110,7 +110,7 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
             ]);
             back++;
         }
-        // posts that ended because somebody moved go on, unless somebody has looked at them since
+        // restore the posts that ended because somebody moved, unless they were changed since
         var posts = import.Outcome!.Posts.IsDefaultOrEmpty
             ? []
             : directory
@@ -126,7 +126,9 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
         return new(import.Outcome with { TakenBack = back, KeptCount = kept.Count, Kept = [.. kept.Take(20)] }, after);
     }
 
-    /// <summary>Whoever was changed or came in since the preview waits: the register of today was not what the officer has seen.</summary>
+    /// <summary>
+    /// Sets aside the lines of people who were changed or added after the preview, because the officer has not seen that data.
+    /// </summary>
     private static async Task<int> SetLateApartAsync(
         ITransaction session,
         Import import,
@@ -202,7 +204,7 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
     private static MemberRecord Today(ImmutableArray<MemberRow> history, Instant now) =>
         MemberHistory.AsOf(history, now.Day, now) ?? history[^1].Record;
 
-    /// <summary>Posts that somebody leaves with his cell, as it was answered.</summary>
+    /// <summary>Returns the posts that end because their holders leave the cell, as the user has answered.</summary>
     private static Position[] Ended(Import import, OrganisationDirectory directory, HashSet<PersonId> moved) =>
         [
             .. from question in import.Head?.Posts ?? []

@@ -31,7 +31,7 @@ public static class OrganisationImportStore
         Int
     );
 
-    // what has come to an organisation since: a case that people may know of, people, a post, a change by hand
+    // organisations that have been used since: by an ordinary case, people, a post or a change by hand
     private static readonly Statement InUse = new(
         $"""
         select organisation from {CaseRows.ForAnybody} c union select cell from persons where state <> 'out' union select organisation from positions where valid_to is null or valid_to >= valid_from
@@ -61,7 +61,7 @@ public static class OrganisationImportStore
                 )
             )
         );
-        // the tree may be another than the one that was looked at: what comes out differently now waits, and so does what hangs below it
+        // the tree may have changed since the preview: a line with a different result is set aside, and so is everything below it
         var matched = new OrganisationMatching([.. rows.Select(row => row.Line)], directory, import.AsOf, now).All();
         var late = rows.Zip(matched)
             .Select(pair =>
@@ -150,7 +150,7 @@ public static class OrganisationImportStore
             new List<string>(),
             0
         );
-        // whoever stands above somebody that stays, stays too
+        // the ancestors of an organisation that stays must stay too
         foreach (var id in used.Where(id => directory.Find(id) is not null).ToArray())
             used.UnionWith(directory.AncestorsAt(id, import.AsOf));
         foreach (var (number, isNew, id, was) in rows)
@@ -162,7 +162,7 @@ public static class OrganisationImportStore
                 calls.Add(Keep.With(import.Number, number));
                 continue;
             }
-            // a dissolved organisation gives its code back: the list may come again
+            // a dissolved organisation frees its code, so the list can be imported again
             after[id] = isNew
                 ? organisation with
                 {

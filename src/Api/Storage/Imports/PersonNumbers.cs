@@ -8,8 +8,8 @@ using Procedures.Organisations.Matching;
 namespace Procedures.Api.Storage.Imports;
 
 /// <summary>
-/// Finds people by their numbers without keeping these: the first 64 bits of an HMAC-SHA-256 under the key of the installation, Register:NumberKey, or one that is
-/// made at first use and kept in the settings.
+/// Finds people by their numbers without storing the numbers. It uses the first 64 bits of an HMAC-SHA-256. The key is Register:NumberKey,
+/// or else one that is made at first use and kept in the settings.
 /// </summary>
 public sealed class PersonNumbers(SettingStore settings, string? configured)
 {
@@ -17,18 +17,18 @@ public sealed class PersonNumbers(SettingStore settings, string? configured)
 
     private byte[]? key;
 
-    /// <summary>Before the first number is asked for.</summary>
+    /// <summary>Loads the key. Call this before hashing the first number.</summary>
     public async Task LoadAsync(CancellationToken cancel = default) =>
         key ??= configured is { Length: > 0 } own
             ? SHA256.HashData(Encoding.UTF8.GetBytes(own))
             : await settings.GetOrAddKeyAsync(Setting, cancel);
 
-    /// <summary>0 without a number.</summary>
+    /// <summary>Hashes a personal number. Returns 0 if there is none.</summary>
     public long Personal(string? number) => Of('p', number);
 
     public long Card(string? number) => Of('c', number);
 
-    /// <summary>What somebody is found by.</summary>
+    /// <summary>Returns the keys by which a person is matched.</summary>
     public static PersonKeys Keys(string name, KnownDay? born, string? memberNumber, long personal, long card) =>
         new(
             personal,
@@ -52,7 +52,7 @@ public sealed class PersonNumbers(SettingStore settings, string? configured)
         return BinaryPrimitives.ReadInt64BigEndian(hash) is var found && found == 0 ? 1 : found;
     }
 
-    /// <summary>Not secret, only short: names stand in the register as they are.</summary>
+    /// <summary>Returns a short hash that is not secret, because the register stores names in plain text anyway.</summary>
     private static long Plain(string text)
     {
         if (text.Length == 0)

@@ -10,9 +10,9 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Imports;
 
-/// <summary>What the register knows of somebody whom a line means.</summary>
-/// <param name="Seen">the last row of his history</param>
-/// <param name="OpenCase">a case about him that is open, in words</param>
+/// <summary>The register's data about the person whom a line refers to.</summary>
+/// <param name="Seen">the last row of the person's history</param>
+/// <param name="OpenCase">a description of an open case about the person</param>
 public sealed record FoundInRegister(
     KnownMember Known,
     ImmutableArray<MemberRow> History,
@@ -22,7 +22,7 @@ public sealed record FoundInRegister(
     string? OpenCase
 );
 
-/// <summary>Reads people for matching: all of them once as keys, and in blocks whom lines mean.</summary>
+/// <summary>Reads people for matching: the keys of everybody once, then the details of the matched people in blocks.</summary>
 public sealed class RegisterPeople(IDatabase database, Func<string, string> procedureName)
 {
     private const int Many = StepStatements.Many;
@@ -73,13 +73,13 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
         Ints
     );
 
-    // a secret case does not exist for whoever imports
+    // the person who imports must not learn of secret cases
     private static readonly Statement OpenCases = new(
         $"select subject_person, procedure, number from {CaseRows.ForAnybody} c where subject_person in ({These}) and status in ('running', 'suspended') order by number",
         Ints
     );
 
-    /// <summary>Everybody of the register by his keys, the last row of all histories, and the register's own first day.</summary>
+    /// <summary>Returns the keys of everybody in the register, the last row of all histories, and the register's first day.</summary>
     public async Task<(KnownPeople People, long Seen, DateOnly? First)> AllAsync(DateOnly on, CancellationToken cancel)
     {
         var count = 0;
@@ -89,7 +89,7 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
         );
     }
 
-    /// <summary>Only those of whom something was written after a row.</summary>
+    /// <summary>Reads only the people who have a history row after the given one.</summary>
     public static Task<(KnownPeople People, long Seen, DateOnly? First)> SinceAsync(
         long seen,
         DateOnly on,
@@ -120,7 +120,7 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
                 var from = row.Day(3);
                 if (first is null || from < first)
                     first = from;
-                // of the rows over the day the one written last counts, else the one written last of all
+                // the last row that covers the day counts; if none covers it, the last row of all
                 var now = from <= on && !(row.DayOrNull(4) < on);
                 if (now || !covers)
                     latest = row.Text(2);
@@ -146,7 +146,7 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
         }
     }
 
-    /// <summary>What a block of lines needs to know of those whom they mean.</summary>
+    /// <summary>Reads the register's data about the people that a block of lines refers to.</summary>
     public async Task<Dictionary<PersonId, FoundInRegister>> FindAsync(
         IEnumerable<PersonId> persons,
         DateOnly on,

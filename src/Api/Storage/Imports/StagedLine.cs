@@ -6,7 +6,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Imports;
 
-/// <summary>A line of an import as it is written beside the register: what becomes of it, and whoever is new as he will stand there.</summary>
+/// <summary>A staged line of an import: its result and, for a new person, the data that the register will get.</summary>
 public sealed record StagedLine(int Number, LinePlace At, RowState State, string Name)
 {
     private static readonly (string Name, Column Type, Func<StagedLine, object?> Value)[] Columns =
@@ -66,7 +66,7 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
     public long PersonalKey { get; init; }
     public long CardKey { get; init; }
 
-    /// <summary>All of a block, to be written at once.</summary>
+    /// <summary>Returns a block of lines as a table, to be written at once.</summary>
     internal static ImportTable Table(int import, IReadOnlyList<StagedLine> lines) =>
         new(
             "import_rows",
@@ -75,6 +75,6 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
             lines.Select(line => (object?[])[import, .. Columns.Select(column => column.Value(line))])
         );
 
-    /// <summary>In place of what stands there.</summary>
+    /// <summary>Returns the call that replaces the stored line.</summary>
     public Call Replacing(int import) => Replace.With([import, .. Columns.Select(column => column.Value(this))]);
 }

@@ -14,7 +14,7 @@ public sealed record LateHolder(PersonId Person, string Name, string Role, Organ
 
 /// <summary>A deadline that has passed.</summary>
 /// <param name="Of">the step or the span</param>
-/// <param name="Holders">of a span: everybody who has ordinary work in the case</param>
+/// <param name="Holders">for a span: everybody who has ordinary work in the case</param>
 public sealed record LateItem(
     CaseSummary Case,
     int Deadline,
@@ -41,7 +41,7 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
 {
     private const string CatchUpRule = "opening.catch-up";
 
-    // The way is asked of both tables: the database begins with the late deadlines or with the unit's cases, whichever are fewer.
+    // Both tables are filtered by path, so the database can start with the late deadlines or the unit's cases, whichever are fewer.
     private static readonly Statement ReadWithin = new(
         Select("d.unit_path >= $2 and d.unit_path < $3 and c.unit_path >= $2 and c.unit_path < $3"),
         Day,
@@ -65,7 +65,7 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
     public Task<List<LateItem>> WithinAsync(string path, DateOnly today, CancellationToken cancel = default) =>
         ReadAsync(ReadWithin.With(today, path, SubCaseStore.EndOf(path)), today, cancel);
 
-    /// <summary>What an urging was about and is still late.</summary>
+    /// <summary>Returns the work of an urging that is still late.</summary>
     public Task<List<LateItem>> UrgedAsync(Urging urging, DateOnly today) =>
         ReadAsync(ReadUrged.With(today, urging.Person, urging.Day), today, default);
 
@@ -88,7 +88,10 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
             order by d.due, c.number, d.deadline, a.person
             """;
 
-    /// <summary>Work that was late when it came counts against its holder only after he has had the time to catch up.</summary>
+    /// <summary>
+    /// Checks whether work that was already late on arrival is still within its catch-up time. Until then it does not count against its
+    /// holder.
+    /// </summary>
     private bool HasJustArrived(LateItem item, DateOnly arrivedOn, DateOnly today)
     {
         if (arrivedOn <= item.Due)

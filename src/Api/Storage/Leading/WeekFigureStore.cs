@@ -22,7 +22,7 @@ public sealed class WeekFigureStore(IDatabase database)
         Str
     );
 
-    /// <summary>The latest that were kept before a day.</summary>
+    /// <summary>Returns the latest figures that were stored before a day.</summary>
     public async Task<WeekFigures?> BeforeAsync(OrganisationId unit, DateOnly day) =>
         (await database.ListAsync(ReadBefore.With(unit, day), Read)).SingleOrDefault();
 

@@ -20,14 +20,16 @@ public sealed record CaseSummary(
     OrganisationId Organisation
 );
 
-/// <summary>An item of a digest with what its words need.</summary>
+/// <summary>An item of a digest, with the data that its text needs.</summary>
 /// <param name="Of">step or span; empty for a parked case</param>
 public sealed record OpenItem(DigestItem Item, CaseSummary Case, string Of, int? WorkItem);
 
-/// <summary>What digests read and write. The reads show nothing to anybody: who is told what, <see cref="DigestBoard"/> decides.</summary>
+/// <summary>
+/// Reads and writes the data of digests. The reads are not filtered by reader: <see cref="DigestBoard"/> decides who gets what.
+/// </summary>
 public sealed class DigestStore
 {
-    // a span is everybody's who has work in the case now
+    // a span belongs to everybody who currently has work in the case
     private const string Items = $"""
         select d.case_id, d.deadline, d."of", d.class, d.statutory, d.due, d.work_item, d.is_span, c.number, c.subject_name, c.definition_version, c.organisation, c.unit_path, c.class, a.person, a.organisation, c.period
         from deadlines d join {CaseRows.ForSystem} c on c.id = d.case_id
@@ -49,7 +51,7 @@ public sealed class DigestStore
         Str
     );
 
-    // cases with something late, with work that lies at the province, and the province's own
+    // cases with something late, cases with work assigned at the province, and the province's own cases
     private static readonly Statement ReadOfProvince = new(
         $"""
         {Items} and d.case_id in (select case_id from deadlines where due < $2
@@ -157,7 +159,7 @@ public sealed class DigestStore
         return gathering.Found;
     }
 
-    /// <summary>The deadlines of the work that somebody has himself, wherever it lies.</summary>
+    /// <summary>Returns the deadlines of a person's own work, in any unit.</summary>
     public async Task<List<OpenItem>> OwnItemsAsync(
         PersonId person,
         DateOnly until,
@@ -190,7 +192,7 @@ public sealed class DigestStore
         return heads;
     }
 
-    /// <summary>What everybody was told, and who wants to be told nothing.</summary>
+    /// <summary>Returns the lines already mailed to each person, and who has switched the digest off.</summary>
     public async Task<(ILookup<PersonId, ToldLine> Lines, HashSet<PersonId> Off)> MailedLinesAsync(
         CancellationToken cancel = default
     )
@@ -204,7 +206,9 @@ public sealed class DigestStore
         return (told.ToLookup(line => line.Item1, line => line.Item2), off);
     }
 
-    /// <summary>What somebody was told, whether he has switched his digest off, and when the mail of this key was written.</summary>
+    /// <summary>
+    /// Returns the lines already mailed to a person, whether their digest is off, and when the mail with this key was queued.
+    /// </summary>
     public async Task<(List<ToldLine> Lines, bool Off, Instant? Queued)> MailedLinesAsync(
         PersonId person,
         string key,
@@ -226,7 +230,7 @@ public sealed class DigestStore
     public Task SwitchAsync(PersonId person, bool on, CancellationToken cancel = default) =>
         database.WriteAsync([(on ? SwitchOn : SwitchOff).With(person)], cancel);
 
-    /// <summary>Remembers what somebody was told of a deadline.</summary>
+    /// <summary>Records what was mailed to a person about a deadline.</summary>
     internal static Call RememberMailed(PersonId person, ToldLine line) =>
         InsertLine.With(person, line.Case, line.Deadline, NameOf(line.Consequence), line.Due, line.On);
 
@@ -245,7 +249,7 @@ public sealed class DigestStore
             Consequence.Parked => "parked",
         };
 
-    /// <summary>Puts the rows of a deadline, one for each who has the work, together into one item.</summary>
+    /// <summary>Merges the rows of a deadline, one for each assignee, into one item.</summary>
     private sealed class Gathering(ReferenceData referenceData, DateOnly today)
     {
         private readonly Dictionary<(string, string), (bool IsWork, int Every)> drawn = [];
@@ -329,7 +333,10 @@ public sealed class DigestStore
             );
         }
 
-        /// <summary>Whether it is somebody's work at all (a span that only watches, or that runs out by itself, is nobody's), and how often its ladder repeats it.</summary>
+        /// <summary>
+        /// Returns whether a deadline is somebody's work, and how often its ladder repeats it. A span that only watches, or that runs out
+        /// by itself, is nobody's work.
+        /// </summary>
         private (bool IsWork, int Every) Drawn(string version, string of, DateOnly due)
         {
             if (drawn.TryGetValue((version, of), out var known))

@@ -27,18 +27,18 @@ public static class MailKinds
 /// <summary>What a mail says.</summary>
 public abstract record MailModel;
 
-/// <summary>A rung of a deadline's ladder. The mail is written when it is sent, from this and the case as it then stands.</summary>
+/// <summary>A rung of a deadline's ladder. The mail's text is built when it is sent, from this and the case's state at that time.</summary>
 /// <param name="As">handler, head, or the role and place of the ladder</param>
 public sealed record ReminderMail(int Deadline, string Of, int Rung, DateOnly On, DateOnly Due, int DaysLeft, string As)
     : MailModel;
 
-/// <summary>What makes a reminder be sent once: the rung of a deadline is said once to a person; when the deadline has moved to another day, it is said again.</summary>
+/// <summary>The key that makes a reminder go out once per rung and person. If the deadline moves to another day, it goes out again.</summary>
 internal static class ReminderKey
 {
     public static string Of(CaseId @case, int deadline, int rung, DateOnly due, PersonId to) =>
         string.Create(CultureInfo.InvariantCulture, $"{@case}/{deadline}/{rung}/{due:yyyyMMdd}/{to}");
 
-    /// <summary>Whatever was to be said to anybody of a deadline's day, as a pattern of SQL.</summary>
+    /// <summary>Returns a SQL pattern that matches all reminders, to anybody, about one due day of a deadline.</summary>
     public static string Any(CaseId @case, int deadline, DateOnly due) =>
         string.Create(CultureInfo.InvariantCulture, $"{@case}/{deadline}/%/{due:yyyyMMdd}/%");
 
@@ -55,12 +55,12 @@ internal static class ReminderKey
 public sealed record NoticeMail(string Step, string As, Text Subject, Text Body) : MailModel;
 
 /// <summary>News of a meeting to come. It goes out at once: a calendar does not wait for the morning's mail.</summary>
-/// <param name="Sequence">grows with each news of the same meeting</param>
+/// <param name="Sequence">grows with each update of the same meeting</param>
 public sealed record InvitationMail(MeetingCalled Called, int Sequence, Instant SentAt) : MailModel;
 
 /// <summary>A leader's digest of a morning. Names are put in when it is sent.</summary>
 /// <param name="More">lines that did not fit</param>
-/// <param name="Known">lines that he was told before and that are not due to be told again</param>
+/// <param name="Known">lines that were mailed before and are not due to be repeated</param>
 public sealed record DigestMail(DateOnly Day, ImmutableArray<DigestMailLine> Lines, int More, int Known) : MailModel;
 
 /// <param name="Of">step or span; empty for a parked case</param>
@@ -79,9 +79,9 @@ public sealed record DigestMailLine(
 
 /// <summary>The one mail of a working morning. Names are put in when it is sent, and what is done by then is left out.</summary>
 /// <param name="Tasks">the receiver's own work, the most urgent first</param>
-/// <param name="MoreTasks">of his own work, what did not fit</param>
-/// <param name="Units">what is late below him, by unit, the latest first</param>
-/// <param name="Notices">what he has to know without having to do something</param>
+/// <param name="MoreTasks">the number of the receiver's own tasks that did not fit</param>
+/// <param name="Units">the late work below the receiver, by unit, the most overdue first</param>
+/// <param name="Notices">what the receiver must know but need not act on</param>
 /// <param name="Parked">cases in trouble, for administrators</param>
 public sealed record MorningMail(
     DateOnly Day,
@@ -108,7 +108,7 @@ public sealed record MorningCause(CaseId Case, Text News);
 /// <summary>A leader urges the receiver about some late work.</summary>
 public sealed record UrgingMail(Urging Urging, int Count) : MailModel;
 
-/// <param name="News">new to him, or come back; null: he knows of it</param>
+/// <param name="News">whether the task is new or returned; null if the receiver already knows of it</param>
 public sealed record MorningTask(
     CaseId Case,
     int Item,
@@ -118,7 +118,7 @@ public sealed record MorningTask(
     Instant? Came = null
 );
 
-/// <summary>Why somebody is told of a work item.</summary>
+/// <summary>Why a mail mentions a work item.</summary>
 [System.Text.Json.Serialization.JsonConverter(typeof(System.Text.Json.Serialization.JsonStringEnumConverter<WorkNews>))]
 public enum WorkNews
 {
@@ -126,7 +126,7 @@ public enum WorkNews
     Returned,
 }
 
-/// <param name="Days">working days that the latest is late</param>
+/// <param name="Days">by how many working days the most overdue work is late</param>
 /// <param name="Holders">who has most of it</param>
 public sealed record MorningUnit(OrganisationId Unit, int Late, int Days, ImmutableArray<PersonId> Holders)
 {
@@ -137,7 +137,7 @@ public sealed record MorningUnit(OrganisationId Unit, int Late, int Days, Immuta
     public bool Itself { get; init; }
 }
 
-/// <param name="Passing">about a deadline: true on its morning only</param>
+/// <param name="Passing">it is about a deadline, so it is valid only on its morning</param>
 /// <param name="Kind">the step that gave it; null for a deadline</param>
 public sealed record MorningNotice(CaseId Case, Text Title, Text Words, bool Passing, Text? Kind = null);
 
@@ -147,7 +147,7 @@ public sealed record RestrictedMail(DateOnly Day, int Count) : MailModel;
 /// <summary>A request waits for a second person, or has its answer.</summary>
 public sealed record AccessRequestMail(int Number, Text News, Text Title) : MailModel;
 
-/// <summary>What a unit has not reached of a campaign.</summary>
+/// <summary>The parts of a campaign that a unit has not completed.</summary>
 /// <param name="IsAhead">nothing of it is late yet</param>
 public sealed record CampaignMail(
     CaseId Id,
@@ -161,8 +161,8 @@ public sealed record CampaignMail(
 
 public sealed record CampaignMailLine(Text Words, int Count, DateOnly? Due);
 
-/// <summary>What has changed in a campaign since the last of these.</summary>
-/// <param name="Units">all of them: the next mail compares with them</param>
+/// <summary>What has changed in a campaign since the last weekly mail.</summary>
+/// <param name="Units">all units, because the next mail is compared with them</param>
 public sealed record CampaignWeekMail(
     CaseId Id,
     string Campaign,
@@ -176,7 +176,7 @@ public sealed record CampaignWeekMail(
 
 public sealed record CampaignWeekUnit(OrganisationId Unit, string Name, int Scope, int Done, int Late);
 
-/// <summary>How what a mail says stands in the outbox where no entry says it.</summary>
+/// <summary>Converts a mail's content to and from JSON. The outbox stores it for mails that no entry of a case describes.</summary>
 public static class MailJson
 {
     public static string Write(MailModel says) => JsonSerializer.Serialize<object>(says, CaseJson.Options);

@@ -29,6 +29,6 @@ public static class MailsAgain
 
     public static Call OrdinarySince(Instant since, Instant now) => Ordinary.With(now, since);
 
-    /// <summary>They keep their addresses: whoever sends them again cannot lead them elsewhere.</summary>
+    /// <summary>Queues failed restricted mails again. They keep their addresses, so whoever resends them cannot redirect them.</summary>
     public static Call RestrictedSince(Instant since, Instant now) => Restricted.With(now, since);
 }

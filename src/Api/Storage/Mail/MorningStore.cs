@@ -7,7 +7,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Mail;
 
-/// <summary>A mail that a step called for and that waits for the morning.</summary>
+/// <summary>A mail that a step caused and that waits for the morning.</summary>
 public sealed record WaitingMail(OutboxMail Mail, MailSource Source)
 {
     /// <summary>The day that a reminder is about; null for a notice.</summary>
@@ -15,10 +15,10 @@ public sealed record WaitingMail(OutboxMail Mail, MailSource Source)
         Mail is { Kind: MailKinds.Reminder, Entry: not null } ? ReminderKey.Read(Mail.Key).Due : null;
 }
 
-/// <summary>What the mails of mornings read and write: who has work, of what he was told, and what waits in the outbox to be told.</summary>
+/// <summary>The data of morning mails: who has work, what was already mailed to them, and what waits in the outbox.</summary>
 public sealed class MorningStore
 {
-    // who can be written to and can open what the mail leads to
+    // people who can be contacted and can open the mail's links
     private static readonly Statement ReadReaders = new(
         """
         select p.id, p.name from persons p
@@ -27,13 +27,14 @@ public sealed class MorningStore
         """
     );
 
-    // told is who got the mail, not whose mail still waits for a server that is away; and who opened the work by his own step was led to it
+    // Work counts as mailed once the mail has left the queue, not while it waits for an unavailable server. A person whose own step opened
+    // the work already knows of it.
     private const string WasMailed = """
         (exists (select 1 from told_work t left join outbox o on o.key = t.mail where t.person = a.person and t.case_id = a.case_id and t.item = a.item and (o.state is null or o.state <> 'queued'))
         or exists (select 1 from case_events e where e.case_id = a.case_id and e.at = w.opened_at and e.person = a.person))
         """;
 
-    // what the calendar opened for a period, and nobody has touched yet
+    // work that the calendar opened for a period and that nobody has touched yet
     private const string ComesRound = "(c.period is not null and w.opened_at = c.opened_at)";
     private const string Work =
         $"from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id where a.box in ('mine', 'queue') and c.status = 'running'";
@@ -64,7 +65,7 @@ public sealed class MorningStore
         Int
     );
 
-    // not "on conflict": who comes second must write nothing of his
+    // no "on conflict": the second writer must fail, so that none of its rows is written
     private static readonly Statement Queue = new(
         """
         insert into outbox (key, kind, case_id, class, person, name, address, model, queued_at, due_at, attempts, state)
@@ -119,7 +120,7 @@ public sealed class MorningStore
         return readers;
     }
 
-    /// <summary>Who has work of which no mail has told him, through which organisation, and when it is due.</summary>
+    /// <summary>Returns each person's work that no mail has mentioned yet, with its organisation and due day.</summary>
     public async Task<ILookup<PersonId, (OrganisationId Place, DateOnly? Due)>> UntoldAsync(
         CancellationToken cancel = default
     )
@@ -159,7 +160,7 @@ public sealed class MorningStore
         return own;
     }
 
-    /// <summary>What steps and deadlines have called for since the last morning, with what it is written from.</summary>
+    /// <summary>Returns the mails that steps and deadlines have caused since the last morning, with their source data.</summary>
     public async Task<ILookup<PersonId, WaitingMail>> WaitingAsync(CancellationToken cancel = default)
     {
         var mails = new List<OutboxMail>();
@@ -168,7 +169,7 @@ public sealed class MorningStore
         return mails.ToLookup(mail => mail.Person, mail => new WaitingMail(mail, sources[mail.Id]));
     }
 
-    /// <summary>Mails of earlier mornings that no server has taken: what they say is no longer true.</summary>
+    /// <summary>Returns the mails of earlier mornings that no server has accepted. Their content is out of date.</summary>
     public async Task<ILookup<PersonId, OutboxMail>> UnsentAsync(CancellationToken cancel = default)
     {
         var mails = new List<OutboxMail>();
@@ -176,7 +177,7 @@ public sealed class MorningStore
         return mails.ToLookup(mail => mail.Person);
     }
 
-    /// <summary>Of these people, those for whom there is a mail with one of three keys.</summary>
+    /// <summary>Returns those of these people who already have a mail with one of three keys.</summary>
     public async Task<HashSet<PersonId>> WrittenAsync(
         IEnumerable<PersonId> people,
         Func<PersonId, string[]> keys,
@@ -191,7 +192,7 @@ public sealed class MorningStore
         return written;
     }
 
-    /// <summary>Of the tasks that mails name, those that their receivers still have.</summary>
+    /// <summary>Returns the tasks named in mails that their receivers still have.</summary>
     public async Task<HashSet<(PersonId, CaseId, int)>> StillOpenAsync(
         IEnumerable<(PersonId Person, CaseId Case, int Item)> tasks,
         CancellationToken cancel = default
@@ -209,11 +210,11 @@ public sealed class MorningStore
         return open;
     }
 
-    /// <summary>Work that nobody has any more, and deadlines that have ended, need no remembering.</summary>
+    /// <summary>Deletes the mailing records of work that nobody has any more, and of deadlines that have ended.</summary>
     public Task ForgetAsync(CancellationToken cancel = default) =>
         database.WriteAsync([ForgetWork.With(), ForgetLines.With()], cancel);
 
-    /// <summary>What one person is written: his mail, what it tells, and what it takes the place of.</summary>
+    /// <summary>What is written for one person: the mails, what they mention, and the outbox rows that they replace.</summary>
     public sealed record Writing(
         PersonId Person,
         string Name,
@@ -235,8 +236,8 @@ public sealed class MorningStore
         public IReadOnlyList<Call> Messages { get; init; } = [];
     }
 
-    /// <summary>Writes it in one transaction; once for its keys, whoever comes first.</summary>
-    /// <returns>false when it was there: nothing was written</returns>
+    /// <summary>Writes it in one transaction. For the same keys, only the first writer succeeds.</summary>
+    /// <returns>false if the mail already existed; then nothing was written</returns>
     public async Task<bool> WriteAsync(Writing writing, Instant now, CancellationToken cancel = default)
     {
         var (person, real) = (writing.Person, Instant.From(time.GetUtcNow()));

@@ -9,9 +9,9 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Mail;
 
 /// <summary>A mail that is to be sent now.</summary>
-/// <param name="Entry">of the case: it says what the mail says</param>
-/// <param name="Model">JSON by <paramref name="Kind"/>, when no entry says it</param>
-/// <param name="MessageId">of an earlier try: a repetition keeps it</param>
+/// <param name="Entry">the case's entry that holds the mail's content</param>
+/// <param name="Model">JSON whose type depends on <paramref name="Kind"/>, when no entry holds the content</param>
+/// <param name="MessageId">the id of an earlier try, which a retry keeps</param>
 public sealed record OutboxMail(
     long Id,
     string Key,
@@ -30,7 +30,7 @@ public sealed record OutboxMail(
     string? LastAnswer
 );
 
-/// <summary>The envelope of a mail, for an administrator: to whom, when, what became of it; not what it says.</summary>
+/// <summary>The envelope of a mail, for an administrator: receiver, times and result, but no content.</summary>
 public sealed record OutboxEnvelope(
     long Id,
     string Kind,
@@ -51,7 +51,7 @@ public sealed record OutboxSearch(string? Receiver, string? Kind, DateOnly? Day)
 
 public sealed record OutboxListing(ImmutableArray<OutboxEnvelope> Items, string? Next);
 
-/// <summary>The mails that steps called for. Times of trying and sending are real time.</summary>
+/// <summary>The queue of mails that steps caused. The times of tries and of sending are real time.</summary>
 public sealed class Outbox
 {
     private static readonly Statement ReadWritten = new(
@@ -62,7 +62,7 @@ public sealed class Outbox
     private static readonly Statement ReadModel = new("select model from outbox where key = $1", Str);
     private static readonly Statement CountWaiting = new("select count(*) from outbox where state = 'queued'");
 
-    // longer than the sender holds a batch, even with a server that takes its ten minutes over a mail
+    // longer than the sender holds a batch, even if the server takes the full ten minutes for one mail
     private const long Lease = 15 * 60_000;
 
     // No mail is put off for so long. One that is due later was written before the clock was set back.
@@ -154,8 +154,8 @@ public sealed class Outbox
     private Instant Now => Instant.From(time.GetUtcNow());
 
     /// <summary>
-    /// Takes in hand what is due, the most urgent first; a host that dies with it leaves it to another after a quarter of an hour. The try is counted before it is made, so that a mail
-    /// over which hosts die is not tried for ever.
+    /// Claims the due mails, the most urgent first. If the host crashes, another host takes them after 15 minutes. The try is counted
+    /// before it is made, so a mail that crashes hosts is not tried for ever.
     /// </summary>
     /// <param name="messages">short messages, not mails</param>
     public async Task<ImmutableArray<OutboxMail>> ClaimAsync(
@@ -183,15 +183,15 @@ public sealed class Outbox
         );
     }
 
-    /// <summary>The server took it.</summary>
+    /// <summary>Records that the server has accepted the mail.</summary>
     public Task AcceptedAsync(long id, string messageId, string answer, CancellationToken cancel = default)
     {
         Measures.MailSent();
         return database.WriteAsync([Accepted.With(id, messageId, Short(answer), Now)], cancel);
     }
 
-    /// <summary>Not now: it is tried again.</summary>
-    /// <param name="counts">false: the mail itself was not looked at, so this was no try of it</param>
+    /// <summary>Postpones the mail to a later try.</summary>
+    /// <param name="counts">false if the delay has nothing to do with this mail itself, so no try is counted</param>
     public Task RetryAsync(
         long id,
         string messageId,
@@ -206,41 +206,41 @@ public sealed class Outbox
         return database.WriteAsync([Retry.With(id, messageId, Short(answer), nextAt, counts ? 0 : 1)], cancel);
     }
 
-    /// <summary>These were in hand, but were not offered to the server. No try is counted.</summary>
-    /// <param name="why">for those that have no answer of their own yet</param>
+    /// <summary>Releases claimed mails that were not offered to the server. No try is counted.</summary>
+    /// <param name="why">the answer to store for mails that have none yet</param>
     public Task GiveBackAsync(IEnumerable<OutboxMail> mails, string? why)
     {
         var now = Now;
         return database.WriteAsync([.. mails.Select(mail => GiveBack.With(mail.Id, now, Short(why)))]);
     }
 
-    /// <summary>The server says that it never will.</summary>
+    /// <summary>Records that the server has rejected the mail permanently.</summary>
     public Task BouncedAsync(long id, string answer, CancellationToken cancel = default)
     {
         Measures.MailFailed();
         return database.WriteAsync([End.With(id, OutboxRow.Bounced, Short(answer))], cancel);
     }
 
-    /// <summary>Nothing that it says is true any more: nobody gets it.</summary>
+    /// <summary>Records that the mail's content is out of date, so it is not sent.</summary>
     public Task OutdatedAsync(long id, CancellationToken cancel = default) =>
         database.WriteAsync([End.With(id, OutboxRow.Outdated, null)], cancel);
 
-    /// <summary>Tried long enough.</summary>
+    /// <summary>Gives up on a mail that has been tried long enough.</summary>
     public Task GivenUpAsync(long id, string answer, CancellationToken cancel = default)
     {
         Measures.MailFailed();
         return database.WriteAsync([End.With(id, OutboxRow.GivenUp, Short(answer))], cancel);
     }
 
-    /// <summary>There is no mail server: what waits stays where it can be read, on the outbox page. Answers how many.</summary>
+    /// <summary>Keeps the waiting mails readable on the outbox page, when there is no mail server. Returns their count.</summary>
     public async Task<int> KeepAllAsync(CancellationToken cancel = default) =>
         (await database.WriteAsync([KeepAll.With()], cancel))[0];
 
-    /// <summary>A mail about no case, for the commit of the act that calls for it.</summary>
+    /// <summary>Returns the call that queues a mail about no case, for the commit of the act that causes it.</summary>
     public Call Queuing(string key, string kind, PersonId person, string name, MailModel says, Instant queuedAt) =>
         Put.With(key, kind, null, Confidentiality.B, person, name, MailJson.Write(says), queuedAt, Now);
 
-    /// <summary>A mail that no step calls for (a digest). The same key is queued once.</summary>
+    /// <summary>Queues a mail that no step causes (a digest). The same key is queued only once.</summary>
     /// <returns>false when it was queued before</returns>
     public async Task<bool> QueueAsync(
         string key,

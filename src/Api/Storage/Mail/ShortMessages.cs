@@ -4,7 +4,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Mail;
 
-/// <summary>All that a phone is told: how many things wait.</summary>
+/// <summary>The whole content of a short message: how many things wait.</summary>
 public sealed record ShortMessage(int Count) : MailModel;
 
 /// <summary>Rows of the outbox that go to the office's gateway, each beside a mail.</summary>
@@ -27,7 +27,10 @@ public static class ShortMessages
         Str
     );
 
-    /// <summary>Follows the mail's own row in the same commit. It replaces a message that still waits. A person without a phone gets none.</summary>
+    /// <summary>
+    /// Returns the calls that queue a short message after the mail's own row, in the same commit. It replaces a message that still waits. A
+    /// person without a phone gets none.
+    /// </summary>
     public static IEnumerable<Call> Beside(string mailKey, PersonId person, Confidentiality @class, int count) =>
         [OutdateEarlier.With(person, @class), Insert.With(mailKey, MailJson.Write(new ShortMessage(count)))];
 }

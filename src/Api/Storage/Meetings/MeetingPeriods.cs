@@ -19,7 +19,7 @@ public static class MeetingPeriods
             start.AddMonths(months).AddDays(-1)
         );
 
-    /// <summary>Its last day, and the days in which it may still be entered, have passed.</summary>
+    /// <summary>Checks whether the period's last day and its grace days for entry have passed.</summary>
     public static bool IsOver(Period period, ReferenceData referenceData, DateOnly today) =>
         referenceData.Calendars.Province.AddWorkingDays(
             period.End,

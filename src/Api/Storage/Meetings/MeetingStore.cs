@@ -11,10 +11,12 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Meetings;
 
-/// <summary>The meetings that cells owe for a month or a quarter, through the gate: whoever sees fewer cases is told of fewer.</summary>
+/// <summary>
+/// Reads the meetings that cells owe for a month or a quarter. It uses the gate, so readers get only those of cases that they may see.
+/// </summary>
 public sealed class MeetingStore(IDatabase database)
 {
-    /// <summary>One for each cell and period that has a case; who was not concerned after all is left out.</summary>
+    /// <summary>Returns one meeting for each cell and period that has a case. Cells that turned out to be out of scope are left out.</summary>
     public async Task<ImmutableArray<PeriodMeeting>> OfAsync(
         ReadScope scope,
         string path,

@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.Papers;
 /// <param name="Content">JSON</param>
 public sealed record FrozenPaper(CaseId Case, string Paper, int Listed, bool IsOpen, string Content);
 
-/// <summary>Keeps papers as they were issued, and the cases whose papers wait for that. It asks no gate: its caller has.</summary>
+/// <summary>Stores papers as they were issued, and the queue of cases whose papers wait to be stored. The caller checks the gate.</summary>
 public sealed class FrozenPaperStore(IDatabase database)
 {
     private const string Columns = "case_id, paper, listed, is_open, content, at, seal";
@@ -42,7 +42,7 @@ public sealed class FrozenPaperStore(IDatabase database)
         PutsRow = true,
     };
 
-    // what is issued today does not wait behind an upgrade
+    // newly issued papers do not wait behind the backlog of an upgrade
     private static readonly Statement ReadWaiting = new(
         "select case_id, entry from papers_to_freeze order by entry desc limit $1",
         Int
@@ -83,7 +83,7 @@ public sealed class FrozenPaperStore(IDatabase database)
     public Task DoneAsync(IEnumerable<(CaseId Case, int Entry)> done, CancellationToken cancel) =>
         database.WriteAsync([.. done.Select(row => Dequeue.With(row.Case, row.Entry))], cancel);
 
-    /// <summary>To be written with the entry that issues a paper.</summary>
+    /// <summary>Returns the call to write together with the entry that issues a paper.</summary>
     internal static Call Enqueuing(CaseId @case, int entry) => Enqueue.With(@case, entry);
 
     /// <summary>Whether a row of <see cref="ReadOfCase"/> still fits its seal.</summary>

@@ -24,7 +24,7 @@ public sealed class PaperBookStore(IDatabase database)
         Int
     );
 
-    /// <summary>Whether any office has said its last number, or has issued a paper.</summary>
+    /// <summary>Checks whether any office has entered its last number or has issued a paper.</summary>
     public async Task<bool> AnyAsync()
     {
         var any = false;

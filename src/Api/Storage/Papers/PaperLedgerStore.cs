@@ -9,7 +9,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Papers;
 
-/// <summary>The books of papers as their keeping reads and writes them. Whatever a case does with a number stands in its own commit.</summary>
+/// <summary>Reads and writes the books of papers for the people who keep them. A case writes its own numbers in its own commit.</summary>
 public static class PaperLedgerStore
 {
     private static readonly Statement ReadNumbers = new(
@@ -141,7 +141,7 @@ public static class PaperLedgerStore
             ),
             new Query(ReadNumbers.With(book.Issuer, book.Series, book.Begins), row =>
             {
-                // of a case only what everybody may read of it
+                // for a case's paper, show only what everybody may read
                 var told =
                     row.CaseOrNull(9) is null
                     || row.TextOrNull(7) is not null && !((Confidentiality)row.Int(10)).IsNeedToKnow();
@@ -204,7 +204,7 @@ public static class PaperLedgerStore
             await database.ListAsync(ReadRevocation.With(issuer, code, number, date), row => row.Text(0))
         ).FirstOrDefault();
 
-    /// <summary>How a number stands for who reads the register.</summary>
+    /// <summary>Returns the state of a number as readers of the register see it.</summary>
     /// <param name="state">as the office wrote it; null: a case has issued it</param>
     public static string StateOf(string? state, bool lapsed, string? revokedBy) =>
         state switch
@@ -214,7 +214,7 @@ public static class PaperLedgerStore
             _ => state,
         };
 
-    /// <summary>"quyết định kết nạp đảng viên"</summary>
+    /// <summary>Describes a paper by its kind and topic, such as "quyết định kết nạp đảng viên".</summary>
     private static string WordsOf(string? kind, string? about) =>
         string.Join(
             ' ',
@@ -236,7 +236,7 @@ public static class PaperLedgerStore
             )
         );
 
-    /// <summary>A number that no case has issued. What was held for it goes.</summary>
+    /// <summary>Records a number that no case has issued. Any hold on that number is released.</summary>
     public static IEnumerable<Call> Noting(PaperRow row) =>
         [
             StepStatements.EndHold.With(row.Issuer, row.Series, row.Book, row.Serial),
@@ -262,7 +262,7 @@ public static class PaperLedgerStore
             ),
         ];
 
-    /// <summary>What may change of a number that is there: never the number, its day or who signed.</summary>
+    /// <summary>Updates an existing number. The number itself, its day and its signer never change.</summary>
     public static Call Changing(PaperRow row) =>
         Write.With(
             row.Issuer,
@@ -281,7 +281,7 @@ public static class PaperLedgerStore
             row.Entry
         );
 
-    /// <summary>What a paper of a case says of itself, once; what the office wrote meanwhile stays.</summary>
+    /// <summary>Fills in the description of a case's paper, once. What the office has written in the meantime stays.</summary>
     public static Call Describing(PaperRow row) =>
         Describe.With(
             row.Issuer,

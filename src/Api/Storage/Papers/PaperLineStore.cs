@@ -27,15 +27,15 @@ public sealed record PaperFilter(
 }
 
 /// <summary>A number of a register as somebody may read it.</summary>
-/// <param name="Case">the case that issued it, where he may open it</param>
-/// <param name="IsRestricted">only a circle may know what stands there: neither its day nor its state is told</param>
+/// <param name="Case">the case that issued it, if the reader may open that case</param>
+/// <param name="IsRestricted">only a circle may know the line's content, so its day and state are hidden too</param>
 public sealed record BookLine(PaperRow Row, (CaseId Id, string Number)? Case, bool IsRestricted)
 {
-    /// <summary>The scan of the signed paper: its name and what proves that it is the same.</summary>
+    /// <summary>The scan of the signed paper: its name, and the hash that proves it unchanged.</summary>
     public (string Name, string Sha256)? Scan { get; init; }
 }
 
-/// <summary>A paper of a case of which its register does not say yet what it is.</summary>
+/// <summary>A case's paper that has no description in its register yet.</summary>
 public sealed record UnsummarisedPaper(
     PaperBook Book,
     string Number,
@@ -45,7 +45,7 @@ public sealed record UnsummarisedPaper(
     string Step
 );
 
-/// <summary>Registers of papers for lists, each by its numbers.</summary>
+/// <summary>Reads registers of papers for lists, in the order of their numbers.</summary>
 public sealed class PaperLineStore(IDatabase database, ReferenceDataCache referenceData)
 {
     private const int Block = 500;
@@ -70,7 +70,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
         Int
     );
 
-    /// <summary>The books in which an issuer has numbers, and how many, or has said where they stand.</summary>
+    /// <summary>Returns the books in which an issuer has numbers or has entered a last number, each with its count of numbers.</summary>
     public async Task<IReadOnlyDictionary<PaperBook, long>> BooksAsync(
         OrganisationId issuer,
         CancellationToken cancel = default
@@ -107,7 +107,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
         ];
     }
 
-    /// <summary>The latest papers of cases that are not written out yet.</summary>
+    /// <summary>Returns the latest papers of cases that have no description in the register yet.</summary>
     /// <param name="below">only those with a smaller number</param>
     public async Task<List<UnsummarisedPaper>> UntoldAsync(
         PaperBook book,
@@ -171,7 +171,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
         }
     }
 
-    // a filter would tell what stands there
+    // a filtered list omits restricted lines, because a match would reveal their content
     private static ImmutableArray<BookLine> Visible(ImmutableArray<BookLine> lines, PaperFilter filter) =>
         filter.IsAny ? lines : [.. lines.Where(line => !line.IsRestricted)];
 
@@ -222,7 +222,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
         return await WithCasesAsync(db, scope, found, cancel);
     }
 
-    /// <summary>A single number with what is known of its case; null: nobody has given it.</summary>
+    /// <summary>Returns one number with what is known of its case, or null if nobody has used it.</summary>
     public async Task<BookLine?> FindAsync(
         ReadScope scope,
         PaperBook book,

@@ -6,12 +6,12 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Projecting;
 
-/// <summary>What is written of circles with a step, and the one condition by which a case exists for somebody.</summary>
+/// <summary>The SQL that writes circles with a step, and the one condition that decides whether a person may know of a case.</summary>
 internal static class CircleStatements
 {
     /// <summary>
-    /// The case $1 exists for the person $2, who holds the posts $3, at the moment $4. A statement with it reads nothing of any other: it takes no longer than for a number that
-    /// nobody has given. What exists may still show itself in part.
+    /// The condition that the person $2, who holds the posts $3, may know of the case $1 at the moment $4. A statement that uses it reads
+    /// nothing of a hidden case, so it takes no longer than for an unknown id. A case that passes may still be shown only in part.
     /// </summary>
     public static readonly string Exists = $"""
         exists (select 1 from {CaseRows.ForViewer} c where c.id = $1 and (c.{ByClass.Open} or exists (select 1 from work_item_assignees a where a.case_id = c.id and a.person = $2)
@@ -40,7 +40,7 @@ internal static class CircleStatements
         PutsRow = true,
     };
 
-    // where a circle is drawn nobody stays in it by what he once did
+    // with a drawn circle, past work gives nobody continued access
     public static readonly Statement DropAssignee = new(
         "delete from work_item_assignees where case_id = $1 and item = $2 and person = $3",
         Case,

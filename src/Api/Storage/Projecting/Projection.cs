@@ -11,7 +11,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Projecting;
 
-/// <summary>The rows beside a case that one entry changes. Rows are whole: writing one again changes nothing.</summary>
+/// <summary>The rows outside the case's own row that one entry changes. Each row is complete, so writing it again changes nothing.</summary>
 internal sealed record ProjectedRows(
     ImmutableArray<WorkItemRow> WorkItems,
     ImmutableArray<WorkItemAssigneeRow> Assignees,
@@ -27,7 +27,7 @@ internal sealed record ProjectedRows(
     /// <summary>Who may know the case from now on, or no longer.</summary>
     public ImmutableArray<KnowerRow> Knowers { get; init; } = [];
 
-    /// <summary>Whose work it was in a case with a circle: nothing of it stays his.</summary>
+    /// <summary>The former assignees of work in a case with a circle. They keep no link to that work.</summary>
     public ImmutableArray<(int Item, PersonId Person)> Left { get; init; } = [];
 
     /// <summary>A circle was drawn around a case that had none.</summary>
@@ -36,12 +36,12 @@ internal sealed record ProjectedRows(
     /// <summary>The first entry that was taken back, and all after it.</summary>
     public int? TakenBack { get; init; }
 
-    /// <summary>Deadlines that no longer end on the day of which somebody was reminded.</summary>
+    /// <summary>Deadlines whose due day has changed since somebody was reminded.</summary>
     public ImmutableArray<Deadline> Moved { get; init; } = [];
 }
 
-/// <summary>A mail that an entry calls for; its address comes from the register.</summary>
-/// <param name="Says">what it says; not stored, for the entry says it</param>
+/// <summary>A mail that an entry causes. Its address comes from the register.</summary>
+/// <param name="Says">the content; it is not stored, because the entry holds it</param>
 public sealed record MailRow(
     string Key,
     string Kind,
@@ -53,7 +53,8 @@ public sealed record MailRow(
 );
 
 /// <summary>
-/// What the tables say of a case is a pure function of its entries: the same function writes them with the step and checks them in a replay.
+/// Derives a case's table rows from its entries, as a pure function. The same function writes them with the step and checks them in a
+/// replay.
 /// </summary>
 public static class Projection
 {
@@ -66,7 +67,7 @@ public static class Projection
         bool moved
     )
     {
-        // another version may have made a step more secret: what stands of the case is written again
+        // another version may have made a step more secret, so the case's rows are written again
         moved |=
             before is not null && (before.DefinitionVersion != after.DefinitionVersion || before.Class != after.Class);
         var (gone, back) = (new List<(int, PersonId)>(), TakenBackBy(entry));
@@ -157,7 +158,9 @@ public static class Projection
             _ => null,
         };
 
-    /// <summary>One that has ended was true until then, unless it began with what was taken back.</summary>
+    /// <summary>
+    /// Returns the deadlines whose sent reminders are out of date. Reminders of an ended deadline stay valid, unless a take-back ended it.
+    /// </summary>
     private static IEnumerable<Deadline> Moved(CaseState? before, CaseState after, bool isTakenBack) =>
         before is null
             ? []
@@ -169,14 +172,16 @@ public static class Projection
     /// <summary>How secret a step is: as drawn, but never less than its case.</summary>
     public static Confidentiality ClassOf(string step, Confidentiality @case, Definition? definition) =>
         definition?.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } own } && own > @case ? own
-        // a span tells of the step that began it
+        // a span reveals the step that began it
         : definition?.Spans.FirstOrDefault(span => span.Id == step)?.StartsAt is { } began
         && definition.Nodes.GetValueOrDefault(began) is HumanStep { Class: { } first }
         && first > @case
             ? first
         : @case;
 
-    /// <summary>The rows of the circle that the entry changed. Who is no longer in it has been out since then, unless his time was over before.</summary>
+    /// <summary>
+    /// Returns the circle's rows that the entry changed. A removed row ends at the entry's time, unless it had expired earlier.
+    /// </summary>
     private static IEnumerable<KnowerRow> Knowers(CaseState? before, CaseState after, CaseEntry entry)
     {
         var (was, @is) = (before?.Circle ?? CircleChanged.NoCircle, after.Circle ?? CircleChanged.NoCircle);
@@ -317,7 +322,7 @@ public static class Projection
             PaperDate = issued.Paper.Date,
         };
 
-    /// <summary>A corrected meeting takes the place of its row.</summary>
+    /// <summary>Returns the meeting rows of an entry. A corrected meeting replaces its earlier row.</summary>
     private static ImmutableArray<MeetingRow> Meetings(CaseState after, CaseEntry entry, Definition? definition)
     {
         ImmutableArray<MeetingRow> meetings = [];

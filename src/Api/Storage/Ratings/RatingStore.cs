@@ -10,8 +10,8 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Ratings;
 
-/// <summary>A rating as the register has it, where it was decided.</summary>
-/// <param name="Grade">or why there is none</param>
+/// <summary>A rating from the register, with the organisation where it was decided.</summary>
+/// <param name="Grade">the grade, or the reason why there is none</param>
 public sealed record StoredRating(
     long Id,
     PersonId? Person,
@@ -26,7 +26,7 @@ public sealed record StoredRating(
 );
 
 /// <summary>A row about somebody's rating, whether or not it still counts.</summary>
-/// <param name="Grade">or why there is none</param>
+/// <param name="Grade">the grade, or the reason why there is none</param>
 /// <param name="Cause">what wrote it: a case with its entry, an act, an import</param>
 public sealed record NotedRating(
     int Year,
@@ -45,13 +45,16 @@ public sealed record NotedRating(
 );
 
 /// <summary>The ratings of members in one year.</summary>
-/// <param name="Grades">all that occur</param>
+/// <param name="Grades">all grades that occur</param>
 public sealed record MemberRatings(ILookup<OrganisationId, RatingCount> ByPlace, IReadOnlySet<string> Grades);
 
-/// <summary>Ratings of the register, counted once for everybody until the next record is written. What counts no more, or was replaced, is nowhere among them.</summary>
+/// <summary>
+/// Reads the register's ratings. Counts are cached for all readers until the next record is written. Ratings that no longer count, or were
+/// replaced, are left out.
+/// </summary>
 public sealed class RatingStore(IDatabase database)
 {
-    // units that move, and imports that are taken back, change rows without writing a new one
+    // the cache also expires, because moving a unit or undoing an import changes rows without adding one
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(1);
 
     private const string Standing =
@@ -81,7 +84,7 @@ public sealed class RatingStore(IDatabase database)
         Int
     );
 
-    // of many keys without an order: it would tempt a database to read all records in it
+    // no "order by" with many keys: it could make the database read all records in that order
     private static readonly ManyStatement ReadPlaces = new(
         $"{Rated} and r.unit_path in ($keys)",
         Str,
@@ -125,13 +128,13 @@ public sealed class RatingStore(IDatabase database)
 
     private ImmutableDictionary<int, CountedYear> kept = ImmutableDictionary<int, CountedYear>.Empty;
 
-    /// <summary>All that is counted of a year, by the way of the place where it was decided.</summary>
+    /// <summary>Returns all counts of a year, by the path of the organisation where the rating was decided.</summary>
     public async Task<ImmutableArray<(string Path, RatingCount Count)>> OfAsync(
         int year,
         CancellationToken cancel = default
     ) => (await CountAsync(year, cancel)).Counts;
 
-    /// <summary>The same for whoever needs only a few places.</summary>
+    /// <summary>Returns the members' counts of a year by organisation, for callers that need only a few.</summary>
     public async Task<MemberRatings> OfMembersAsync(int year) => (await CountAsync(year, default)).Members;
 
     private async Task<CountedYear> CountAsync(int year, CancellationToken cancel)
@@ -161,8 +164,8 @@ public sealed class RatingStore(IDatabase database)
         return counted;
     }
 
-    /// <summary>The first who were rated in one place after another one there.</summary>
-    /// <param name="path">as <see cref="OfAsync"/> has it</param>
+    /// <summary>Returns the next page of ratings in one organisation, after a given record.</summary>
+    /// <param name="path">the path as <see cref="OfAsync"/> returns it</param>
     /// <param name="grade">null: all</param>
     public async Task<List<StoredRating>> AtAsync(
         int year,
@@ -222,7 +225,10 @@ public sealed class RatingStore(IDatabase database)
         );
     }
 
-    /// <summary>Those below a unit who were rated within a group of like post; raised: by a review, after the list was decided.</summary>
+    /// <summary>
+    /// Returns the ratings below a unit that were given within a group of similar posts. A raised rating comes from a review after the list
+    /// was decided.
+    /// </summary>
     public async Task<List<(string Group, string Grade, bool IsRaised)>> InGroupsAsync(
         int year,
         string @object,
@@ -243,7 +249,7 @@ public sealed class RatingStore(IDatabase database)
         return rated;
     }
 
-    /// <summary>All years of these people, and the last one for which each has had an award for years running.</summary>
+    /// <summary>Returns all rated years of these people, and the last year in which each got an award for consecutive years.</summary>
     public async Task<Dictionary<PersonId, (List<RatedYear> Years, int? LastAward)>> YearsAsync(
         IEnumerable<PersonId> persons,
         CancellationToken cancel = default
@@ -283,7 +289,7 @@ public sealed class RatingStore(IDatabase database)
         );
     }
 
-    /// <summary>All that was ever noted of somebody's ratings, the latest year first, each year in the order in which it was written.</summary>
+    /// <summary>Returns every rating row of a person, the latest year first. Within a year the rows are in writing order.</summary>
     public async Task<List<NotedRating>> OfPersonAsync(PersonId person, CancellationToken cancel = default)
     {
         var noted = new List<NotedRating>();

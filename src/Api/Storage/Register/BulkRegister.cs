@@ -41,7 +41,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
         return !any;
     }
 
-    /// <summary>Refuses a register that has organisations already: keys would meet.</summary>
+    /// <summary>Writes the register. It refuses if organisations already exist, because keys would collide.</summary>
     public async Task WriteAsync(RegisterSeed seed, CancellationToken cancel = default)
     {
         var directory = new OrganisationDirectory(

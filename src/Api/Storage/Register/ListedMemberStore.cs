@@ -7,14 +7,14 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Register;
 
-/// <summary>Somebody as lists tell of him.</summary>
-/// <param name="Card">the number of his card</param>
+/// <summary>A member as lists show them.</summary>
+/// <param name="Card">the number of the member's card</param>
 public sealed record ListedMemberRow(MemberRecord Record, string? Card, string? Email);
 
 /// <summary>Reads what the register says of many people on a day.</summary>
 public sealed class ListedMemberStore(IDatabase database)
 {
-    /// <summary>So many people are read by one query.</summary>
+    /// <summary>The most people that one query reads.</summary>
     public const int MostAtOnce = ManyStatement.Most;
     private static readonly ManyStatement Histories = new(
         "select record, valid_from, valid_to, recorded_at, cause from member_rows where person in ($keys) order by person, id",
@@ -34,7 +34,7 @@ public sealed class ListedMemberStore(IDatabase database)
         Int
     );
 
-    /// <summary>In the order in which they are asked for; of whom nothing is known there is no row.</summary>
+    /// <summary>Returns the people in the requested order. Unknown people get no row.</summary>
     public async Task<ImmutableArray<ListedMemberRow>> OfAsync(
         IReadOnlyCollection<PersonId> people,
         DateOnly on,
@@ -69,7 +69,7 @@ public sealed class ListedMemberStore(IDatabase database)
                 )),
         ];
 
-        // who begins later is told as he will be
+        // a person whose history begins later is shown with their first record
         void Told()
         {
             records[history[0].Person] = MemberHistory.AsOf(history, on, new Instant(long.MaxValue))

@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Register;
 /// <summary>What follows from a change of somebody's record in the same commit, whether a case or an officer made it.</summary>
 public static class MemberConsequences
 {
-    /// <summary>Begins the stamp of an account that the end of a membership has disabled, and no administrator.</summary>
+    /// <summary>The prefix of an account's stamp when the end of a membership, not an administrator, has disabled the account.</summary>
     private const string Ended = "ended-";
 
     private static readonly Statement Disable = new(
@@ -22,7 +22,10 @@ public static class MemberConsequences
         Int
     );
 
-    /// <summary>The last administrator keeps his account: nobody else could enable one again.</summary>
+    /// <summary>
+    /// Checks whether a change disables the person's account. The last administrator's stays enabled, because nobody else could enable
+    /// accounts.
+    /// </summary>
     public static bool DisablesAccount(
         MemberRecord before,
         MemberRecord after,

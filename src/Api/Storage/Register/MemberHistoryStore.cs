@@ -14,7 +14,7 @@ public sealed class MemberHistoryStore(IDatabase database)
         Int
     );
 
-    // where somebody was and as what: nothing else of him is looked at
+    // reads only each person's organisation and state, nothing else
     private static readonly Statement ReadRows = new(
         "select person, organisation, state, valid_from, valid_to, recorded_at, cause from member_rows where person > $1 and person <= $2 order by person, id",
         Int,

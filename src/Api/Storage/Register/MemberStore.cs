@@ -31,7 +31,7 @@ public sealed record MemberFilter(
     /// <summary>Only these people; null: all.</summary>
     public IReadOnlyList<PersonId>? People { get; init; }
 
-    /// <summary>Beside the members, those who were expelled, as far as the reader may know of it.</summary>
+    /// <summary>Also includes expelled members, as far as the reader may know of the expulsion.</summary>
     public bool WithExpelled { get; init; }
 }
 
@@ -52,7 +52,7 @@ public sealed record MemberListing(ImmutableArray<MemberListRow> Items, string? 
 /// <summary>A person's record of a day with the rows behind it, in the order in which they were written.</summary>
 public sealed record FoundMember(MemberRecord Record, ImmutableArray<MemberRow> History);
 
-/// <summary>The register's people, within the units of whoever asks.</summary>
+/// <summary>Reads the register's people, within the reader's units.</summary>
 public sealed class MemberStore
 {
     private static readonly ManyStatement ReadNames = new(
@@ -76,7 +76,7 @@ public sealed class MemberStore
         IDataProtectionProvider? protection = null
     ) => (this.database, this.register, this.clock, cursors) = (database, register, clock, new(protection));
 
-    /// <summary>Whether the register has come to count others in a cell's vote than were counted on its day.</summary>
+    /// <summary>Checks whether the register now gives a different base for a cell's vote than the one counted on its day.</summary>
     public async Task<bool> HasBaseChangedAsync(
         OrganisationId cell,
         DateOnly on,
@@ -95,7 +95,7 @@ public sealed class MemberStore
         );
     }
 
-    /// <summary>Who takes part in a cell's life on a day. The caller answers for who may read it.</summary>
+    /// <summary>Returns a cell's roll on a day. The caller checks who may read it.</summary>
     public async Task<ImmutableArray<RollMember>> RollAsync(
         OrganisationId cell,
         DateOnly on,
@@ -106,7 +106,7 @@ public sealed class MemberStore
         return (ImmutableArray<RollMember>)(await loader.LoadAsync(new RollFact(cell, on)))!;
     }
 
-    /// <summary>The day of an organisation's last congress, while nobody has ratified whom it elected; null: nobody waits for that.</summary>
+    /// <summary>Returns the day of an organisation's last congress if its election is not ratified yet; otherwise null.</summary>
     public async Task<DateOnly?> UnratifiedAsync(OrganisationId organisation, CancellationToken cancel = default)
     {
         DateOnly? since = null;
@@ -124,7 +124,7 @@ public sealed class MemberStore
         return since;
     }
 
-    /// <summary>How many seats its committee has, as its last congress set them; null: nobody has.</summary>
+    /// <summary>Returns the number of committee seats that the organisation's last congress set, or null if none is set.</summary>
     public async Task<int?> SeatsAsync(OrganisationId organisation, CancellationToken cancel = default)
     {
         int? seats = null;
@@ -139,7 +139,9 @@ public sealed class MemberStore
         return seats;
     }
 
-    /// <summary>By given name, as <see cref="NameOrder"/> says. Members, unless another state is asked for.</summary>
+    /// <summary>
+    /// Lists people by given name, in the order of <see cref="NameOrder"/>. It lists members unless the filter names another state.
+    /// </summary>
     public async Task<MemberListing> ListAsync(ReadScope scope, MemberFilter filter, CancellationToken cancel = default)
     {
         await using var db = database.Open();
@@ -222,7 +224,7 @@ public sealed class MemberStore
                 )
                 .Concat(rows.Where(row => row.State == MemberStates.Expelled && told.Contains(row.Cell))),
             null => rows.Where(PersonRow.IsMember),
-            // an expulsion shows in no list of those who are told of no sanction: for them he is one of those on no list
+            // readers who may not see sanctions do not see expulsions: for them an expelled member is simply "out"
             MemberStates.Expelled when !scope.IsHost && CellsWithVisibleSanctions(scope) is var told => rows.Where(
                 row => row.State == MemberStates.Expelled && told.Contains(row.Cell)
             ),
@@ -238,7 +240,7 @@ public sealed class MemberStore
         return rows.Where(row => named.Contains(row.Id));
     }
 
-    /// <summary>The cells of whose members he is told what sanctions they have.</summary>
+    /// <summary>Returns the cells whose members' sanctions the reader may see.</summary>
     private OrganisationId[] CellsWithVisibleSanctions(ReadScope scope)
     {
         var (directory, today) = (register.Current.Directory, clock.Today);
@@ -250,7 +252,7 @@ public sealed class MemberStore
         ];
     }
 
-    /// <summary>The causes, among those of a history, that are restricted cases outside whose circle he stands.</summary>
+    /// <summary>Returns the causes in a history that are restricted cases whose circle does not include the reader.</summary>
     public async Task<HashSet<string>> RestrictedAsync(
         ReadScope scope,
         IReadOnlyCollection<MemberRow> history,
@@ -316,7 +318,10 @@ public sealed class MemberStore
             .CountAsync(row => row.State == MemberStates.Official || row.State == MemberStates.Probationary, cancel);
     }
 
-    /// <summary>Null for a person of whom nothing is known on that day, or outside these units. Everybody finds himself.</summary>
+    /// <summary>
+    /// Returns a person's record, or null if nothing is known on that day or the person is outside the reader's units. Readers always find
+    /// themselves.
+    /// </summary>
     public async Task<FoundMember?> FindAsync(
         ReadScope scope,
         PersonId person,
@@ -335,7 +340,8 @@ public sealed class MemberStore
     }
 
     /// <summary>The names of these people, for a paper that names them: whoever may see the paper may read its names.</summary>
-    /// <param name="knownAt">as they were known then: a later correction changes no signed paper; null: today's</param>
+    /// <param name="knownAt">the moment whose names are wanted, so that a later correction changes no signed paper; null for today's
+    /// names</param>
     public async Task<IReadOnlyDictionary<PersonId, string>> NamesAsync(
         IReadOnlyCollection<PersonId> people,
         Instant? knownAt = null,
@@ -363,7 +369,7 @@ public sealed class MemberStore
         return names;
     }
 
-    /// <summary>The names of those of them whom the reader could look up himself.</summary>
+    /// <summary>Returns the names of those of these people whom the reader may look up.</summary>
     public async Task<IReadOnlyDictionary<PersonId, string>> NamesAsync(
         ReadScope scope,
         IReadOnlyCollection<PersonId> people,

@@ -4,7 +4,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Register;
 
-/// <summary>An organisation with everything that is dated of it, as rows.</summary>
+/// <summary>Builds the rows of an organisation and of all its dated values.</summary>
 internal static class OrganisationRows
 {
     private static readonly Statement Put = new(
@@ -73,7 +73,7 @@ internal static class OrganisationRows
         Day
     );
 
-    /// <summary>Writes it as it is now, new or known; the dated rows are written whole.</summary>
+    /// <summary>Returns the calls that store a new or existing organisation. Its dated rows are replaced completely.</summary>
     public static IEnumerable<Call> Of(Organisation organisation) =>
         [
             .. Undated(organisation),
@@ -85,7 +85,9 @@ internal static class OrganisationRows
             .. organisation.Flags.Select(row => AddFlag.With(organisation.Id, row.Value, row.From, row.To)),
         ];
 
-    /// <summary>Its own row and its former names. The term that it had is kept before the row is overwritten.</summary>
+    /// <summary>
+    /// Returns the calls that store its own row and its former names. Its previous term is saved before the row is overwritten.
+    /// </summary>
     public static IEnumerable<Call> Undated(Organisation organisation) =>
         [
             KeepTerm.With(organisation.Id),

@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Register;
 /// <summary>Finds organisations by name or code; the tree itself is in memory (<see cref="ReferenceData.Directory"/>).</summary>
 public sealed class OrganisationStore(IDatabase database)
 {
-    /// <summary>The ids of the first that fit, in the order of their codes: the tree from above.</summary>
+    /// <summary>Returns the ids of the first matches, ordered by code, which lists the tree from the top.</summary>
     public async Task<ImmutableArray<OrganisationId>> SearchAsync(
         string query,
         int limit = 50,

@@ -28,7 +28,7 @@ public sealed class ProposalStore(IDatabase database)
     private const string Columns =
         "select r.id, r.person, p.name, r.organisation, r.words, r.act, r.proposed_by, r.proposed_by_name, r.at, r.state, r.answered_by_name, r.answer from proposals r join persons p on p.id = r.person";
 
-    // asked for twice it waits once
+    // an identical open proposal is not added twice
     private static readonly Statement Add = new(
         """
         insert into proposals (at, proposed_by, proposed_by_name, person, organisation, act, words, state) select $1, $2, $3, $4, $5, $6, $7, 'open'
@@ -79,7 +79,7 @@ public sealed class ProposalStore(IDatabase database)
     /// <summary>The oldest first.</summary>
     public Task<List<StoredProposal>> OpenAsync() => database.ListAsync(Open.With(), Read);
 
-    /// <summary>The latest ones about a person that are open, or that somebody has proposed.</summary>
+    /// <summary>Returns the latest proposals about a person that are open, or that the given person has made.</summary>
     public Task<List<StoredProposal>> AboutAsync(PersonId person, PersonId proposedBy) =>
         database.ListAsync(About.With(person, proposedBy), Read);
 

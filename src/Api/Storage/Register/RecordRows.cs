@@ -5,7 +5,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Register;
 
-/// <summary>A row of the table of records, by what it stands on.</summary>
+/// <summary>A row of the records table, reduced to its cause, its state and the row that it replaces.</summary>
 internal sealed record RecordLink(long Id, long? Replaces, string Cause, string? State);
 
 /// <summary>Takes records back, or gives them to another entry of the same person. Rows are only ever added.</summary>
@@ -32,7 +32,7 @@ public static class RecordRows
         Long
     );
 
-    // where both entries have a rating of the same year, that of the entry that stays counts
+    // if both entries have a rating of the same year, the rating of the kept entry counts
     private static readonly Statement Copy = new(
         $"""
         {Insert} select r.kind, $2, null, coalesce((select p.unit_path from persons p where p.id = $2), r.unit_path),
@@ -46,7 +46,7 @@ public static class RecordRows
         Str
     );
 
-    /// <summary>Annuls what counts of somebody, after copying it to the entry that stays.</summary>
+    /// <summary>Copies a person's valid records to the kept entry, and then annuls them.</summary>
     public static async Task<List<Call>> JoiningAsync(
         FactLoader loader,
         PersonId person,
@@ -74,7 +74,10 @@ public static class RecordRows
     internal static Task<List<RecordLink>> OfAsync(FactLoader loader, OrganisationId organisation) =>
         ReadAsync(loader, ReadOfPlace.With(organisation));
 
-    /// <summary>What one of these causes wrote gives way to what it had replaced, or is annulled. What another cause has replaced since stays.</summary>
+    /// <summary>
+    /// Undoes the records that these causes wrote: each is replaced by its predecessor, or annulled. A record that another cause has since
+    /// replaced is left alone.
+    /// </summary>
     internal static IEnumerable<Call> Undoing(List<RecordLink> rows, HashSet<string> undone, Instant now, string cause)
     {
         var byId = rows.ToDictionary(row => row.Id);

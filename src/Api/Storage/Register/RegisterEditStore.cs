@@ -10,21 +10,21 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Register;
 
-/// <summary>What an organisation holds, as an act on it has to know.</summary>
+/// <summary>What an organisation contains, as far as an act on it must know.</summary>
 /// <param name="Others">applicants and sympathisers</param>
-/// <param name="VisibleCases">open cases that are not need-to-know: nobody is told the other number</param>
+/// <param name="VisibleCases">the open cases that are not need-to-know; only this count is ever shown</param>
 public readonly record struct OrganisationContents(int Members, int Others, int OpenCases, int VisibleCases);
 
 /// <summary>What an edit of the register by hand reads before it decides.</summary>
 public sealed class RegisterEditStore(IDatabase database)
 {
-    // what a campaign has opened for everybody follows the register
+    // sub-cases are ignored: a campaign opens them for everybody, and they follow the register
     private static readonly Statement OpenCaseOf = new(
         $"select number from {CaseRows.ForAnybody} c where subject_person = $1 and parent is null and status in ('running', 'suspended') order by opened_at limit 1",
         Int
     );
 
-    // of need-to-know cases nobody is told a number
+    // the number of need-to-know cases is never shown
     private static readonly Statement OpenCasesAt = new(
         $"select count(*), coalesce(sum(case when {ByClass.Open} then 1 else 0 end), 0) from {CaseRows.ForSystem} where organisation = $1 and status in ('running', 'suspended')",
         Int

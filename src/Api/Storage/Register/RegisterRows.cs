@@ -8,7 +8,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Register;
 
-/// <summary>How a change of the register becomes rows, for whoever makes one: one by one by hand, or many by a list.</summary>
+/// <summary>Turns a change of the register into rows, both for single edits by hand and for imported lists.</summary>
 public static class RegisterRows
 {
     private static readonly Statement PutParent = new(
@@ -51,7 +51,7 @@ public static class RegisterRows
     private const string Below = "unit_path >= $1 and unit_path < $2";
     private const string InCasesBelow = $"{Below} and case_id in (select id from {CaseRows.ForSystem} where {Below})";
 
-    // Work and deadlines have no index of ways. They are found through their cases, before these move.
+    // Work and deadlines have no index on paths. They are found through their cases, before the cases move.
     private static readonly Statement[] MovePaths =
     [
         .. from rows in new (string Table, string Which)[]
@@ -84,7 +84,7 @@ public static class RegisterRows
     public static Call Of(BodyMember seat) =>
         StepStatements.PutSeat.With(seat.Organisation, seat.Body, seat.Person, seat.Name, seat.From, seat.To);
 
-    /// <summary>The rows that a person's history gains, and what lists show of him from now on.</summary>
+    /// <summary>Returns the calls that add rows to a person's history and update what lists show of the person.</summary>
     public static IEnumerable<Call> Of(
         IEnumerable<MemberRow> history,
         IReadOnlyCollection<MemberRow> added,
@@ -103,7 +103,7 @@ public static class RegisterRows
         return calls;
     }
 
-    /// <summary>Who is left on the lists of an organisation that ends goes where it goes on.</summary>
+    /// <summary>Moves the people who remain on the lists of an ending organisation to its successor.</summary>
     public static async Task<IReadOnlyList<Call>> FollowingAsync(
         FactLoader loader,
         OrganisationId from,
@@ -122,7 +122,7 @@ public static class RegisterRows
         return calls;
     }
 
-    /// <summary>Whoever went to the successor of an organisation that ended by mistake comes back.</summary>
+    /// <summary>Moves people back from the successor of an organisation that was ended by mistake.</summary>
     public static async Task<IReadOnlyList<Call>> ReturningAsync(
         FactLoader loader,
         Organisation ended,
@@ -140,7 +140,7 @@ public static class RegisterRows
         return calls;
     }
 
-    /// <summary>What hangs below an organisation lies elsewhere now: cases, work, deadlines and people follow in the same commit.</summary>
+    /// <summary>Updates the paths below a moved organisation. Cases, work, deadlines and people follow in the same commit.</summary>
     public static IEnumerable<Call> Moving(string from, string to) =>
         from == to
             ? []
@@ -151,14 +151,14 @@ public static class RegisterRows
     /// <summary>The cause of a row that an act by hand has added.</summary>
     public static string CauseOf(int act) => string.Create(CultureInfo.InvariantCulture, $"{ActPrefix}{act}");
 
-    /// <summary>The entry of the protocol behind a row; null when it came about another way.</summary>
+    /// <summary>Returns the audit log entry that caused a row, or null if the row has another cause.</summary>
     public static int? ActOf(string cause) =>
         cause.StartsWith(ActPrefix, StringComparison.Ordinal)
         && int.TryParse(cause.AsSpan(ActPrefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
             : null;
 
-    /// <summary>The case whose step wrote a row, when it was one.</summary>
+    /// <summary>Returns the case whose step wrote a row, or null if no case did.</summary>
     public static CaseId? CaseOf(string cause) =>
         cause.Split('/') is [var @case, _] && Guid.TryParse(@case, out var id) ? new CaseId(id) : null;
 

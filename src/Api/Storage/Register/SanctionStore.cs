@@ -7,10 +7,10 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Register;
 
 /// <summary>A row about somebody's discipline as it was written.</summary>
-/// <param name="Replaces">the row in whose place it stands</param>
+/// <param name="Replaces">the row that this one replaces</param>
 public sealed record NotedSanction(RegisterRecord Record, long? Replaces);
 
-/// <summary>Everything that was ever noted of somebody's discipline. Who may read which of it, <see cref="SanctionRights"/> says.</summary>
+/// <summary>Reads every record of a person's discipline. <see cref="SanctionRights"/> decides who may read which.</summary>
 public sealed class SanctionStore(IDatabase database)
 {
     private static readonly Statement ReadSanctions = new(
@@ -70,7 +70,7 @@ public sealed class SanctionStore(IDatabase database)
             cancel
         );
 
-    /// <summary>One day for each member who was struck off in the same time.</summary>
+    /// <summary>Returns one date for each member who was struck off between the first day and the end.</summary>
     public Task<List<DateOnly>> StruckOffAsync(DateOnly first, DateOnly end, CancellationToken cancel) =>
         database.ListAsync(ReadStruckOff.With(first, end), row => row.Day(0), cancel);
 }

@@ -7,10 +7,10 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Register;
 
-/// <summary>After a reorganisation: the ways of cases, work and people follow the tree as it stands today. What was decided is left alone.</summary>
+/// <summary>Updates the paths of cases, work and people to today's tree after a reorganisation. Past decisions are not changed.</summary>
 public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referenceData)
 {
-    // a way ends with the organisation itself: only whose way does not lead there as it did has to be looked for
+    // a path ends with its organisation's id, so only the rows on an outdated path must be searched
     private static readonly Statement OfCases = PathsIn(CaseRows.ForSystem);
     private static readonly Statement OfCasesOn = new(
         $"select distinct organisation from {CaseRows.ForSystem} where unit_path = $1",
@@ -50,7 +50,7 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
         Str
     );
 
-    /// <returns>how many organisations lay elsewhere</returns>
+    /// <returns>how many organisations had moved</returns>
     public async Task<int> RewriteAsync(DateOnly today, CancellationToken cancel = default)
     {
         var directory = (await referenceData.RefreshAsync(cancel)).Directory;
@@ -103,11 +103,11 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
             """
         );
 
-    /// <summary>The organisation to which a way leads.</summary>
+    /// <summary>Returns the organisation at the end of a path.</summary>
     private static OrganisationId? EndOf(string path) =>
         int.TryParse(path.TrimEnd('/').Split('/')[^1], out var id) ? new OrganisationId(id) : null;
 
-    /// <summary>Who is in a campaign keeps his row, and is counted in his new unit from now on.</summary>
+    /// <summary>Moves the sub-cases of campaigns. Each keeps its row and is counted in its new unit.</summary>
     private async Task MoveSubCasesAsync(OrganisationDirectory directory, DateOnly today, CancellationToken cancel)
     {
         var moved = new List<(CaseId Campaign, string From, OrganisationId Organisation)>();
@@ -120,7 +120,7 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
         foreach (var (campaign, from, organisation) in moved)
         {
             var to = directory.PathAt(organisation, today);
-            // some of its rows may be there already: they are counted anew with the others
+            // some rows may already be at the new path; they are recounted with the others
             await database.WriteAsync(
                 [
                     SubCaseStatements.HoldUnit.With(campaign, from),

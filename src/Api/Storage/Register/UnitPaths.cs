@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Procedures.Api.Storage.Register;
 
-/// <summary>Reads ways through the tree, such as "/1/12/4/".</summary>
+/// <summary>Reads paths through the tree, such as "/1/12/4/".</summary>
 public static class UnitPaths
 {
     public static OrganisationId Last(string path)
@@ -11,11 +11,14 @@ public static class UnitPaths
         return new(int.Parse(number, CultureInfo.InvariantCulture));
     }
 
-    /// <summary>The way of the unit directly below <paramref name="top"/> through which a way leads. The top's own way stays.</summary>
+    /// <summary>
+    /// Returns the path of the unit directly below <paramref name="top"/> that a path passes through. The top's own path is returned
+    /// unchanged.
+    /// </summary>
     public static string StepBelow(string top, string path) =>
         path.Length > top.Length ? path[..(path.IndexOf('/', top.Length) + 1)] : top;
 
-    /// <summary>Files each row under its own way and under every way above it.</summary>
+    /// <summary>Groups each row under its own path and under every path above it.</summary>
     public static ILookup<string, T> RollUp<T>(IEnumerable<T> rows, Func<T, string> pathOf) =>
         (
             from ofPath in rows.GroupBy(pathOf)

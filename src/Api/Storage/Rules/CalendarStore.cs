@@ -12,7 +12,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Rules;
 
 /// <summary>A day as an administrator enters it.</summary>
-/// <param name="Organisation">for it and below; null for the whole province</param>
+/// <param name="Organisation">the day applies to this organisation and below; null for the whole province</param>
 public sealed record CalendarEntry(
     OrganisationId? Organisation,
     DateOnly Day,
@@ -42,7 +42,7 @@ public sealed record CalendarEntry(
         new(Organisation, Day, new CalendarRow(Day, Kind, Vi, En, Source, State, Provisional: false));
 }
 
-/// <summary>A deadline that a calendar gives another day than its row has.</summary>
+/// <summary>A deadline whose due day under a calendar differs from the stored one.</summary>
 /// <param name="Secret">need-to-know: it moves, but is shown to nobody here</param>
 public sealed record DeadlineMove(
     CaseId Case,
@@ -72,12 +72,12 @@ public sealed record CalendarChange(
     bool IsDone
 );
 
-/// <summary>The days entered over the calendar files, and what they move.</summary>
+/// <summary>Stores the days that override the calendar files, and finds the deadlines that they move.</summary>
 public sealed class CalendarStore
 {
     private const string ChangeColumns = "id, organisation, day, vi, en, reason, name, at, total, recounted, state";
 
-    // both arms lie on the index of due days: what counts forward over the day, and what counts back over it
+    // both conditions use the index of due days: deadlines that count forward across the day, and those that count backward
     private static readonly Statement ReadCounting = new(
         $"""
         select d.case_id, d.deadline, d."of", d.statutory, d.start, d.due, d.working_days, d.extended_by, d.class, c.number, c.subject_name, c.organisation, c.definition_version, c.class
@@ -152,7 +152,9 @@ public sealed class CalendarStore
 
     public CalendarStore(IDatabase database) => this.database = database;
 
-    /// <summary>The deadlines that count over a day in a unit and for which the calendars give another due day than their row has, the earliest first.</summary>
+    /// <summary>
+    /// Returns a unit's deadlines that count across a day and get a different due day from these calendars, the earliest first.
+    /// </summary>
     public async Task<List<DeadlineMove>> MovesAsync(
         OrganisationId? organisation,
         DateOnly day,
@@ -195,7 +197,10 @@ public sealed class CalendarStore
         return moves;
     }
 
-    /// <summary>Enters a day (or takes back what was entered, or takes away what stands there from above), moves the register's version and notes the change to be carried out; all or nothing.</summary>
+    /// <summary>
+    /// Enters a day, takes an entry back, or cancels a day inherited from above. In the same transaction it increases the register's
+    /// version and records the change that must be carried out.
+    /// </summary>
     public Task ChangeAsync(
         CalendarChange change,
         PersonId person,
@@ -275,7 +280,9 @@ public sealed class CalendarStore
     public async Task<CalendarChange?> FindAsync(string id, CancellationToken cancel = default) =>
         (await ListAsync(ReadChange.With(id), cancel)).FirstOrDefault();
 
-    /// <summary>What was entered for a day there; null when nothing was, or what was entered is that the day from above does not hold.</summary>
+    /// <summary>
+    /// Returns the entry for a day in that organisation. Returns null if there is none, or if it only cancels an inherited day.
+    /// </summary>
     public async Task<CalendarEntry?> EntryAsync(
         OrganisationId? organisation,
         DateOnly day,

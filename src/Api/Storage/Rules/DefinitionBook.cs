@@ -5,7 +5,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Rules;
 
-/// <summary>The versions of all procedures; each is read once, when it is first asked for. One that is switched off is known to who draws it, tries it and switches it on, and to nobody else.</summary>
+/// <summary>
+/// The versions of all procedures. Each is parsed once, on first use. A procedure that is switched off is visible only to those who draw
+/// it, try it or switch it on.
+/// </summary>
 public sealed class DefinitionBook
 {
     private static readonly ImmutableDictionary<string, SwitchOrder?> NoSwitches = ImmutableDictionary<
@@ -66,7 +69,7 @@ public sealed class DefinitionBook
         return new(allVersions.ToImmutable(), allLatest.ToImmutable(), allNumbers.ToImmutable(), Switches);
     }
 
-    /// <summary>Procedures that an order switches on, by id; null: it has not come yet.</summary>
+    /// <summary>The procedures that need an order to be switched on, by id. The value is null until the order has come.</summary>
     public ImmutableDictionary<string, SwitchOrder?> Switches { get; }
 
     public bool IsOff(string procedure) => Switches.TryGetValue(procedure, out var order) && order is null;
@@ -74,10 +77,10 @@ public sealed class DefinitionBook
     /// <summary>The latest published version of each procedure that can be begun, by id.</summary>
     public IEnumerable<Definition> Published => In(latest.Where(pair => !IsOff(pair.Key)));
 
-    /// <summary>With which version a new case of the procedure begins; null: none can be opened.</summary>
+    /// <summary>Returns the version for a new case of the procedure, or null if none can be opened.</summary>
     public Definition? Latest(string procedure) => IsOff(procedure) ? null : LatestDrawn(procedure);
 
-    /// <summary>The same with those that are switched off: what checks, trials and stories look at.</summary>
+    /// <summary>The latest published versions, including procedures that are switched off. Checks, trials and scenarios use these.</summary>
     public IEnumerable<Definition> Drawn => In(latest);
 
     /// <summary>As <see cref="Latest"/>, also of a procedure that is switched off.</summary>
@@ -86,7 +89,10 @@ public sealed class DefinitionBook
             ? versions[version].Value
             : Within(procedure, LatestDrawn) ?? Within(procedure, Find);
 
-    /// <summary>The small procedure that a step of another one draws: "consultation~ask" of the latest version, "consultation-1~ask" of that one.</summary>
+    /// <summary>
+    /// Finds the small procedure drawn inside a step of another: "consultation~ask" in the latest version, "consultation-1~ask" in that
+    /// version.
+    /// </summary>
     private static Definition? Within(string id, Func<string, Definition?> of) =>
         id.IndexOf(ProcedureHead.Within, StringComparison.Ordinal) is > 0 and var at
         && of(id[..at])?.Nodes.GetValueOrDefault(id[(at + 1)..])?.Campaign?.Opens is [{ Drawn: { } drawn }]
@@ -99,7 +105,7 @@ public sealed class DefinitionBook
     /// <summary>Every version that was ever published: cases may still run on it.</summary>
     public IEnumerable<Definition> All => versions.Values.Select(version => version.Value);
 
-    /// <summary>The same of one procedure.</summary>
+    /// <summary>Returns every version of one procedure that was ever published.</summary>
     public Definition[] AllOf(string procedure) =>
         [
             .. numbers
@@ -110,7 +116,7 @@ public sealed class DefinitionBook
     public Definition? Find(string versionId) =>
         versions.TryGetValue(versionId, out var found) ? found.Value : Within(versionId, Find);
 
-    /// <summary>Whether it is here; does not read it.</summary>
+    /// <summary>Checks whether a version exists, without parsing it.</summary>
     public bool Has(string versionId) => versions.ContainsKey(versionId);
 
     internal Lazy<Definition>? Known(string versionId) => versions.GetValueOrDefault(versionId);

@@ -6,7 +6,9 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Rules;
 
-/// <summary>The rows of the office's own layer. Whoever adds some moves the register's version in the same commit; every host then reads those that it does not know.</summary>
+/// <summary>
+/// The rows of the office's overrides. A writer increases the register's version in the same commit. Every host then reads the new rows.
+/// </summary>
 public static class OverrideStore
 {
     private static readonly Statement Read = new(
@@ -33,7 +35,7 @@ public static class OverrideStore
         Long
     );
 
-    /// <summary>Those that came after a number.</summary>
+    /// <summary>Reads the entries after a given number.</summary>
     public static Query After(int last, Action<OwnEntry> each) => new(Read.With(last), row => each(
                 new(row.Int(0), row.Text(1), row.Text(2), row.Day(3), row.DayOrNull(4), Json(row.TextOrNull(5)))
                 {

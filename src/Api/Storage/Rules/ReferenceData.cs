@@ -8,8 +8,8 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Storage.Rules;
 
-/// <summary>What every step looks at and few steps change, held in memory: immutable, replaced as a whole.</summary>
-/// <param name="Version">of the row that every step reads; when it has moved, this is read again</param>
+/// <summary>The data that every step reads and few steps change. It is held in memory, immutable, and replaced as a whole.</summary>
+/// <param name="Version">the value of the version row that every step reads; when it changes, this data is read again</param>
 public sealed record ReferenceData(
     long Version,
     OrganisationDirectory Directory,
@@ -20,10 +20,10 @@ public sealed record ReferenceData(
     string? Province
 )
 {
-    // by the number of entries, for as long as this version is held
+    // caches earlier states by their number of entries, for as long as this version is in memory
     private static readonly ConditionalWeakTable<ReferenceData, ConcurrentDictionary<int, ReferenceData>> Earlier = [];
 
-    /// <summary>What the office entered over what comes with the program; <see cref="Rules"/> and <see cref="Competence"/> are both together.</summary>
+    /// <summary>The office's overrides of the shipped content. <see cref="Rules"/> and <see cref="Competence"/> combine both.</summary>
     public OwnLayer Own { get; init; } = OwnLayer.Empty;
 
     /// <summary>What comes with the program.</summary>
@@ -42,7 +42,7 @@ public sealed record ReferenceData(
         };
     }
 
-    /// <summary>The same without what the office has entered after an instant, from whatever day that holds.</summary>
+    /// <summary>Returns this data without the overrides entered after an instant, whatever day they are valid from.</summary>
     public ReferenceData AsEnteredUntil(Instant at)
     {
         var known = Own.Entries.Where(entry => entry.At <= at).ToArray();
@@ -53,7 +53,7 @@ public sealed record ReferenceData(
                 .GetOrAdd(known.Length, _ => (this with { Own = OwnLayer.Empty }).With(known));
     }
 
-    /// <summary>What a kind of content looks at.</summary>
+    /// <summary>Returns the context that a kind of content reads.</summary>
     public OwnLook ContextOn(DateOnly today) =>
         new(Shipped, Own, Rules, Competence, today) { Directory = Directory, Drawn = Definitions.Published };
 
@@ -63,7 +63,7 @@ public sealed record ReferenceData(
             ? kind.NameOf(name, thing.Laid[^1].Content)
             : null;
 
-    /// <summary>The working days of an organisation as it hangs in the tree on a day.</summary>
+    /// <summary>Returns an organisation's working calendar, for its place in the tree on a day.</summary>
     public WorkingCalendar CalendarOf(OrganisationId organisation, DateOnly on) =>
         Calendars.Of(organisation, Directory, on);
 

@@ -7,7 +7,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Rules;
 
-/// <summary>Keeps the <see cref="ReferenceData"/> up to date with its version row. Steps on any host see a change from the next one on.</summary>
+/// <summary>Keeps the <see cref="ReferenceData"/> up to date with its version row. On every host, the next step sees a change.</summary>
 public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) : IDisposable
 {
     private readonly SemaphoreSlim loading = new(1);
@@ -17,10 +17,10 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     public ReferenceData Current =>
         current ?? throw new InvalidOperationException("The register is read when the host has prepared its storage.");
 
-    /// <summary>Reads the version row, and the register when it has moved.</summary>
+    /// <summary>Reads the version row, and reloads the data if the version has changed.</summary>
     public Task<ReferenceData> RefreshAsync(CancellationToken cancel = default) => RefreshAsync([], cancel);
 
-    /// <summary>The same, with an account and its session: every request asks for all three, in one round trip.</summary>
+    /// <summary>Refreshes the data and reads an account and its session. Every request needs all three, so they share one round trip.</summary>
     public async Task<(ReferenceData Register, Account? Account, Session? Session)> RefreshWithAccountAsync(
         string userName,
         string? sessionId,
@@ -90,10 +90,10 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
         }
     }
 
-    /// <summary>What the checks of a drawing look at; the posts and their holders only when there is a day to look them up on.</summary>
+    /// <summary>Returns the facts for the checks of a drawing. Posts and their holders are included only if a day is given.</summary>
     public CheckFacts CheckFacts(DateOnly? today = null) => CheckFacts(Current, today);
 
-    /// <summary>The same of a register that is not in force: what would be found if something were entered.</summary>
+    /// <summary>Returns the check facts for data that is not in force, to preview what an override would cause.</summary>
     public static CheckFacts CheckFacts(ReferenceData of, DateOnly? today) =>
         new(of.Rules, of.Competence, today is null ? null : of.Directory, today)
         {

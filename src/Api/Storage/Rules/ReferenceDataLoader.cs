@@ -49,7 +49,7 @@ internal static class ReferenceDataLoader
         Column.Str
     );
 
-    /// <summary>By their JSON. All hosts of a process share them, because parsing is much of a start.</summary>
+    /// <summary>Parsed definitions by their JSON. All hosts of a process share them, because parsing takes much of the start-up time.</summary>
     private static readonly ConcurrentDictionary<string, Lazy<Definition>> Parsed = [];
 
     public static async Task<ReferenceData> LoadAsync(
@@ -71,7 +71,7 @@ internal static class ReferenceDataLoader
         var definitions = new List<(string VersionId, string Procedure, int Version, bool Published)>();
         var switches = new Dictionary<string, SwitchOrder?>();
         var entered = new List<OwnEntry>();
-        // The version first: what is read after it is at least as new, and is read again when it has moved.
+        // The version is read first, so the data is at least as new. The data is read again when the version changes.
         await read([
             new(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)),
             new(Organisations.With(), row => organisations.Add(Bare(row))),

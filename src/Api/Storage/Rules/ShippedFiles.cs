@@ -3,9 +3,9 @@ using Procedures.Own;
 
 namespace Procedures.Api.Storage.Rules;
 
-/// <summary>Rules, competence, templates and calendars come with the program; what the office entered stands over them.</summary>
+/// <summary>The rules, competence, templates and calendars that come with the program. The office's entries override them.</summary>
 /// <param name="Folder">the folder "workflows" beside the program</param>
-/// <param name="Province">whose rule values beat the country's</param>
+/// <param name="Province">the province whose rule values override the country's</param>
 public sealed record ShippedFiles(string Folder, string? Province)
 {
     private static readonly string[] Folders = ["rules", "regulations", "templates", "posts", "mails"];

@@ -9,8 +9,8 @@ namespace Procedures.Api.Storage.Rules;
 public sealed record SwitchOrder(string Number, DateOnly Date);
 
 /// <summary>
-/// Procedures that are delivered switched off. That one is so is written when it is first published here and stands whatever is drawn later: only the order of an
-/// administrator changes it.
+/// Procedures that are shipped switched off. The switch is stored when the procedure is first published here. Later drawings do not change
+/// it; only an administrator's order does.
 /// </summary>
 public static class SwitchStore
 {
@@ -25,7 +25,7 @@ public static class SwitchStore
         Str
     );
 
-    // an office that has begun with it under an earlier version goes on
+    // not switched off if the office has already published an earlier version
     private static readonly Statement PutOff = new(
         """
         insert into settings (name, value)
@@ -44,7 +44,7 @@ public static class SwitchStore
                 row.Text(1) == Off ? null : JsonSerializer.Deserialize<SwitchOrder>(row.Text(1))
         );
 
-    /// <summary>Of a drawing that is being published; nothing for one that needs no order.</summary>
+    /// <summary>Returns the call that switches off a drawing that is being published, or nothing if it needs no order.</summary>
     public static IEnumerable<Call> OfNew(Definition definition) =>
         definition.Start.ByOrder ? [PutOff.With(Name + definition.Id, Off, definition.Id, definition.VersionId)] : [];
 

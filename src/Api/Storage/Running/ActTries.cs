@@ -3,17 +3,17 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>What the tries of one act know of each other.</summary>
+/// <summary>The state that the tries of one act share.</summary>
 internal sealed class ActTries
 {
     private readonly Dictionary<(int Position, CaseId Case, int WorkItem), int> seenVersions = [];
 
     public SentCommit Sent { get; } = new();
 
-    /// <summary>The act has the register to itself: it changes posts or the tree, takes a number, or has several steps.</summary>
+    /// <summary>Whether the act needs the register exclusively: it changes posts or the tree, takes a number, or has several steps.</summary>
     public bool IsAlone { get; set; }
 
-    /// <summary>Somebody else wrote first, or it was this very request.</summary>
+    /// <summary>Whether another write came first. That write may have been this same request.</summary>
     public bool HasLostRace { get; private set; }
 
     public void LoseRace()
@@ -22,7 +22,7 @@ internal sealed class ActTries
         Sent.Forget();
     }
 
-    /// <summary>A lost race is decided again only while the work item is the one that the first try saw.</summary>
+    /// <summary>Ties the command to the work item's version that the first try saw, so a retry fails if the item has changed.</summary>
     /// <param name="position">of the command in its act; one act may complete a work item twice, to enter and to confirm</param>
     public Command HeldToSeenVersion(Command command, CaseState @case, int position)
     {

@@ -6,7 +6,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>Opens many cases of one procedure in one commit, for a job that would open them again if they were lost. A refusal leaves the others alone.</summary>
+/// <summary>
+/// Opens many cases of one procedure in one commit, for a job that would open them again if they were lost. A refusal does not affect the
+/// other cases.
+/// </summary>
 internal sealed class BlockOpener(
     IDatabase database,
     OpeningPlanner planner,
@@ -21,7 +24,7 @@ internal sealed class BlockOpener(
         Column.Int
     );
 
-    /// <param name="known">what whoever found them has read of the register for all of them</param>
+    /// <param name="known">the register facts that the caller has already read for all subjects</param>
     public Task<ImmutableArray<RunResult>> OpenManyAsync(
         string procedure,
         IReadOnlyList<OpenCase> commands,
@@ -47,8 +50,9 @@ internal sealed class BlockOpener(
             cancel
         );
 
-    /// <summary>Decides about cases, on a thread of its own, while those before them are being written. Writes nothing.</summary>
-    /// <param name="asks">who has such a case already; without asking, the key of that case makes the commit fail, and the block is decided again</param>
+    /// <summary>Decides a block of cases on its own thread, while earlier blocks are being written. Writes nothing.</summary>
+    /// <param name="asks">whether to check who already has such a case. Without the check, the key of that case makes the commit fail, and
+    /// the block is decided again</param>
     public Task<OpeningBlock> DecideAheadAsync(
         string procedure,
         OpeningPlan plan,
@@ -57,7 +61,7 @@ internal sealed class BlockOpener(
         CancellationToken cancel
     )
     {
-        // a case that names its period by itself has another key than the one that is asked for
+        // a case that determines its own period has a different key from the one that is looked up
         asks |=
             referenceData.Current.Definitions.Latest(procedure)?.Start.Every is not null
             && plan.Openings.Any(opening => opening.Occasion is null);
@@ -74,10 +78,13 @@ internal sealed class BlockOpener(
         }
     }
 
-    /// <summary>Opens cases that belong together. Whoever is still without one is asked within the commit, so that nobody gets two, however many hosts open them.</summary>
-    /// <param name="ahead">what was decided about them beforehand: written as it is when nothing has changed that it looked at</param>
-    /// <param name="plan">for whom</param>
-    /// <param name="commit">writes the block, and what else is to share its commit</param>
+    /// <summary>
+    /// Opens cases that belong together. It checks inside the commit who still has no case, so nobody gets two, however many hosts open
+    /// them.
+    /// </summary>
+    /// <param name="ahead">the block decided in advance. It is written unchanged if nothing that it read has changed</param>
+    /// <param name="plan">finds the subjects who get a case</param>
+    /// <param name="commit">writes the block and anything else that shares its commit</param>
     public Task<OpeningBlock> OpenTogetherAsync(
         string procedure,
         OpeningBlock? ahead,
@@ -85,7 +92,7 @@ internal sealed class BlockOpener(
         Func<ITransaction, OpeningBlock, Task> commit,
         CancellationToken cancel
     ) =>
-        // after a lost race it is decided where nobody comes between
+        // after a lost race, the block is decided inside the transaction, where nobody can interfere
         database.RetryAsync(
             () => WriteAsync(procedure, Interlocked.Exchange(ref ahead, null), plan, commit, cancel),
             cancel
@@ -103,7 +110,7 @@ internal sealed class BlockOpener(
             {
                 if (ahead is null || !await ahead.StandsAsync(session))
                 {
-                    // whoever takes numbers of the procedure holds the others back
+                    // taking the procedure's numbers makes other openers wait
                     Task<int> FreeAsync(string prefix, int year) => session.TakeNumbersAsync(prefix, year, 0);
                     if ((await referenceData.RefreshAsync(cancel)).Definitions.Latest(procedure) is { } definition)
                         await FreeAsync(definition.Prefix, clock.Today.Year);
@@ -136,7 +143,7 @@ internal sealed class BlockOpener(
         var block = await OpeningBlock.ReadAsync(read, free, plan, settings.SubjectKey, now, before);
         if (asks)
             await block.AskWhoHasOneAsync(read, procedure);
-        // One after the other, on one thread: to hand a case to another costs about as much as to make its rows.
+        // Runs in order on one thread: passing a case to another thread costs about as much as building its rows.
         var calls = new JoinedCalls();
         Func<string, int, Task<int>> number = block.TakeNumberAsync;
         foreach (var (index, opening) in plan.Openings.Index())

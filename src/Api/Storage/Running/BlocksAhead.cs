@@ -3,10 +3,11 @@ using Procedures.Api.Storage.FactLoading;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>What comes before a block and cannot be read yet.</summary>
-/// <param name="Numbers">those of the latest that is decided: they are gone. Not the block itself, or each would keep all before it.</param>
-/// <param name="Unread">what they change; null: there are none</param>
-/// <param name="Beside">so many more numbers are taken to be gone, by a block that is still being decided</param>
+/// <summary>The changes of earlier blocks that cannot be read from the database yet.</summary>
+/// <param name="Numbers">the numbers that the last decided block has used. Holding the block itself would keep all earlier blocks in
+/// memory</param>
+/// <param name="Unread">what the earlier blocks change; null if there are none</param>
+/// <param name="Beside">how many more numbers count as used by a block that is still being decided</param>
 internal sealed record Preceding(
     IReadOnlyDictionary<(string Prefix, int Year), (int First, int Next)>? Numbers,
     Unwritten? Unread,
@@ -17,12 +18,13 @@ internal sealed record Preceding(
 }
 
 /// <summary>
-/// Decides about blocks of openings, ahead of whoever writes them. After a plain block, in which everybody got his case and nothing else came of it, two are decided at once: the second as if
-/// the first were plain too, and once more if it was not. It ends with the last block, with one that leaves room for others, and with one that fails.
+/// Decides blocks of openings ahead of the writer. A block is plain if every subject got a case and nothing else changed. After a plain
+/// block, two blocks are decided at once. The second assumes that the first is plain too, and is decided again if it is not. The work ends
+/// at the last block, at a block that leaves room for other users, or at a block that fails.
 /// </summary>
 internal sealed class BlocksAhead : IAsyncDisposable
 {
-    // enough to go on while a large commit ends and the disk is waited for
+    // enough blocks to keep working while a large commit waits for the disk
     private const int Most = 16;
 
     private readonly Channel<OpeningBlock> decided = Channel.CreateBounded<OpeningBlock>(Most);
@@ -32,9 +34,9 @@ internal sealed class BlocksAhead : IAsyncDisposable
     private readonly Task deciding;
     private int committed;
 
-    /// <param name="after">the latest that was written</param>
-    /// <param name="plan">for whom after that one</param>
-    /// <param name="decide">on a thread of its own</param>
+    /// <param name="after">the last plan that was written</param>
+    /// <param name="plan">returns the plan that follows a given plan</param>
+    /// <param name="decide">decides a block on its own thread</param>
     public BlocksAhead(
         string procedure,
         OpeningPlan? after,
@@ -46,10 +48,10 @@ internal sealed class BlocksAhead : IAsyncDisposable
         deciding = Task.Run(() => DecideAsync(after));
     }
 
-    /// <summary>All are taken, and none will come.</summary>
+    /// <summary>Whether all blocks are taken and no more will come.</summary>
     public bool IsOver { get; private set; }
 
-    /// <returns>null: it is decided within its commit</returns>
+    /// <returns>null if the block must be decided inside its commit</returns>
     public async Task<OpeningBlock?> TakeAsync()
     {
         var block = await decided.Reader.WaitToReadAsync() && decided.Reader.TryRead(out var first) ? first : null;
@@ -57,7 +59,7 @@ internal sealed class BlocksAhead : IAsyncDisposable
         return block;
     }
 
-    /// <summary>The one that would be taken; null when there is none within that time.</summary>
+    /// <summary>Returns the next block without taking it, or null if none arrives in time.</summary>
     public async Task<OpeningBlock?> PeekAsync(TimeSpan patience)
     {
         if (decided.Reader.Count == 0)
@@ -65,7 +67,7 @@ internal sealed class BlocksAhead : IAsyncDisposable
         return decided.Reader.TryPeek(out var block) ? block : null;
     }
 
-    /// <summary>So many more of them can be read by everybody.</summary>
+    /// <summary>Records that this many more blocks are committed and readable by everybody.</summary>
     public void Committed(int blocks) => Interlocked.Add(ref committed, blocks);
 
     public async ValueTask DisposeAsync()
@@ -117,10 +119,10 @@ internal sealed class BlocksAhead : IAsyncDisposable
         }
     }
 
-    /// <summary>Nobody wants it any more.</summary>
+    /// <summary>Waits for a block that is no longer needed, and ignores its errors.</summary>
     private static async Task EndAsync(Begun? begun) =>
         await (begun?.Block ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    /// <param name="IfPlain">what it changes then</param>
+    /// <param name="IfPlain">what the block changes if it turns out to be plain</param>
     private sealed record Begun(OpeningPlan Plan, Unwritten IfPlain, Task<OpeningBlock> Block);
 }

@@ -40,7 +40,7 @@ internal sealed class CaseAct(ITransaction transaction, StepPlanner planner, Act
 
     /// <summary>Runs the act and commits it, unless it is refused or an earlier try or request has done it.</summary>
     /// <param name="script">gives the commands, and returns the answer of the whole act</param>
-    /// <returns>what came of each command; where nothing is committed, only the answer of the whole act</returns>
+    /// <returns>the result of each command; if nothing is committed, only the answer of the whole act</returns>
     /// <exception cref="RolledBack">the transaction holds rows that must not stay</exception>
     public async Task<ImmutableArray<RunResult>> RunAsync(
         Func<CaseAct, Task<RunResult?>> script,
@@ -48,7 +48,7 @@ internal sealed class CaseAct(ITransaction transaction, StepPlanner planner, Act
     )
     {
         var isAlone = tries.IsAlone;
-        // posts and the tree are changed one after the other over all hosts, by cases as by hand
+        // changes to posts and the tree run one at a time across all hosts, whether a case or a person makes them
         if (isAlone)
             await AuditLog.NextAsync(transaction, 0);
         if (await tries.Sent.HasArrivedAsync(transaction))

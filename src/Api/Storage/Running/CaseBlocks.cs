@@ -7,7 +7,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>One command each to many cases: what they ask is read together, and they share a commit.</summary>
+/// <summary>Gives one command each to many cases. Their facts are read together, and they share a commit.</summary>
 internal sealed class CaseBlocks(
     IDatabase database,
     EntryRows entryRows,
@@ -16,7 +16,7 @@ internal sealed class CaseBlocks(
     CaseClock clock
 )
 {
-    /// <summary>A race that is lost for one case is decided again for all.</summary>
+    /// <summary>Runs commands for unrelated cases. If one case loses a race, all are decided again.</summary>
     public Task<ImmutableArray<RunResult>> UnrelatedAsync(
         IReadOnlyList<(CaseId Case, Command Command)> commands,
         CancellationToken cancel
@@ -30,7 +30,7 @@ internal sealed class CaseBlocks(
         );
     }
 
-    /// <returns>what came of the first of them, and the numbers of the papers that came with it; nothing where the first one cannot share a commit</returns>
+    /// <returns>the results of the leading commands and their paper numbers; empty if the first command cannot share a commit</returns>
     public async Task<(ImmutableArray<RunResult> Done, IEnumerable<string> Papers)> InOrderAsync(
         IReadOnlyList<(CaseId Case, Command Command)> commands,
         IReadOnlySet<string> papers,
@@ -57,12 +57,13 @@ internal sealed class CaseBlocks(
         }
         catch (LostRaceException)
         {
-            // two of them want the same, and none knows of the other: one by one they find out
+            // two commands want the same thing without knowing of each other, so they must run one by one
             return ([], []);
         }
     }
 
-    /// <param name="unwritten">the commands come in their order: the block ends before the first that needs what it changes, or cannot share a commit. None: they have nothing to do with each other</param>
+    /// <param name="unwritten">set if the commands are ordered: the block then ends before the first command that needs the block's changes
+    /// or cannot share a commit. Null if the commands are independent</param>
     private async Task<ImmutableArray<RunResult>> BlockAsync(
         ITransaction session,
         IReadOnlyList<(CaseId Case, Command Command)> commands,
@@ -95,7 +96,7 @@ internal sealed class CaseBlocks(
             var ((id, command), (before, unitPath, head), asked) = (commands[at], cases[at], AskedOf(at));
             if (unwritten is not null && (before is null || unwritten.Has(id)))
                 break;
-            // closed meanwhile: its state is packed, and nothing is to do in it
+            // the case has closed in the meantime: it has no stored state and no work left
             if (before is null)
             {
                 results.Add(new RunResult.NotFound());
@@ -163,7 +164,7 @@ internal sealed class CaseBlocks(
                 var seen = current;
                 Task<StepRows> MakeAsync() =>
                     entryRows.OfAsync(before, accepted, command, definition, seen, loader, now, unitPath, head, null);
-                // rows of the register ask for its history, here and now; all others are made beside the next decision
+                // register rows must read the register's history right now; all other rows are built in parallel with the next decision
                 if (accepted.Events.Any(@event => @event is RegisterChanged))
                 {
                     var rows = await MakeAsync();

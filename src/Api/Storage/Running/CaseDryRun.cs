@@ -13,10 +13,10 @@ namespace Procedures.Api.Storage.Running;
 /// <summary>Asks the engine what a command would do and what a form offers. Nothing is written.</summary>
 public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
-    /// <summary>So many rows are looked at by one thread faster than by several.</summary>
+    /// <summary>Below this number of rows, one thread is faster than several.</summary>
     private const int Few = 30;
 
-    /// <summary>Why a command would be refused now; null when it would be accepted. A page asks before it shows what is to be confirmed.</summary>
+    /// <summary>Returns why a command would be refused now, or null. A page calls this before it asks for confirmation.</summary>
     public async Task<Refusal?> RefusalOfAsync(CaseState @case, Command command, CancellationToken cancel = default) =>
         (await TryAsync(@case, command, cancel) as Refused)?.Refusal;
 
@@ -33,8 +33,8 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         );
     }
 
-    /// <summary>As before, on a version that is told.</summary>
-    /// <param name="definition">of the version on which it would decide; a draft that nobody has published may be tried too</param>
+    /// <summary>Returns what the command would do on a given version.</summary>
+    /// <param name="definition">the version to decide on; it may be an unpublished draft</param>
     public async Task<Decision> TryAsync(
         CaseState @case,
         Command command,
@@ -58,7 +58,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     }
 
     /// <summary>What a work item offers now.</summary>
-    /// <param name="typed">what stands in the form: conditions and the vote's day follow it</param>
+    /// <param name="typed">the form's current content; conditions and the vote's day depend on it</param>
     public async Task<Offer> OfferAsync(
         CaseState @case,
         int workItem,
@@ -81,7 +81,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         ).Offer;
     }
 
-    /// <summary>A begun form, completed with examples.</summary>
+    /// <summary>Completes a partly filled form with examples.</summary>
     public async Task<JsonElement> FillByExampleAsync(
         CaseState @case,
         CompleteWorkItem begun,
@@ -99,7 +99,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         return ((OfferedExample)filled).Form;
     }
 
-    /// <summary>The same of many rows of a sheet: what they ask is read for all at once.</summary>
+    /// <summary>Returns the offers for many rows of a sheet. Their facts are read for all rows at once.</summary>
     public async Task<IReadOnlyList<Offer>> OfferManyAsync(
         IReadOnlyList<SheetDryRun> rows,
         bool withExamples = true,
@@ -156,7 +156,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         return [.. results.Cast<OfferedLine>()];
     }
 
-    /// <summary>For which body each of these votes waits.</summary>
+    /// <summary>Returns the body that each of these votes waits for.</summary>
     public async Task<IReadOnlyList<WaitingVote>> VotesAsync(IReadOnlyList<(CaseState Case, WorkItem Item)> votes)
     {
         var current = await referenceData.RefreshAsync(default);
@@ -171,7 +171,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         return found;
     }
 
-    /// <summary>How cases that have a step behind them count in its quota.</summary>
+    /// <summary>Returns how cases that have finished a step count in its quota.</summary>
     public async Task<IReadOnlyList<OfferedLine>> DecidedAsync(
         IReadOnlyList<(CaseState State, string Step)> rows,
         Actor by,
@@ -195,7 +195,10 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         return [.. results.Cast<OfferedLine>()];
     }
 
-    /// <summary>The first of those that are asked alike shows what has to be read for all of them; then nobody waits for anybody.</summary>
+    /// <summary>
+    /// Evaluates many rows. The first row of each similar group shows which facts to read for the whole group. The other rows then run
+    /// independently.
+    /// </summary>
     private async Task<OfferResult[]> EvaluateManyAsync(
         ReferenceData current,
         IReadOnlyList<OfferRequest> rows,
@@ -221,7 +224,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
                 continue;
             if (first.At is { } step)
             {
-                // what the first one has asked is among the facts already
+                // the facts that the first row needed are already loaded
                 var known = asked.Distinct().ToDictionary(key => key, _ => (object?)null);
                 Asker AskerOf(CaseState @case) => Asker.Of(@case, current.Directory, clock.Today);
                 await new FactsAhead(queries => database.ReadAsync(cancel, queries), clock.Now, known).LearnAsync(
@@ -289,7 +292,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         return decisions;
     }
 
-    /// <summary>Which drawn interrupt a withdrawal, a move or an event would be, and what its fields offer.</summary>
+    /// <summary>Returns the drawing's interrupt that matches a withdrawal, a move or an event, and what its fields offer.</summary>
     public async Task<OfferedInterrupt> OfferInterruptAsync(
         CaseState @case,
         InterruptCommand command,
@@ -308,9 +311,9 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
             );
     }
 
-    /// <summary>The row of the competence table on which a paper of that day stands; null: none fits.</summary>
-    /// <param name="case">as it stood when the paper was made</param>
-    /// <param name="current">as it stood then, too</param>
+    /// <summary>Returns the row of the competence table that applies to a paper of that day, or null if none fits.</summary>
+    /// <param name="case">the case as it was when the paper was made</param>
+    /// <param name="current">the reference data of that same time</param>
     public async Task<Competence?> CompetenceOfPaperAsync(
         CaseState @case,
         DateOnly on,
@@ -359,8 +362,8 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         current.Definitions.Find(@case.DefinitionVersion)
         ?? throw new KeyNotFoundException($"There is no version {@case.DefinitionVersion}.");
 
-    /// <param name="known">what other looks have asked for already</param>
-    /// <param name="asked">takes what this one had to ask for</param>
+    /// <param name="known">the facts that other evaluations have already loaded</param>
+    /// <param name="asked">receives the keys of the facts that this evaluation had to load</param>
     private async Task<OfferResult> EvaluateAsync(
         ReferenceData current,
         CaseId @case,
@@ -387,13 +390,13 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         }
     }
 
-    /// <param name="At">rows of the same are asked alike</param>
+    /// <param name="At">rows with the same value need the same kinds of facts</param>
     private sealed record OfferRequest(CaseState Case, Actor By, AskedAt? At, Func<Facts, OfferResult> Evaluate);
 }
 
-/// <summary>A row of a sheet that is looked at.</summary>
-/// <param name="Typed">what stands in its form; null: what it starts with</param>
-/// <param name="IsLike">another row that is asked the same is looked at too: its examples, and its choices for what is typed once, are those of this one</param>
+/// <summary>A row of a sheet to evaluate.</summary>
+/// <param name="Typed">the content of its form; null for the initial content</param>
+/// <param name="IsLike">a similar row is evaluated too, and this row shares its examples and its choices for fields that are typed once</param>
 public sealed record SheetDryRun(
     CaseState Case,
     WorkItem Item,

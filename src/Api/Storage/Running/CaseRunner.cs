@@ -14,12 +14,12 @@ public sealed record ManyCommands(IReadOnlyList<(CaseId Case, Command Command)> 
 public delegate Task<RunResult> GiveCommand(CaseId id, Command command);
 
 /// <summary>
-/// Gives commands to cases, and writes all that follows in one commit. A lost race is decided again from the new state.
-/// A lost connection is tried again. Nobody is answered before the commit.
+/// Gives commands to cases, and writes all their effects in one commit. After a lost race it decides again from the new state. After a lost
+/// connection it tries again. No caller gets an answer before the commit.
 /// </summary>
 public sealed class CaseRunner
 {
-    /// <summary>How many share a commit: others wait no longer for it than for a large step.</summary>
+    /// <summary>The most commands in one commit. With this limit, others wait no longer than for a large step.</summary>
     private const int MostTogether = 250;
     private const int FewTogether = 8;
 
@@ -42,7 +42,7 @@ public sealed class CaseRunner
 
     internal BlockOpener BlockOpener { get; }
 
-    /// <summary>A step may have given or ended posts, or changed the tree: open work follows, as after a change by hand.</summary>
+    /// <summary>Called when a step may have changed posts or the tree. It re-routes open work, as after a change by hand.</summary>
     internal Func<Task>? TreeChanged { get; init; }
 
     /// <summary>Gives a command to a case.</summary>
@@ -63,10 +63,10 @@ public sealed class CaseRunner
     }
 
     /// <summary>
-    /// Gives a command to a case and then one to each companion, all in one transaction. Each finds what those before it have written.
-    /// Nothing is written when the first is refused. A companion that is refused leaves the others alone.
+    /// Gives a command to a case and then one to each companion, all in one transaction. Each command sees the earlier ones' writes.
+    /// Nothing is written when the first is refused. A refused companion does not affect the others.
     /// </summary>
-    /// <returns>what came of the first command, and of each companion; of these nothing where the first wrote nothing</returns>
+    /// <returns>the result of the first command and of each companion; no companion results if the first wrote nothing</returns>
     public async Task<(RunResult Result, IReadOnlyList<RunResult> Companions)> HandleWithAsync(
         CaseId @case,
         Command command,
@@ -109,7 +109,7 @@ public sealed class CaseRunner
     }
 
     /// <summary>Gives commands to several cases and writes further rows: all of it, or nothing when a command is refused.</summary>
-    /// <param name="plan">runs inside the transaction while no other such act does, and again after a lost race</param>
+    /// <param name="plan">runs inside the transaction while no other such act runs, and again after a lost race</param>
     public async Task<Refusal?> HandleAllAsync(Func<ITransaction, Task<ManyCommands>> plan)
     {
         var results = await CommitAsync(GiveAllAsync, new() { IsAlone = true }, null, default);
@@ -128,13 +128,13 @@ public sealed class CaseRunner
         }
     }
 
-    /// <summary>Gives one command each to many unrelated cases in one commit. A case that refuses leaves the others alone.</summary>
+    /// <summary>Gives one command each to many unrelated cases in one commit. A refusal does not affect the other cases.</summary>
     public async Task<ImmutableArray<RunResult>> HandleManyAsync(
         IReadOnlyList<(CaseId Case, Command Command)> commands,
         CancellationToken cancel = default
     ) => await FollowUpAsync(await blocks.UnrelatedAsync(commands, cancel), cancel);
 
-    /// <summary>The same for any number of them, one after the other: each finds what those before it have changed, as if it had a commit of its own.</summary>
+    /// <summary>Gives any number of commands in order. Each sees the changes of the earlier ones, as if it had its own commit.</summary>
     public async Task<ImmutableArray<RunResult>> HandleInOrderAsync(
         IReadOnlyList<(CaseId Case, Command Command)> commands,
         CancellationToken cancel = default
@@ -149,20 +149,23 @@ public sealed class CaseRunner
         {
             var next = commands.Skip(results.Count).Take(size).ToArray();
             var (done, written) = await blocks.InOrderAsync(next, papers, cancel);
-            // what cannot share a commit has one of its own
+            // a command that cannot share a commit gets its own
             if (done.IsEmpty)
                 results.Add(await HandleAsync(next[0].Case, next[0].Command, cancel: cancel));
             else
                 results.AddRange(await FollowUpAsync(done, cancel));
             papers.UnionWith(written);
-            // what one block has left over is not read again and again
+            // shrink the next block, so that the cases left over are not read again and again
             size = done.Length == next.Length ? MostTogether : Math.Clamp(done.Length * 2, FewTogether, MostTogether);
         }
         return results.MoveToImmutable();
     }
 
-    /// <summary>Opens a case with the latest version of a procedure. An applicant without a number gets his own, or that of the same person in the register.</summary>
-    /// <param name="samePerson">of an applicant whose name and birthday somebody has already: whether it is he; null: not asked yet</param>
+    /// <summary>
+    /// Opens a case with the latest version of a procedure. An applicant without a number gets a new one, or that of the same person in the
+    /// register.
+    /// </summary>
+    /// <param name="samePerson">whether the applicant is the known person with the same name and birthday; null if nobody was asked yet</param>
     public Task<RunResult> OpenAsync(
         string procedure,
         OpenCase command,
@@ -178,7 +181,7 @@ public sealed class CaseRunner
         CancellationToken cancel = default
     ) => OpenManyAsync(procedure, commands, null, cancel);
 
-    /// <param name="known">what whoever found them has read of the register for all of them</param>
+    /// <param name="known">the register facts that the caller has already read for all subjects</param>
     public Task<ImmutableArray<RunResult>> OpenManyAsync(
         string procedure,
         IReadOnlyList<OpenCase> commands,
@@ -218,7 +221,7 @@ public sealed class CaseRunner
                 )
             )?.Refusal;
 
-    /// <summary>The restricted cases because of which somebody was refused hear of it.</summary>
+    /// <summary>Notifies the open restricted cases about a person that an attempt was barred.</summary>
     public async Task NotifyOfAttemptAsync(PersonId person, CancellationToken cancel = default)
     {
         var open = new List<CaseId>();
@@ -230,7 +233,7 @@ public sealed class CaseRunner
             await HandleAsync(@case, new AttemptBarred { By = Actor.Clock }, cancel: cancel);
     }
 
-    /// <summary>The one way in which an act on existing cases is tried, committed and followed up.</summary>
+    /// <summary>Tries, commits and follows up an act on existing cases. This is the only path for such acts.</summary>
     private async Task<ImmutableArray<RunResult>> CommitAsync(
         Func<CaseAct, Task<RunResult?>> script,
         ActTries tries,

@@ -10,7 +10,7 @@ namespace Procedures.Api.Storage.Running;
 /// <summary>Asks the engine, and loads what it needs to know until it can answer.</summary>
 internal static class Deciding
 {
-    /// <summary>A case runs on its own version, until somebody carries it over or back.</summary>
+    /// <summary>Returns the version to decide on: the case's own, unless the command migrates the case or undoes a migration.</summary>
     public static Definition DefinitionFor(Command command, CaseState @case, DefinitionBook definitions)
     {
         var version = command switch
@@ -24,8 +24,8 @@ internal static class Deciding
     }
 
     /// <summary>
-    /// The only way of a command to a case. What somebody names and may not know of is not there for him: page, API and bulk acts get the engine's own answer for
-    /// what does not exist.
+    /// Decides a command. Every command reaches a case through here. If the caller names something that they may not know of, the engine
+    /// answers as if it did not exist. This holds for pages, the API and bulk acts.
     /// </summary>
     public static async Task<Decision> DecideAsync(
         CaseState @case,
@@ -40,7 +40,7 @@ internal static class Deciding
     {
         var seen = await CaseStore.WithoutAsync(@case, command, current, now, read);
         var state = seen ?? @case;
-        // every paper that a case knows stands in its dossier: others are drawn for nobody who asks
+        // the case's dossier lists every paper that it knows, so other papers are removed from the drawing for this caller
         if (!command.FitsIn(state))
             definition = definition with
             {

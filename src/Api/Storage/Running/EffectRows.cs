@@ -52,7 +52,7 @@ internal static class EffectRows
         foreach (var ofPerson in effects.OfType<MemberEffect>().GroupBy(effect => effect.Of ?? after.Subject.Person))
             if (ofPerson.Key is { } person)
                 rows.AddRegister(after, entry, person, ofPerson, await loader.HistoryAsync(person), tree, now);
-        // what is under way about somebody who moves goes with him
+        // the open cases of a member who moves follow that member
         foreach (
             var moved in effects
                 .OfType<MemberEffect>()
@@ -96,7 +96,7 @@ internal static class EffectRows
         rows.Tree = tree;
     }
 
-    /// <summary>Whether the entry changes what every host holds in memory: then it is decided and written alone.</summary>
+    /// <summary>Checks whether the entry changes the tree, which every host caches. Such an entry is decided and written alone.</summary>
     public static bool ChangesTree(ImmutableArray<CaseEvent> events) =>
         events.OfType<RegisterChanged>().Any(changed => changed.Effects.Any(effect => effect is TreeEffect));
 

@@ -8,10 +8,13 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>What a step writes in other cases beside its own: all of it stands, or nothing does.</summary>
+/// <summary>The rows that a step writes in other cases. They are all stored, or none is.</summary>
 internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
 {
-    /// <summary>A case that goes on with the papers of another one. It has changed meanwhile where it takes nothing: then all is decided again.</summary>
+    /// <summary>
+    /// Returns the rows of a case that takes over another case's papers. If it takes nothing, it has changed in the meantime, and
+    /// everything is decided again.
+    /// </summary>
     public async Task<IReadOnlyList<Call>> TakenOverAsync(
         ITransaction session,
         PapersHandedOver handed,
@@ -23,8 +26,8 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
             ? (await write()).Calls
             : throw new LostRaceException();
 
-    /// <summary>The cases that have joined one get its answer with it, and those that have joined them.</summary>
-    /// <returns>those that need what this very commit changes (each a number of its own for its paper): they follow, one by one</returns>
+    /// <summary>Gives a case's answer to the cases that have joined it, directly or through another case.</summary>
+    /// <returns>the cases that depend on this commit's changes, such as the next paper number. They are answered later, one by one</returns>
     public async Task<ImmutableArray<(CaseId Case, AnswerAlike Command)>> AnswerJoinedAsync(
         ITransaction session,
         Accepted answered,
@@ -36,7 +39,7 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
     )
     {
         var joined = AnswerAlike.After(answered, definition, by);
-        // one that joins another itself has written there, too
+        // a case that itself joins another case has also written in that case
         if (joined.IsEmpty || answered.Events.Any(@event => @event is PapersHandedOver))
             return joined;
         var (next, later, unwritten) = (
@@ -47,12 +50,12 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
         unwritten.Add(answered);
         while (next.TryDequeue(out var entry))
         {
-            // two may have joined each other
+            // two cases may have joined each other
             if (unwritten.Has(entry.Case))
                 continue;
             try
             {
-                // one that was closed, or answered by itself meanwhile, has nothing to write; one that refuses stays with whoever has it
+                // skip a case that has closed or got its own answer in the meantime; a case that refuses stays with its current assignee
                 if (
                     await BesideAsync(session, entry.Case, entry.Command, current, now, unwritten)
                     is not
@@ -83,7 +86,7 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
         && !accepted.Events.Any(@event => @event is OtherOpened or PapersHandedOver)
         && StepRows.Identities(accepted, definition, settings.SubjectKey).IsEmpty;
 
-    /// <summary>What another case answers to a command, and what writes it; nothing where it is closed.</summary>
+    /// <summary>Returns another case's decision on a command and a function that builds its rows, or null if that case is closed.</summary>
     private async Task<(Decision Decision, Definition Definition, Func<Task<StepRows>>? Write)?> BesideAsync(
         ITransaction session,
         CaseId id,

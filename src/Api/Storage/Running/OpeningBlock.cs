@@ -7,7 +7,8 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>
-/// Cases that are opened in one commit: what each of them has to know is read for all of them at once, and their numbers are counted here. A refused one uses no number.
+/// Cases that are opened in one commit. Their facts are read for all at once, and their numbers are counted here. A refused case uses no
+/// number.
 /// </summary>
 internal sealed class OpeningBlock
 {
@@ -47,28 +48,28 @@ internal sealed class OpeningBlock
 
     public OpeningPlan Plan { get; }
 
-    /// <summary>When all of them are opened: in a list they stand together and by their numbers, whatever is decided beside them.</summary>
+    /// <summary>The opening time of all its cases. Lists then show them together and by number, whatever is decided in parallel.</summary>
     public Instant Now { get; }
 
-    /// <summary>What the blocks before it change and nobody can read yet; null: there are none.</summary>
+    /// <summary>The changes of earlier blocks that cannot be read yet; null if there are none.</summary>
     public Unwritten? Earlier => before.Unread;
     public long RegisterVersion { get; private set; }
     public Dictionary<FactKey, object?> Facts { get; } = [];
 
-    /// <summary>What one of them had to ask for is read for all that come after him.</summary>
+    /// <summary>Reads a fact that one opening needed for all the openings after it.</summary>
     public FactsAhead Ahead { get; }
 
-    /// <summary>What it changes.</summary>
+    /// <summary>What this block changes.</summary>
     public Unwritten Unwritten { get; } = new(new HashSet<string>());
 
     /// <summary>How many cases it opens.</summary>
     public int Count { get; private set; }
     public IReadOnlyDictionary<(string Prefix, int Year), (int First, int Next)> Numbers => numbers;
 
-    /// <summary>Each has got his case, and nothing else has come of it.</summary>
+    /// <summary>Whether every subject got a case and nothing else changed.</summary>
     public bool IsPlain => Count == Plan.Size && Unwritten.IsOfCasesAlone;
 
-    /// <param name="free">the next number of a year that nobody has</param>
+    /// <param name="free">returns the next unused number of a year</param>
     public static async Task<OpeningBlock> ReadAsync(
         Func<Query[], Task> read,
         Func<string, int, Task<int>> free,
@@ -98,7 +99,7 @@ internal sealed class OpeningBlock
         return block;
     }
 
-    // One by one: a list of keys is looked up in a table that was empty when PostgreSQL made its plan by reading the whole of it.
+    // One query per key. For a list of keys, PostgreSQL scans the whole table if the table was empty when it made the plan.
     public Task AskWhoHasOneAsync(Func<Query[], Task> read, string procedure) =>
         Plan.Openings.Count == 0
             ? Task.CompletedTask
@@ -112,20 +113,20 @@ internal sealed class OpeningBlock
                 )),
             ]);
 
-    /// <summary>By what the subject is told from all others; hashed once for each opening.</summary>
+    /// <summary>Returns the key that identifies the subject. It is hashed once for each opening.</summary>
     public byte[] KeyOf(OpenCase opening) =>
         keys.TryGetValue(opening.Id, out var known)
             ? known
             : keys[opening.Id] = SubjectKeys.Of(opening.Subject, opening.Occasion, key);
 
-    /// <summary>Who is decided about after that one.</summary>
+    /// <summary>Returns the askers of the openings that follow this one.</summary>
     public IEnumerable<Asker> AskersAfter(OpenCase opening, OrganisationDirectory directory, DateOnly today) =>
         Plan
             .Openings.SkipWhile(otherOpening => !ReferenceEquals(otherOpening, opening))
             .Skip(1)
             .Select(next => Asker.Of(next, directory, today));
 
-    /// <summary>The case that the subject has open: an earlier one, or one of this block.</summary>
+    /// <summary>Returns the subject's open case: an earlier one, or one of this block.</summary>
     public CaseId? OtherThan(byte[] subjectKey) =>
         open.TryGetValue(Convert.ToHexString(subjectKey), out var other) ? other : null;
 
@@ -154,10 +155,10 @@ internal sealed class OpeningBlock
             numbers[used] = (numbers[used].First, numbers[used].Next + 1);
     }
 
-    /// <param name="calls">what is written beside the numbers</param>
+    /// <param name="calls">the rows to write besides the numbers</param>
     public OpeningBlock Decided(IEnumerable<Call> calls)
     {
-        // the block waits for its commit, and needs nothing more of what it was decided by
+        // while the block waits for its commit, it no longer needs the data that it was decided from
         Plan.Forget();
         Facts.Clear();
         histories.Clear();
@@ -171,7 +172,9 @@ internal sealed class OpeningBlock
         return this;
     }
 
-    /// <summary>Hands over its rows, once: it is remembered until its commit has ended, and they need not be.</summary>
+    /// <summary>
+    /// Writes the block's rows, once, and releases them. The block stays in memory until its commit ends, but the rows need not.
+    /// </summary>
     public async Task WriteAsync(Func<IReadOnlyList<Call>, Task> write)
     {
         var all = calls;
@@ -181,7 +184,8 @@ internal sealed class OpeningBlock
     }
 
     /// <summary>
-    /// Whether nothing has changed of what was looked at when the block was decided; asked within the commit. Its numbers are held from now on, and with them whoever else opens cases of the procedure.
+    /// Checks, inside the commit, that nothing has changed that the block read when it was decided. This locks its numbers, so others who
+    /// open cases of the procedure must wait.
     /// </summary>
     public async Task<bool> StandsAsync(ITransaction session)
     {

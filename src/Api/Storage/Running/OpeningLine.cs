@@ -3,10 +3,12 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>
-/// Opens many cases of one procedure, block after block. While one is being written the next are decided, from what can be read until then; each is written as it is when nothing of that
-/// has changed, and else decided again within a commit of its own. Where the database gains by it blocks share a commit, until somebody else waits.
+/// Opens many cases of one procedure, block after block. While one block is written, the next are decided from the data readable so far. A
+/// block is written unchanged if that data is still the same. Otherwise it is decided again inside its own commit. If the database
+/// benefits, blocks share a commit until somebody else is waiting.
 /// </summary>
-/// <param name="next">for whom after a block, or first of all, asked beforehand or within the commit; without openings when nobody is left</param>
+/// <param name="next">returns the first plan, or the plan after a block. It is called in advance or inside the commit. The plan has no
+/// openings when no subject is left</param>
 public sealed class OpeningLine<TPlan>(
     CaseRunner runner,
     IDatabase database,
@@ -22,14 +24,14 @@ public sealed class OpeningLine<TPlan>(
     private BlocksAhead? ahead;
     private TPlan? last;
 
-    // almost nobody has such a case already: that is asked only after a block could not be written as it was decided
+    // almost no subject already has such a case, so this is checked only after a block could not be written as decided
     private bool asks;
 
-    // blocks in a row that were written as they were decided and kept nobody waiting: as many may share the next commit
+    // how many blocks in a row were written as decided and kept nobody waiting; that many may share the next commit
     private int undisturbed;
 
-    /// <summary>One commit.</summary>
-    /// <returns>how many cases it has opened, and the last of its plans; null: nobody is left</returns>
+    /// <summary>Opens the cases of one commit.</summary>
+    /// <returns>the number of cases opened and the last plan; null if no subject is left</returns>
     public async Task<(int Count, TPlan Last)?> OpenAsync()
     {
         if (ahead is { IsOver: true })
@@ -53,7 +55,7 @@ public sealed class OpeningLine<TPlan>(
             asks || !stood,
             stood && database.Waited == waited ? undisturbed + written.Count : 0
         );
-        // what is decided already stands on what was not written, or is too much at a time for whoever has come
+        // the blocks decided ahead are dropped if they rely on something unwritten, or are too large because somebody is waiting
         if (stood && database.Waited == waited)
             line.Committed(written.Count);
         else
@@ -79,7 +81,7 @@ public sealed class OpeningLine<TPlan>(
         }
     }
 
-    /// <summary>Waits until nothing is decided any more.</summary>
+    /// <summary>Waits until no block is being decided.</summary>
     public async ValueTask DisposeAsync()
     {
         if (ahead is not null)

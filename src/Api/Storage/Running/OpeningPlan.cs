@@ -3,38 +3,38 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>For whom cases of one procedure are opened together. It is decided once.</summary>
+/// <summary>The subjects for whom cases of one procedure are opened together. A plan is decided only once.</summary>
 public abstract class OpeningPlan(IReadOnlyList<OpenCase> openings)
 {
-    /// <summary>Until they are decided about.</summary>
+    /// <summary>The openings. The list is emptied once they are decided.</summary>
     public IReadOnlyList<OpenCase> Openings { get; private set; } = openings;
 
-    /// <summary>For how many; 0: nobody is left.</summary>
+    /// <summary>The number of openings; 0 if no subject is left.</summary>
     public int Size { get; } = openings.Count;
 
-    /// <summary>What whoever found them has read of the register for all of them.</summary>
+    /// <summary>The register facts that were read for all subjects when they were found.</summary>
     public IReadOnlyDictionary<FactKey, object?>? Noted { get; init; }
 
-    /// <summary>Others are at work and need the processor: nothing is decided while these are written.</summary>
+    /// <summary>Whether other users need the processor. If so, nothing is decided while these cases are written.</summary>
     public bool LeavesRoom { get; init; }
 
-    /// <summary>What else is written before the cases, once it is known what came of each.</summary>
+    /// <summary>Other rows to write before the cases, once the result of each opening is known.</summary>
     public virtual IEnumerable<Call> Before => [];
 
-    /// <summary>The same after them.</summary>
+    /// <summary>Other rows to write after the cases.</summary>
     public virtual IEnumerable<Call> After => [];
 
-    /// <summary>Whether it is still they, asked within the commit.</summary>
+    /// <summary>Checks, inside the commit, that the subjects are still the same.</summary>
     public virtual Task<bool> StandsAsync(Func<Query[], Task> read) => Task.FromResult(true);
 
-    /// <summary>What came of one of the openings; they are told in their order.</summary>
+    /// <summary>Receives the result of one opening. Results arrive in the order of the openings.</summary>
     public abstract Task NoteAsync(Func<Query[], Task> read, int index, RunResult result);
 
-    /// <summary>All of them are decided about.</summary>
+    /// <summary>Releases the openings after all are decided.</summary>
     public void Forget() => Openings = [];
 }
 
-/// <summary>A plan that keeps what came of each opening.</summary>
+/// <summary>A plan that keeps the result of each opening.</summary>
 internal sealed class RememberedPlan(IReadOnlyList<OpenCase> openings) : OpeningPlan(openings)
 {
     public List<RunResult> Results { get; } = [];

@@ -17,10 +17,10 @@ internal sealed class OpeningPlanner(
 {
     private static readonly Answer NothingToDo = new(null, null);
 
-    /// <summary>What came of it, and the rows to write; null when there is nothing to write.</summary>
-    /// <param name="number">takes the next one of a year</param>
-    /// <param name="known">who may be the applicant, and has to be asked about</param>
-    /// <param name="another">somebody has said that the applicant is another than those of his name and birthday</param>
+    /// <summary>Returns the result and the rows to write. The rows are null when there is nothing to write.</summary>
+    /// <param name="number">takes the next case number of a year</param>
+    /// <param name="known">a person in the register who may be the applicant; the user must be asked</param>
+    /// <param name="another">the user has said that the applicant is not one of the people with the same name and birthday</param>
     public async Task<(RunResult Result, StepRows? Rows)> PlanAsync(
         Func<Query[], Task> read,
         Func<string, int, Task<int>> number,
@@ -48,7 +48,7 @@ internal sealed class OpeningPlanner(
         var current = await referenceData.AtAsync(version, read);
         if (current.Definitions.Latest(procedure) is not { } definition)
             return (new RunResult.NotFound(), null);
-        // The case of this very command: its answer was lost on the way.
+        // This same command has already opened the case, but its answer was lost.
         if (
             other == command.Id
             || !definition.Start.Single && block is null && await StoredCases.FindAsync(read, command.Id) is not null
@@ -56,7 +56,7 @@ internal sealed class OpeningPlanner(
             return (await AnsweredAsync(read, command.Id), null);
         another &= command.Subject.Kind == Subject.Applicant;
         var (given, occasionKey) = (subjectKey, (byte[]?)null);
-        // What is only suggested has no occasion when somebody opens it by hand.
+        // A case that is only suggested has no occasion when somebody opens it by hand.
         var isOnePerSubject = definition.Start.Openings.All(opening =>
             (opening.Suggest is not null || opening.Records is not null) && command.Occasion is null
         );
@@ -90,7 +90,7 @@ internal sealed class OpeningPlanner(
             Unwritten = block?.Earlier,
             TakeNumber = number,
         };
-        // Every opening asks for these: given beforehand, the engine need not begin again for each.
+        // Every opening needs these facts. Loading them first saves the engine a restart for each.
         if (command.Subject is { Kind: Subject.Member, Person: { } member })
             await loader.AddAsync(facts, [new MemberFact(member, now.Day)]);
         await loader.AddAsync(facts, [new CaseNumberFact(definition.Prefix, now.Day.Year)]);
@@ -121,9 +121,9 @@ internal sealed class OpeningPlanner(
                 command.Occasion?.Key == occasion.Key
                     ? given
                     : SubjectKeys.Of(command.Subject, occasion, settings.SubjectKey);
-            // what is opened once for all time cannot be open twice
+            // a case that is opened only once per occasion cannot be open twice
             subjectKey = null;
-            // a block has looked for the occasions that it was given
+            // a block has already looked up the occasions that it was given
             var there =
                 block is null || command.Occasion is null ? await OpenedForAsync(read, procedure, occasionKey)
                 : other is { } same ? (same, "")

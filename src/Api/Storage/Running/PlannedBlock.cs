@@ -10,7 +10,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>People or organisations of a scope who get their cases in one commit, and are counted in it.</summary>
+/// <summary>People or organisations of a scope whose cases are opened and counted in one commit.</summary>
 public sealed class PlannedBlock(
     CampaignStore campaigns,
     ReferenceDataCache referenceData,
@@ -75,7 +75,7 @@ public sealed class PlannedBlock(
                     }
                 );
                 break;
-            // who could not get a case stands in the scope with the reason, and is counted apart
+            // a subject who could not get a case stays in the scope with the reason, and is counted separately
             default:
                 var reason = result switch
                 {
@@ -89,7 +89,7 @@ public sealed class PlannedBlock(
         }
     }
 
-    /// <summary>Where his case hangs: mostly where he was planned.</summary>
+    /// <summary>Returns the case's place in the tree, which is usually the planned one.</summary>
     private (string UnitPath, OrganisationId Grassroots) PlaceOf(PlannedRow row, OpenCase opening)
     {
         var (directory, today) = (referenceData.Current.Directory, clock.Today);

@@ -6,8 +6,8 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>
-/// Gives a request that came before the same answer. Almost none does, so nobody asks beforehand. Its key makes a second
-/// commit fail, and the answer is looked for after that, or when there was nothing to write.
+/// Gives a repeated request the same answer as before. Repeats are rare, so nothing is checked in advance. The request's key makes a second
+/// commit fail. The stored answer is looked up after that, or when there was nothing to write.
 /// </summary>
 internal static class RepeatedRequests
 {

@@ -4,13 +4,13 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>Tries a commit again after a lost race, and while the database is briefly away.</summary>
+/// <summary>Tries a commit again after a lost race, and while the database is briefly unavailable.</summary>
 internal static class Retries
 {
     private const int MostTries = 12;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 
-    /// <param name="lost">is called after a lost race. The stored entry is then another's, even if it looks the same</param>
+    /// <param name="lost">is called after a lost race. The stored entry then belongs to another request, even if it looks the same</param>
     public static async Task<T> RetryAsync<T>(
         this IDatabase database,
         Func<Task<T>> step,

@@ -6,12 +6,12 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>What came of a command.</summary>
+/// <summary>The result of a command.</summary>
 public abstract record RunResult
 {
     private RunResult() { }
 
-    /// <summary>Written and durable, or nothing was to do.</summary>
+    /// <summary>The command is durably written, or there was nothing to do.</summary>
     /// <param name="Entry">number of the entry it wrote; the case's version</param>
     /// <param name="Repeated">the same request was answered before; nothing was done again</param>
     public sealed record Done(CaseState Case, Answer Answer, int Entry, bool Repeated = false) : RunResult
@@ -19,15 +19,15 @@ public abstract record RunResult
         /// <summary>Whether there was something to do.</summary>
         public bool Wrote { get; init; } = true;
 
-        /// <summary>What those of the cases that have joined this one do after it that could not do it in the same commit.</summary>
+        /// <summary>Commands for the joined cases that could not share this commit. They run afterwards.</summary>
         public ImmutableArray<(CaseId Case, AnswerAlike Command)> Joined { get; init; } = [];
     }
 
-    /// <param name="Other">the open case that stands in the way of opening another</param>
+    /// <param name="Other">the open case that prevents opening another</param>
     /// <param name="Known">the person of the register who may be the applicant</param>
     public sealed record Refused(Refusal Refusal, CaseId? Other = null, PersonId? Known = null) : RunResult
     {
-        /// <summary>About whom the cases are that have to hear of it; whoever asked learns nothing of them.</summary>
+        /// <summary>The person whose restricted cases must be notified of the refusal. The caller learns nothing about those cases.</summary>
         internal PersonId? Barred { get; init; }
     }
 
@@ -40,7 +40,9 @@ public static class CaseIds
     private static readonly Lock Order = new();
     private static UInt128 last;
 
-    /// <summary>Each is greater than the one before, also within a millisecond: cases that open together stand in every list in the order in which they opened.</summary>
+    /// <summary>
+    /// Returns an id greater than the one before, even within a millisecond. Lists thus show cases in the order in which they opened.
+    /// </summary>
     public static CaseId New()
     {
         Span<byte> bytes = stackalloc byte[16];

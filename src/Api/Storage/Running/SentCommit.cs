@@ -5,8 +5,8 @@ using Procedures.Api.Storage.History;
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>
-/// What an act has last sent to the database. The connection may go before the answer comes.
-/// The next try then looks for one of its entries: the commit has stored all of them, or none.
+/// The last commit that an act sent to the database. The connection may break before the answer comes. The next try then looks for one of
+/// its entries, because a commit stores all of them or none.
 /// </summary>
 internal sealed class SentCommit
 {
@@ -22,7 +22,7 @@ internal sealed class SentCommit
         witness = last is null || head is null ? null : (last.Case.Id, last.Entry, head);
     }
 
-    /// <summary>A race was lost, so nothing of it was written.</summary>
+    /// <summary>Forgets the commit after a lost race, because nothing of it was written.</summary>
     public void Forget() => witness = null;
 
     public async Task<bool> HasArrivedAsync(ITransaction transaction)

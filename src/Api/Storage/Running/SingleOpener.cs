@@ -70,7 +70,7 @@ internal sealed class SingleOpener(
         }
     }
 
-    /// <param name="alone">opens this case in a transaction of its own. It has the last word on every refusal</param>
+    /// <param name="alone">opens this case in its own transaction. Only a refusal from here is final</param>
     private async Task<RunResult> OpenBesideOthersAsync(
         string procedure,
         WaitingOpening opening,
@@ -101,7 +101,7 @@ internal sealed class SingleOpener(
         }
         catch (Exception failure) when (!database.IsPassing(failure))
         {
-            // each tries alone, and the one that caused the failure meets it again
+            // each opening is retried alone, and the one that caused the failure fails again
             return [];
         }
     }
@@ -122,7 +122,7 @@ internal sealed class SingleOpener(
             Preceding.None
         );
 
-        // Nobody asks who has an open case already: its key makes the commit fail.
+        // There is no check for an existing open case: its key makes the commit fail.
         var opened = new Dictionary<WaitingOpening, RunResult>();
         var calls = new List<Call>();
         foreach (var opening in batch)

@@ -8,9 +8,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>The answer to a command, and the rows that make it true.</summary>
+/// <summary>The answer to a command, and the rows that store its effects.</summary>
 /// <param name="Rows">null: the command is refused, or changes nothing</param>
-/// <param name="ReferenceData">as those rows leave it</param>
+/// <param name="ReferenceData">the reference data after those rows are written</param>
 internal sealed record PlannedStep(RunResult Result, StepRows? Rows = null, ReferenceData? ReferenceData = null);
 
 /// <summary>Reads a case, lets the engine decide one command, and collects the rows. It writes nothing.</summary>
@@ -76,7 +76,7 @@ internal sealed class StepPlanner(
         if (closed is not { Entries: > 0 } ended)
             return open;
 
-        // a closed case keeps no state: its entries give it
+        // a closed case has no stored state, so it is rebuilt from its entries
         var replayed = await StoredCases.ClosedAsync(transaction.ReadAsync, id, ended.Entries);
         return replayed is null ? null : new(replayed, ended.UnitPath, ended.Head, ended.ReferenceVersion);
     }
@@ -158,7 +158,7 @@ internal sealed class StepPlanner(
         );
     }
 
-    /// <summary>It changes the tree, or takes the number of a new case.</summary>
+    /// <summary>Checks whether the step changes the tree or takes the number of a new case.</summary>
     private static bool MustRunAlone(Accepted accepted) =>
         EffectRows.ChangesTree(accepted.Events) || accepted.Events.Only<OtherOpened>().Any();
 
@@ -226,7 +226,7 @@ internal sealed class StepPlanner(
                 opening,
                 null
             );
-            // one that is open already goes on; a procedure that is not in use opens nothing
+            // a case that is already open just continues; a procedure that is not in use opens nothing
             if (opened is RunResult.Refused { Refusal: var refusal } && refusal.Code != OpeningPlanner.AlreadyOpen.Code)
                 return refusal;
             foreach (var call in itsRows?.Calls ?? [])
@@ -253,7 +253,7 @@ internal sealed class StepPlanner(
         }
     }
 
-    /// <summary>Whether somebody has written in the case since it was read. Its facts may then be newer than it is.</summary>
+    /// <summary>Checks whether somebody has written in the case since it was read. Its facts may then be newer than its state.</summary>
     private static async Task<bool> HasMovedAsync(ITransaction session, CaseState before)
     {
         var moved = false;

@@ -18,17 +18,17 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>All rows of one accepted command, in the order in which they are written: the event first, for its key decides races.</summary>
+/// <summary>All rows of one accepted command, in writing order. The event comes first, because its key decides races.</summary>
 internal sealed class StepRows(DataCipher cipher)
 {
     private readonly List<Call> calls = new(24);
 
     public IReadOnlyList<Call> Calls => calls;
 
-    /// <summary>The hash that this entry puts at the end of the chain; tells after a lost connection whether it was written.</summary>
+    /// <summary>The hash that this entry adds to the chain. After a lost connection it shows whether the entry was written.</summary>
     public byte[] Head { get; private set; } = EventChain.Start;
 
-    /// <summary>The tree as the step leaves it, when it changes it.</summary>
+    /// <summary>The tree after the step, if the step changes it.</summary>
     public OrganisationDirectory? Tree { get; set; }
 
     public void Add(Call call) => calls.Add(call);
@@ -214,7 +214,7 @@ internal sealed class StepRows(DataCipher cipher)
                     real
                 )
             );
-        // only who typed a number that is held takes it: for everybody else it is another's
+        // only the person who typed a held number takes it; for everybody else the number is taken
         var held = entry.Events.Only<PaperIssued>().Where(issued => issued.Held).Select(issued => issued.Paper.Number);
         foreach (var paper in rows.Papers)
         {
@@ -261,7 +261,7 @@ internal sealed class StepRows(DataCipher cipher)
         Statement Put(Statement put) => entry.Number == 1 ? put.OfNew() : put;
     }
 
-    /// <param name="another">beside an open case of the same name and birthday</param>
+    /// <param name="another">the case opens although somebody of the same name and birthday has an open case</param>
     public void AddSubject(CaseState? before, CaseState after, byte[]? subjectKey, bool another)
     {
         if (before is null && subjectKey is not null)
@@ -272,7 +272,7 @@ internal sealed class StepRows(DataCipher cipher)
                     after.Id
                 )
             );
-        // opened again after its time
+        // a closed case opens again
         if (before?.IsClosed == true && !after.IsClosed && subjectKey is not null)
             calls.Add(StepStatements.KeepSubject.With(after.Procedure, subjectKey, after.Id));
         if (after.IsClosed && before?.IsClosed != true)
@@ -283,7 +283,7 @@ internal sealed class StepRows(DataCipher cipher)
             calls.Add(StepStatements.SetSubjectPerson.With(after.Id, after.Subject.Person));
     }
 
-    /// <summary>The register's rows that the entry's effects add for one person, over the history as it was read.</summary>
+    /// <summary>Adds the register rows that the entry's effects produce for one person, on top of the history that was read.</summary>
     public void AddRegister(
         CaseState after,
         CaseEntry entry,
@@ -299,7 +299,7 @@ internal sealed class StepRows(DataCipher cipher)
         var added = new List<MemberRow>();
         foreach (var effect in effects)
         {
-            // Somebody of whom the register knew nothing: the engine took him for a sympathiser of the cell, and so does the register.
+            // The register does not know this person. The engine treated them as a sympathiser of the cell, so the register does too.
             if (history.Count == 0)
                 Append(
                     new MemberRow(
@@ -345,7 +345,7 @@ internal sealed class StepRows(DataCipher cipher)
                 : $"{@case.Number} {@case.Title} {@case.Subject.Name}"
         );
 
-    /// <summary>What people write where somebody has no number: it tells nobody from anybody.</summary>
+    /// <summary>What people type when somebody has no number. These values identify nobody.</summary>
     private static readonly string[] Nobodys =
     [
         "",
@@ -360,7 +360,9 @@ internal sealed class StepRows(DataCipher cipher)
         "NA",
     ];
 
-    /// <summary>What the completed forms say by which a person is told from all others, hashed like the subject: one open case each.</summary>
+    /// <summary>
+    /// Returns the values in the completed forms that identify a person, hashed like the subject. Each value may have one open case.
+    /// </summary>
     public static ImmutableArray<(string Field, byte[] Key)> Identities(
         Accepted accepted,
         Definition definition,

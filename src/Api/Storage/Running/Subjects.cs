@@ -10,8 +10,9 @@ namespace Procedures.Api.Storage.Running;
 internal static class Subjects
 {
     /// <summary>
-    /// Gives an applicant his number: his own in the register, or a new one. A number that is not used in the end is no loss. Somebody of his name and birthday in
-    /// the same cell is he; one in another cell only may be, and is given back as <c>Known</c>.
+    /// Gives an applicant a person number: the existing one in the register, or a new one. An unused number does no harm. Somebody with the
+    /// same name and birthday in the same cell counts as the applicant. A match in another cell is only a candidate, and is returned as
+    /// <c>Known</c>.
     /// </summary>
     public static async Task<(OpenCase Command, PersonId? Known)> PrepareAsync(
         IDatabase database,

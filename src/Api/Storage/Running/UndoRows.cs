@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>The rows by which the register takes back what a case wrote, in the commit of the step that voids it.</summary>
+/// <summary>Builds the rows that undo what a case wrote in the register. They go in the commit of the step that voids it.</summary>
 internal static class UndoRows
 {
     public static async Task<List<Call>> OfAsync(

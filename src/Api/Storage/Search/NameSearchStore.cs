@@ -7,14 +7,14 @@ namespace Procedures.Api.Storage.Search;
 
 public sealed record NamedMember(PersonId Id, string Name, DateOnly? BirthDate, OrganisationId Cell);
 
-/// <summary>Finds members by their names, within the units of whoever asks.</summary>
+/// <summary>Finds members by name, within the reader's units.</summary>
 public sealed class NameSearchStore(IDatabase database)
 {
     /// <summary>
-    /// Those with exactly this name. Without any, those in whose name each word begins a word.
-    /// Where these are too many, whole words count: "An" is not crowded out by "Anh".
+    /// Returns the members with exactly this name. If there are none, each search word must begin a word of the name. If that finds too
+    /// many, only whole words match, so "An" is not crowded out by "Anh".
     /// </summary>
-    /// <param name="places">the ways of their cells; null: any</param>
+    /// <param name="places">the paths of their cells; null for any</param>
     public async Task<List<NamedMember>> FindAsync(ReadScope scope, string words, string[]? places, int most)
     {
         await using var db = database.Open();

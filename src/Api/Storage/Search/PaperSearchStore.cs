@@ -11,10 +11,10 @@ namespace Procedures.Api.Storage.Search;
 /// <summary>A paper with the case that issued it. One that a clerk noted in the register has no case.</summary>
 public sealed record NumberedPaper(PaperRow Row, string? Procedure, string? SubjectName);
 
-/// <summary>Finds papers by their number. A need-to-know paper is found by nobody: its circle opens the case.</summary>
+/// <summary>Finds papers by number. Need-to-know papers are never found: their circle must open the case instead.</summary>
 public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache referenceData)
 {
-    /// <summary>The papers of the cases that the reader sees, and those noted in the registers that he keeps.</summary>
+    /// <summary>Finds the papers of the cases that the reader sees, and those recorded in the registers that the reader keeps.</summary>
     public async Task<List<NumberedPaper>> FindAsync(ReadScope scope, int serial, OrganisationId[] keptRegisters)
     {
         await using var db = database.Open();

@@ -1,11 +1,14 @@
 namespace Procedures.Api.Storage.Secrecy;
 
-/// <summary>Rows by their class, as SQL asks for them: <c>w.{ByClass.Open}</c>. Every table that has a class names its column so. Cases are read through <see cref="CaseRows"/>.</summary>
+/// <summary>
+/// SQL conditions on a row's class: <c>w.{ByClass.Open}</c>. Every table with a class uses the same column name. Cases are read through
+/// <see cref="CaseRows"/>.
+/// </summary>
 internal static class ByClass
 {
-    /// <summary>Whoever sees the organisation may know of them.</summary>
+    /// <summary>Rows that anybody who sees the organisation may know of.</summary>
     public static readonly string Open = $"class < {(int)Procedures.Definitions.NeedToKnow.From}";
 
-    /// <summary>Only their circle knows of them.</summary>
+    /// <summary>Rows that only their circle may know of.</summary>
     public static readonly string NeedToKnow = $"class >= {(int)Procedures.Definitions.NeedToKnow.From}";
 }

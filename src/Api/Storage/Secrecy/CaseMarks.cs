@@ -4,8 +4,8 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.Secrecy;
 
 /// <summary>
-/// What a need-to-know case is called where somebody looks after the machine and may not know of the case: the same mark each time, "7F3A-91C2", from which nobody comes
-/// to its address, its number or the day on which it was opened.
+/// Gives a need-to-know case a mark, such as "7F3A-91C2", for operators who may not know of the case. A case always has the same mark.
+/// Nobody can derive the case's address, number or opening day from it.
 /// </summary>
 public sealed class CaseMarks(SettingStore settings)
 {

@@ -4,7 +4,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Secrecy;
 
 /// <summary>
-/// The table of cases, by whom it is read for. SQL names the table only through one of these: <c>from {CaseRows.ForAnybody} c</c>.
+/// The table of cases, under one name for each kind of reader. SQL names the table only through these: <c>from {CaseRows.ForAnybody} c</c>.
 /// A test fails on every other mention. Queries of EF Core go through <see cref="Gate"/>.
 /// </summary>
 internal static class CaseRows
@@ -18,6 +18,8 @@ internal static class CaseRows
     /// <summary>For one person. The statement ties every row to that person: by their work, or by <see cref="CircleStatements.Exists"/>.</summary>
     public const string ForViewer = "cases";
 
-    /// <summary>For the engine, jobs, backups and checks. Every case is there, so a caller shows nothing that it has not asked the gate about.</summary>
+    /// <summary>
+    /// For the engine, jobs, backups and checks. It has every case, so a caller must check the gate before it shows anything.
+    /// </summary>
     public const string ForSystem = "cases";
 }

@@ -7,7 +7,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Secrecy;
 
-/// <summary>A person's looks at a case within an hour.</summary>
+/// <summary>One person's accesses to a case within an hour.</summary>
 public sealed record AccessLogEntry(PersonId Person, Instant First, Instant Last, int Times);
 
 /// <param name="Next">cursor of the next page; null on the last</param>
@@ -16,7 +16,7 @@ public sealed record AccessLogListing(ImmutableArray<AccessLogEntry> Items, stri
 /// <summary>What the head of the handling body knows of a case without opening it.</summary>
 public sealed record HeadedCase(CaseId Id, string Number, Instant OpenedAt, Instant? ClosedAt);
 
-/// <summary>Who knows a need-to-know case, who did, and who has looked at it. Whether somebody may read this is asked before.</summary>
+/// <summary>Reads who is or was in the circle of a need-to-know case, and who has opened it. The caller checks the permission first.</summary>
 public sealed class CircleStore(IDatabase database)
 {
     private static readonly Statement ReadKnowers = new(
@@ -24,7 +24,7 @@ public sealed class CircleStore(IDatabase database)
         Case
     );
 
-    // the bodies that handle a case now; of a closed case those that handled it at its end
+    // the bodies that handle a case now; for a closed case, those that handled it at its end
     private const string Handling = $"""
         circle k join {CaseRows.ForSystem} c on c.id = k.case_id
         where k.part not in ('{Knower.Asked}', '{Knower.Involved}') and (k.until is null or k.until > coalesce(c.closed_at, $2))
@@ -84,7 +84,9 @@ public sealed class CircleStore(IDatabase database)
         return people.ToImmutable();
     }
 
-    /// <summary>Whether one of these posts heads a body that handles the case. Of a case that is none the answer is the same, and as fast.</summary>
+    /// <summary>
+    /// Checks whether one of these posts heads a body that handles the case. An unknown case gets the same "no", just as fast.
+    /// </summary>
     public async Task<bool> IsHeadedByAsync(
         CaseId id,
         IReadOnlyCollection<(string Role, OrganisationId Organisation)> posts,
@@ -105,7 +107,9 @@ public sealed class CircleStore(IDatabase database)
         return heads;
     }
 
-    /// <summary>The cases whose handling body somebody heads by this post, without those in which he is involved.</summary>
+    /// <summary>
+    /// Returns the cases whose handling body a person heads through this post, except those in which that person is involved.
+    /// </summary>
     public async Task<IEnumerable<HeadedCase>> HeadedByAsync(
         PersonId head,
         string role,
@@ -120,8 +124,10 @@ public sealed class CircleStore(IDatabase database)
         return rows.Where(row => roles.Heads(role, row.Role)).Select(row => row.Case);
     }
 
-    /// <summary>Whether it is open at or below one of these organisations: somebody there may take it over, which the engine says.</summary>
-    /// <param name="paths">their ways: "/1/12/"</param>
+    /// <summary>
+    /// Checks whether the case is open at or below one of these organisations. The engine decides whether somebody there may take it over.
+    /// </summary>
+    /// <param name="paths">the paths of the organisations, such as "/1/12/"</param>
     public async Task<bool> IsBelowAsync(
         CaseId id,
         IReadOnlyCollection<string> paths,
@@ -139,7 +145,7 @@ public sealed class CircleStore(IDatabase database)
         return below;
     }
 
-    /// <summary>Who looked at it, the latest hour first.</summary>
+    /// <summary>Lists who opened the case, the latest hour first.</summary>
     public async Task<AccessLogListing> LooksAsync(
         CaseId id,
         string? cursor = null,

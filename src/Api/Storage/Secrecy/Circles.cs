@@ -4,10 +4,12 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Secrecy;
 
-/// <summary>What a drawn circle lets somebody know of a case.</summary>
+/// <summary>Determines what a person may know of a case whose drawing defines a circle.</summary>
 internal static class Circles
 {
-    /// <summary>The steps that he needs to know; none: all of them. Null: he stands outside.</summary>
+    /// <summary>
+    /// Returns the steps that the reader needs to know. Empty means all steps. Null means that the reader is outside the circle.
+    /// </summary>
     public static IReadOnlyCollection<string>? StepsOf(CaseState @case, ReadScope scope, DefinitionBook book)
     {
         var rows = @case.Circle!.Values.Where(scope.Is).ToArray();
@@ -21,13 +23,13 @@ internal static class Circles
                 return [];
             steps.UnionWith(shown.Append(step));
         }
-        // what he wrote himself he may read again
+        // readers may always read again what they wrote themselves
         steps.UnionWith(@case.Visits.Where(visit => visit.Value.By == scope.Person).Select(visit => visit.Key));
         return steps;
     }
 
-    /// <summary>The state as he may know it; null: not at all.</summary>
-    /// <param name="whole">of a case without a drawn circle: he knows its secret steps</param>
+    /// <summary>Returns the state as the reader may know it, or null if the reader may not know of the case.</summary>
+    /// <param name="whole">for a case without a drawn circle: whether the reader knows its secret steps</param>
     public static CaseState? VisibleState(CaseState @case, ReadScope scope, DefinitionBook book, bool whole)
     {
         if (scope.IsHost || (@case.Circle is null && whole))
@@ -46,7 +48,7 @@ internal static class Circles
         };
     }
 
-    /// <summary>What else the state holds of other steps: its title, and events that came in between.</summary>
+    /// <summary>Removes what the state still holds of other steps: its title, and the events that happened in between.</summary>
     public static CaseState Part(CaseState told, Confidentiality @class, IReadOnlyCollection<string> steps) =>
         told with
         {
@@ -55,7 +57,7 @@ internal static class Circles
             Visits = told.Visits.RemoveRange(told.Visits.Keys.Where(step => !steps.Contains(step))),
         };
 
-    /// <summary>The versions on which it has run, as drawn for who needs to know these steps alone.</summary>
+    /// <summary>Returns the versions on which the case has run, as shown to a reader who may know only these steps.</summary>
     public static Definition[] VersionsOf(CaseState @case, IReadOnlyCollection<string> steps, DefinitionBook book) =>
         [.. Redaction.VersionsOf(@case, book).Select(version => version.Showing(steps))];
 }

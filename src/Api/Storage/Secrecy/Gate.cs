@@ -20,7 +20,7 @@ internal static class Gate
         if (scope.IsHost)
             return cases;
         var (work, known) = (Work(db, scope).Select(row => row.CaseId), Known(db, scope));
-        // who sees the whole province is not asked for the way, so that lists are read in their own order and stop where the page does
+        // no path filter for a reader who sees the whole province, so lists are read in their own order and stop at the page's end
         var open = scope.SeesEverywhere ? _ => true : WithinAny<CaseRow>(scope.UnitPaths, row => row.UnitPath);
         Expression<Func<CaseRow, bool>> notSecret = row => row.Class < NeedToKnow.From;
         if (db is PostgresDb && !scope.SeesEverywhere)
@@ -37,17 +37,20 @@ internal static class Gate
         return cases.Where(Either(Both(notSecret, open), inCircle));
     }
 
-    /// <summary>The cases in whose circle the person is: those in which he has or had work, and where a circle is drawn those that he may know at the moment.</summary>
+    /// <summary>
+    /// Returns the cases whose circle includes the person: those in which they have or had work, and those that a drawn circle currently
+    /// lets them know.
+    /// </summary>
     public static IQueryable<CaseId> Circle(ProceduresDb db, ReadScope scope) =>
         Work(db, scope).Select(row => row.CaseId).Concat(Known(db, scope));
 
-    /// <summary>The cases that he may know by a drawn circle.</summary>
+    /// <summary>Returns the cases that the person may know through a drawn circle.</summary>
     private static IQueryable<CaseId> Known(ProceduresDb db, ReadScope scope)
     {
         var (person, now, inspected) = (scope.Person, scope.Now, scope.Inspects.ToArray());
         var kept = scope.Keeps.ToArray();
         var byPost = inspected.Union(kept).ToArray();
-        // a commission's post opens no case in which he is himself involved
+        // a commission's post gives no access to a case in which its holder is involved
         var rows =
             byPost.Length == 0
                 ? db.Circle.Where(row => row.Person == person)
@@ -99,7 +102,7 @@ internal static class Gate
                 .Select(item => item.CaseId)
                 .Concat(Known(db, scope));
 
-    /// <summary>Rows of units below any of these; the order of the column serves it.</summary>
+    /// <summary>Matches the rows of units at or below any of these paths. It uses the column's sort order.</summary>
     public static Expression<Func<T, bool>> WithinAny<T>(IEnumerable<string> paths, Expression<Func<T, string>> column)
     {
         Expression<Func<T, bool>>? any = null;
@@ -111,10 +114,13 @@ internal static class Gate
         return any ?? (_ => false);
     }
 
-    /// <summary>A way ends in "/"; everything below it sorts from it up to the same with "0", the next character.</summary>
+    /// <summary>
+    /// Matches the rows at or below a path. A path ends in "/", so they sort between the path and the same text ending in "0", the next
+    /// character.
+    /// </summary>
     public static Expression<Func<T, bool>> Within<T>(string path, Expression<Func<T, string>> column)
     {
-        // no index by way for the whole province: it would be read from end to end
+        // do not use the path index for the whole province: it would be read from end to end
         if (path == OrganisationDirectory.Everywhere)
             return _ => true;
         var (first, end) = (path, string.Concat(path.AsSpan(0, path.Length - 1), "0"));

@@ -6,10 +6,11 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Secrecy;
 
 /// <summary>
-/// Whose eyes a read has. Every read of cases goes through it: his units and below, and the cases in which he has or had work. A class C case or step
-/// does not exist for anybody outside its circle: not in lists, counts, search, deadlines or the outbox, not for administrators either.
+/// What one reader may see. Every read of cases goes through it. It covers the reader's units and those below, and the cases in which the
+/// reader has or had work. A class C case or step is invisible outside its circle, even to administrators: it is in no list, count, search,
+/// deadline or outbox.
 /// </summary>
-/// <param name="UnitPaths">ways of the organisations whose work he sees: "/1/12/"; "/" for the whole province</param>
+/// <param name="UnitPaths">paths of the organisations whose work the reader sees: "/1/12/"; "/" for the whole province</param>
 public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths, bool Administrator)
 {
     /// <summary>For the host's own jobs, which show nothing to anybody.</summary>
@@ -20,19 +21,23 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
 
     internal bool IsHost { get; init; }
 
-    /// <summary>Posts that he held and holds no more. Work that came to him through one tells him nothing any longer, whatever he did in it.</summary>
+    /// <summary>
+    /// Posts that the reader no longer holds. Work that came through such a post gives no access, whatever the reader did in it.
+    /// </summary>
     public ImmutableArray<(string Role, OrganisationId Organisation)> Lost { get; init; } = [];
 
-    /// <summary>What only a circle may know is not there, even where he is in it: for lists that leave the house.</summary>
+    /// <summary>Hides need-to-know data even from a reader in the circle. It is for lists that leave the office.</summary>
     public bool IsOpenOnly { get; init; }
 
-    /// <summary>When he looks: whoever knows a case for a time knows it to the minute. Without it he knows none by a drawn circle.</summary>
+    /// <summary>
+    /// The time of the read. Temporary access to a case is exact to the minute. If this is unset, drawn circles give no access.
+    /// </summary>
     public Instant Now { get; init; }
 
-    /// <summary>Where he holds an inspection post: the closed need-to-know cases of these organisations are his to read.</summary>
+    /// <summary>The organisations where the reader holds an inspection post. The reader may read their closed need-to-know cases.</summary>
     public ImmutableArray<OrganisationId> Inspects { get; init; } = [];
 
-    /// <summary>Where he belongs to the organisation board: the personnel cases of these organisations are his to read.</summary>
+    /// <summary>The organisations where the reader belongs to the organisation board. The reader may read their personnel cases.</summary>
     public ImmutableArray<OrganisationId> Keeps { get; init; } = [];
 
     public static ReadScope Of(PersonId person, OrganisationDirectory directory, DateOnly today)
@@ -57,10 +62,10 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
         };
     }
 
-    /// <summary>The last moment of a day, for who is asked about the day alone.</summary>
+    /// <summary>Returns the last moment of a day, for checks that know only the day.</summary>
     public static Instant EndOf(DateOnly day) => new(Instant.StartOf(day.AddDays(1)).Milliseconds - 1);
 
-    /// <summary>Whether a row of a circle is his.</summary>
+    /// <summary>Checks whether a row of a circle applies to the reader.</summary>
     internal bool Is(Knower row) =>
         row.KnowsAt(Now)
         && (
@@ -89,8 +94,8 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
         ];
     }
 
-    /// <summary>Whether he may know of a step of this class in a case there.</summary>
-    /// <param name="own">the highest class of his own work in the case; null when he has none</param>
+    /// <summary>Checks whether the reader may know of a step of this class in a case at this path.</summary>
+    /// <param name="own">the highest class of the reader's own work in the case; null if there is none</param>
     internal bool Knows(Confidentiality step, string unitPath, Confidentiality? own) =>
         IsHost || (step.IsNeedToKnow() ? own.IsNeedToKnow() : own is not null || Covers(unitPath));
 

@@ -9,8 +9,8 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Secrecy;
 
 /// <summary>
-/// Takes secret steps out of a case for those outside their circle: as if the case had never passed them. Of a step that ended with a secret outcome they
-/// see that it is done, not what was typed with it; who typed it himself does.
+/// Removes secret steps from a case for readers outside their circle, as if the case had never passed those steps. If a step ended with a
+/// secret outcome, they see that it is done but not what was typed. The person who typed it still sees it.
 /// </summary>
 internal sealed class Redaction
 {
@@ -41,7 +41,7 @@ internal sealed class Redaction
             .. found.Entries.Select(entry => redaction.Redact(entry, trail)).OfType<CaseEntry>(),
         ];
         var state = redaction.Redact(found.State);
-        // why a case rests is said by the entry that laid it to rest
+        // take the reason for a suspension from the redacted entry that suspended the case
         if (
             state.Suspension is not null
             && entries.SelectMany(entry => entry.Events).OfType<CaseSuspended>().LastOrDefault() is { } rests
@@ -58,7 +58,7 @@ internal sealed class Redaction
         };
     }
 
-    /// <summary>A state alone, for lists: what is open of secret steps, and what they left behind.</summary>
+    /// <summary>Redacts a state without its entries, for lists. It removes the open work of secret steps and what they left behind.</summary>
     public static CaseState Of(CaseState state, IReadOnlyList<Definition> versions, PersonId reader)
     {
         if (Secrets.Of(state, versions) is not { } secrets)
@@ -94,7 +94,7 @@ internal sealed class Redaction
                 before.TryAdd(step, visit.From);
     }
 
-    /// <summary>The step from which a case came, told as if it had gone on straight from there.</summary>
+    /// <summary>Returns the step from which a case came, skipping secret steps.</summary>
     private string? Before(string? from)
     {
         for (var tries = before.Count; secrets.HasStep(from); tries--)
@@ -162,7 +162,7 @@ internal sealed class Redaction
             }
         : returned;
 
-    /// <summary>At a secret step, or past it and waiting for other branches.</summary>
+    /// <summary>Checks whether a token is at a secret step, or has passed one and waits for other branches.</summary>
     private bool IsAway(Token token) =>
         secrets.HasStep(token.Node) || (secrets.Steers(token.Node) && secrets.HasStep(token.From));
 
@@ -199,7 +199,7 @@ internal sealed class Redaction
         return visits;
     }
 
-    /// <summary>Null when nothing is left of it that a reader would notice.</summary>
+    /// <summary>Redacts an entry. Returns null if nothing is left that a reader would notice.</summary>
     private CaseEntry? Redact(CaseEntry entry, TokenTrail trail)
     {
         var secret = entry
@@ -217,7 +217,7 @@ internal sealed class Redaction
             return entry with { Events = told };
         var words = secrets.WordsOf(secret.Step, secret.Outcome);
         told = [.. told.Select(@event => Hushed(@event, secret, words))];
-        // whoever did a secret step is not named by what came of it
+        // the effects of a secret step must not name the person who did it
         return !secrets.HasStep(secret.Step)
             ? entry with
             {
@@ -324,7 +324,9 @@ internal sealed class Redaction
             : done;
     }
 
-    /// <summary>What was written with a secret act is the reason of what followed from it: a case that rests, deadlines that rest with it, work that ended.</summary>
+    /// <summary>
+    /// Hides the text of a secret act where it is the reason for an effect: a suspended case, its paused deadlines, or ended work.
+    /// </summary>
     private CaseEvent Hushed(CaseEvent @event, WorkItemCompleted secret, Text words)
     {
         return @event switch
@@ -356,7 +358,7 @@ internal sealed class Redaction
         string Instead(string reason) => reason == secret.Comment || secrets.IsLabel(reason) ? words.Vi : reason;
     }
 
-    /// <summary>Every version on which the case has run, the one of today last.</summary>
+    /// <summary>Returns every version on which the case has run, the current one last.</summary>
     internal static Definition[] VersionsOf(CaseState state, DefinitionBook book) =>
         [
             .. (state.RanOn ?? [])

@@ -5,10 +5,10 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Secrecy;
 
-/// <summary>What is to be done with a need-to-know case that has a fault, as who heads the body that handles it has said.</summary>
+/// <summary>The repair that the head of the handling body has requested for a need-to-know case with a fault.</summary>
 public sealed record AskedRepair(CaseId Case, int Token, RepairAct Act, string? To, string Reason, Actor By);
 
-/// <summary>Need-to-know cases with a fault, by their marks, and what was said of them until an administrator lets it be done.</summary>
+/// <summary>Lists need-to-know cases with a fault by their marks. It keeps each requested repair until an administrator runs it.</summary>
 public sealed class RestrictedFaultStore(IDatabase database, SettingStore settings, CaseMarks marks)
 {
     internal const string Key = "repair/";
@@ -18,7 +18,7 @@ public sealed class RestrictedFaultStore(IDatabase database, SettingStore settin
     );
     private static readonly Statement Forget = new("delete from settings where name = $1", Str);
 
-    /// <summary>In the order of their marks, which is none.</summary>
+    /// <summary>Lists the faulty cases sorted by mark, so the order reveals nothing.</summary>
     public async Task<IReadOnlyList<(string Mark, bool IsAsked)>> ListAsync(CancellationToken cancel = default)
     {
         var faulty = new List<string>();
@@ -29,11 +29,11 @@ public sealed class RestrictedFaultStore(IDatabase database, SettingStore settin
         return faults;
     }
 
-    /// <summary>The last word counts.</summary>
+    /// <summary>Stores a repair request. It replaces any earlier request for the case.</summary>
     public Task AskAsync(AskedRepair asked) =>
         settings.SetAsync(Key + marks.Of(asked.Case), JsonSerializer.Serialize(asked, CaseJson.Options));
 
-    /// <summary>Null where nobody has said anything.</summary>
+    /// <summary>Returns the requested repair, or null if there is none.</summary>
     public async Task<AskedRepair?> AskedAsync(string mark) =>
         await settings.GetAsync(Key + mark) is { } json
             ? JsonSerializer.Deserialize<AskedRepair>(json, CaseJson.Options)

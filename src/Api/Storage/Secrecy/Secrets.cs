@@ -6,10 +6,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Secrecy;
 
-/// <summary>What of a case is need-to-know, by every version on which it has run: what one of them made secret stays so.</summary>
+/// <summary>The need-to-know parts of a case. A part stays secret if any version on which the case has run made it secret.</summary>
 internal sealed record Secrets
 {
-    /// <summary>Told of a token that is parked at a secret step: an administrator has to get it going, without knowing where it stands.</summary>
+    /// <summary>The message for a token that is stuck at a secret step. An administrator must restart it without knowing where it is.</summary>
     public const string InTrouble = "Một bước nội bộ của hồ sơ gặp trục trặc.";
 
     private readonly ImmutableDictionary<string, Text> steps;
@@ -77,7 +77,9 @@ internal sealed record Secrets
 
     private static readonly ConditionalWeakTable<Definition, Secrets> OfOne = [];
 
-    /// <summary>Null when there is nothing to keep: the drawings have no secrets, or the whole case is one and who sees it belongs to its circle.</summary>
+    /// <summary>
+    /// Returns null if there is nothing to hide: the drawings have no secrets, or the whole case is secret and so only its circle sees it.
+    /// </summary>
     public static Secrets? Of(CaseState @case, IReadOnlyList<Definition> versions) =>
         !@case.Class.IsNeedToKnow()
         && (
@@ -91,7 +93,7 @@ internal sealed record Secrets
 
     private bool IsEmpty => steps.IsEmpty && outcomes.IsEmpty && papers.IsEmpty;
 
-    /// <summary>Where the drawing of today begins: everybody knows that node.</summary>
+    /// <summary>The first node of the current drawing. Everybody may know that node.</summary>
     public string Start { get; }
 
     public IEnumerable<string> Papers => papers;
@@ -101,26 +103,26 @@ internal sealed record Secrets
 
     public bool HasPaper(string code) => papers.Contains(code);
 
-    /// <summary>Of a step, or of a span that a secret step began.</summary>
+    /// <summary>Checks whether a deadline belongs to a secret step, or to a span that a secret step began.</summary>
     public bool HasDeadline(string of) => steps.ContainsKey(of) || spans.Contains(of);
 
-    /// <summary>A value that only secret steps look at: "id@version".</summary>
+    /// <summary>Checks whether only secret steps use a rule value, given as "id@version".</summary>
     public bool HasRule(string used) => rules.Contains(used.Split('@')[0]);
 
-    /// <summary>A node that only says where a way goes: nobody sees a case there.</summary>
+    /// <summary>Checks whether a node only directs the flow. Nobody sees a case at such a node.</summary>
     public bool Steers(string node) => steering.Contains(node);
 
-    /// <summary>Under which outcome others read this one; null: it is told as it is.</summary>
+    /// <summary>Returns the outcome that outsiders see in place of this one, or null if it is not secret.</summary>
     public string? VisibleOutcome(string step, string outcome) =>
         outcomes.TryGetValue((step, outcome), out var told) ? told.Visible : null;
 
-    /// <summary>What is said in place of the reasons that went with it.</summary>
+    /// <summary>Returns the text that is shown in place of the reasons given with a secret step or outcome.</summary>
     public Text WordsOf(string step, string outcome) =>
         steps.TryGetValue(step, out var neutral) ? neutral : outcomes[(step, outcome)].Words;
 
     public Text NameOf(string step) => steps[step];
 
-    /// <summary>The engine gives the name of an outcome as a reason, where nobody wrote one.</summary>
+    /// <summary>Checks whether the text is the name of an outcome. The engine uses that name as the reason when nobody wrote one.</summary>
     public bool IsLabel(string words) => labels.Contains(words);
 
     private static IEnumerable<string> RulesOf(HumanStep step) =>

@@ -4,16 +4,17 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Secrecy;
 
 /// <summary>
-/// Follows the tokens of a case through its history and leaves out where they were hidden: from the line that led to a secret step to the next place at
-/// which somebody may see them. There they come from where they were seen last. Where a case went two ways and one of them is secret, it went one.
+/// Follows a case's tokens through its history and omits the hidden stretches. A stretch runs from the line into a secret step to the next
+/// visible place. There the token seems to come from where it was last seen. A fork into one open and one secret branch is shown as a
+/// single path.
 /// </summary>
 /// <param name="before">the open step from which a case came</param>
 internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
 {
-    /// <summary>Tokens in hiding, each with the node at which it was seen last.</summary>
+    /// <summary>The hidden tokens, each with the node at which it was last seen.</summary>
     private readonly Dictionary<int, string?> away = [];
 
-    /// <summary>Tokens and scopes that would not be there without a secret branch, each with the one that would have gone on.</summary>
+    /// <summary>Tokens and scopes that exist only because of a secret branch, each mapped to the one that would have continued.</summary>
     private readonly Dictionary<int, int> tokens = [],
         scopes = [];
 
@@ -78,7 +79,10 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
 
     private static int VisibleId(Dictionary<int, int> others, int id) => others.GetValueOrDefault(id, id);
 
-    /// <summary>The places of what only a secret branch made necessary: the scope of a fork of which one way is left, and the end of the token that forked.</summary>
+    /// <summary>
+    /// Returns the indexes of events that exist only because of a secret branch: the scope of a fork with one visible branch, and the end
+    /// of the token that forked.
+    /// </summary>
     private HashSet<int> Needless(ImmutableArray<CaseEvent> events)
     {
         var needless = new HashSet<int>();
@@ -109,7 +113,10 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
         return needless;
     }
 
-    /// <summary>A node that only steers is as secret as the place to which it leads now; where a token rests at one, as the place from which it came.</summary>
+    /// <summary>
+    /// Checks whether a token is hidden. A node that only directs the flow is as secret as the place where the token goes next. If the
+    /// token waits at that node, it is as secret as the place that it came from.
+    /// </summary>
     private bool Hides(Token token, ImmutableArray<CaseEvent> events, int at)
     {
         if (secrets.HasStep(token.Node))

@@ -5,8 +5,8 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Setup;
 
 /// <summary>
-/// From which day on each procedure opens cases by itself. Those that come with the program have none until an administrator sets it: on the morning after
-/// an office has put its members in, nothing opens by surprise.
+/// Stores the day from which each procedure opens cases automatically. Shipped procedures have no such day until an administrator sets one.
+/// So no case opens by surprise on the morning after an office has entered its members.
 /// </summary>
 public sealed class FirstDayStore(IDatabase database)
 {
@@ -37,7 +37,7 @@ public sealed class FirstDayStore(IDatabase database)
         Str
     );
 
-    /// <summary>By procedure; one that is not there opens nothing by itself.</summary>
+    /// <summary>Returns the first days by procedure. A procedure without one opens nothing automatically.</summary>
     public async Task<IReadOnlyDictionary<string, DateOnly>> AllAsync(CancellationToken cancel = default)
     {
         var days = new Dictionary<string, DateOnly>();
@@ -45,7 +45,9 @@ public sealed class FirstDayStore(IDatabase database)
         return days;
     }
 
-    /// <summary>By procedure. A first day that was set alone holds for the whole province and the running period.</summary>
+    /// <summary>
+    /// Returns the rollouts by procedure. A first day without a rollout applies to the whole province and the current period.
+    /// </summary>
     public async Task<IReadOnlyDictionary<string, Rollout>> RolloutsAsync(CancellationToken cancel = default)
     {
         var rollouts = new Dictionary<string, Rollout>();
@@ -73,7 +75,7 @@ public sealed class FirstDayStore(IDatabase database)
         return [Put.With(procedure, rollout.Day), SettingStore.Setting(name, JsonSerializer.Serialize(rollout))];
     }
 
-    /// <summary>Whoever publishes a procedure that was never published here before means it from that day on.</summary>
+    /// <summary>Sets today as the first day of a procedure that is published here for the first time.</summary>
     internal static Call OfNew(string procedure, string versionId, DateOnly today) =>
         PutFirst.With(procedure, today, versionId);
 }

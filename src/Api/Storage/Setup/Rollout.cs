@@ -26,7 +26,7 @@ public sealed record Rollout(DateOnly Day)
         return Earlier.Any(pilot => pilot.Opens(organisation, period, directory, today));
     }
 
-    /// <summary>This rollout in the place of another. A pilot that has begun and still takes part is not interrupted.</summary>
+    /// <summary>Returns this rollout as the replacement of another. A pilot that has begun and still takes part is not interrupted.</summary>
     public Rollout After(Rollout? before, OrganisationDirectory directory, DateOnly today)
     {
         if (before is null)

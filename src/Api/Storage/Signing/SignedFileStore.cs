@@ -3,7 +3,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Signing;
 
-/// <summary>Keeps the PDF that a paper's signers download, and the files that they bring back. It asks no gate: its caller has.</summary>
+/// <summary>Stores the PDF that a paper's signers download, and the files that they bring back. The caller checks the gate.</summary>
 public sealed class SignedFileStore(IDatabase database)
 {
     /// <summary>The id of the unsigned file.</summary>
@@ -35,7 +35,7 @@ public sealed class SignedFileStore(IDatabase database)
     public Task<List<string>> ReportsAsync(string paper) =>
         database.ListAsync(ReadReports.With(paper), row => row.Text(0));
 
-    /// <returns>the file as it is stored: of two first downloads at once, both get the same</returns>
+    /// <returns>the stored file; if two first downloads happen at once, both get the same one</returns>
     public async Task<byte[]> AddOriginalAsync(string paper, CaseId @case, byte[] content)
     {
         await database.WriteAsync([Adding(paper, Original, @case, report: null, content)]);

@@ -2,7 +2,7 @@ using Procedures.Api.Storage.WorkItems;
 
 namespace Procedures.Api.Storage.Signing;
 
-/// <summary>How a submitted draft stands. These words are stored.</summary>
+/// <summary>The states of a submitted draft. These words are stored.</summary>
 public static class SigningStates
 {
     public const string Waiting = "waiting";
@@ -11,7 +11,7 @@ public static class SigningStates
 }
 
 /// <summary>A draft that was submitted to its signer.</summary>
-/// <param name="Work">of a paper that lists many cases, the first one's work item</param>
+/// <param name="Work">for a paper that lists many cases, the first case's work item</param>
 public sealed record SigningRequest(
     string Id,
     WorkItemKey Work,
@@ -21,7 +21,7 @@ public sealed record SigningRequest(
     SubmittedDraft Draft
 );
 
-/// <summary>What the signer reads, and his answer. It is stored as JSON: its names never change.</summary>
+/// <summary>What the signer reads, and the signer's answer. It is stored as JSON, so its names must never change.</summary>
 public sealed record SubmittedDraft
 {
     public required Text Name { get; init; }
@@ -43,10 +43,10 @@ public sealed record SubmittedDraft
 
     public required string SubmittedBy { get; init; }
 
-    /// <summary>Why the signer returned it. The reason stays when the draft is submitted again, until he approves.</summary>
+    /// <summary>Why the signer returned the draft. The reason stays when the draft is submitted again, until the signer approves.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>A draft that was changed or returned is approved by itself.</summary>
+    /// <summary>Checks whether the draft was changed or returned. Such a draft must be read and approved individually.</summary>
     public bool MustBeReadFirst() => Earlier is not null || Reason is not null;
 }
 

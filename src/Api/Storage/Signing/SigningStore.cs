@@ -8,7 +8,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Signing;
 
-/// <summary>Keeps who has switched signing on, and the drafts that were submitted. It asks no gate: its caller does.</summary>
+/// <summary>Stores which organisations have switched signing on, and the submitted drafts. The caller checks the gate.</summary>
 public sealed class SigningStore(IDatabase database)
 {
     private const string Columns = "r.id, r.case_id, r.item, r.issuer, r.signer, r.state, r.content";

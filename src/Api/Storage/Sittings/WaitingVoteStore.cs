@@ -11,7 +11,7 @@ namespace Procedures.Api.Storage.Sittings;
 public sealed class WaitingVoteStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>Running cases with an open vote of a committee, the oldest first.</summary>
-    /// <param name="committee">of votes on shared sheets only those of this committee are found, and no more than an agenda takes</param>
+    /// <param name="committee">limits the votes on shared sheets to this committee, and to as many as an agenda takes</param>
     public async Task<IReadOnlyList<CaseId>> WaitingAsync(ReadScope scope, OrganisationId committee)
     {
         await using var db = database.Open();

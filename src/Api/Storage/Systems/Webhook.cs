@@ -28,7 +28,7 @@ public sealed record Webhook(
         Delivered = "delivered",
         Failed = "failed";
 
-    /// <summary>The case no longer calls for it, or an administrator has given it up.</summary>
+    /// <summary>The case no longer needs the message, or an administrator has given it up.</summary>
     public const string Dropped = "dropped";
 
     public bool IsInTrouble => State == Failed || (State == Queued && LastAnswer is not null);

@@ -100,7 +100,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
     public async Task<IReadOnlyList<string>> ConnectionsWaitingAsync(CancellationToken cancel) =>
         await database.ListAsync(ReadConnections.With(), row => row.Text(0), cancel);
 
-    /// <summary>Takes the next due message in hand, and counts the try.</summary>
+    /// <summary>Claims the next due message, and counts the try.</summary>
     public Task<Webhook?> ClaimAsync(string connection) =>
         database.RunAsync(
             async transaction =>
@@ -129,7 +129,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
 
     public Call Requeuing(WebhookId id) => Requeue.With(id.Case, id.Number, clock.Real);
 
-    /// <summary>The caller has asked the gate about the case.</summary>
+    /// <summary>Returns a case's messages. The caller has checked the gate for the case.</summary>
     public async Task<IReadOnlyList<Webhook>> OfCaseAsync(CaseId id) =>
         await database.ListAsync(ReadOfCase.With(id), Read);
 

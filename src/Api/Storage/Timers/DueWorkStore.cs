@@ -10,7 +10,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Timers;
 
-/// <summary>A case as it stands, and the entry that called for a mail.</summary>
+/// <summary>The current state of a case, and the entry that caused a mail.</summary>
 public sealed record MailSource(CaseState? Case, CaseEntry? Entry);
 
 /// <summary>What the host's own jobs read. Nothing of it is shown to anybody.</summary>
@@ -18,7 +18,7 @@ public sealed class DueWorkStore
 {
     private const int Page = 1_000;
 
-    // of a person's rows over the day the one written last answers
+    // if several rows of a person cover the day, the one written last counts
     private const string Everybody = """
         select p.id, r.record from persons p join member_rows r on r.id =
         (select max(n.id) from member_rows n where n.person = p.id and n.valid_from <= $3 and (n.valid_to is null or n.valid_to >= $3)) where p.id > $1
@@ -27,7 +27,7 @@ public sealed class DueWorkStore
     private const string Members =
         $"{Everybody} and not exists (select 1 from {CaseRows.ForSystem} c where c.subject_person = p.id and c.procedure = $2 and c.status in ('running', 'suspended'))";
 
-    // for a period it does not matter what else is open; the second parameter has the same place in all of them
+    // for a period, other open cases do not matter; $2 is kept so that all these statements have the same parameters
     private static readonly Statement ReadEverybody = new(
         $"{Everybody} and $2 = '' order by p.id limit {Page}",
         Int,
@@ -69,7 +69,7 @@ public sealed class DueWorkStore
 
     public DueWorkStore(IDatabase database) => this.database = database;
 
-    /// <summary>The people of the register about whom no case of the procedure is open, as they stand on the day; page by page.</summary>
+    /// <summary>Returns, page by page, the people who have no open case of the procedure, with their records of that day.</summary>
     /// <param name="state">only those in this state</param>
     public IAsyncEnumerable<MemberRecord> MembersWithoutOpenCaseAsync(
         string procedure,
@@ -85,7 +85,7 @@ public sealed class DueWorkStore
             cancel
         );
 
-    /// <summary>The people of the register as they stand on the day; page by page.</summary>
+    /// <summary>Returns the register's people page by page, with their records of that day.</summary>
     /// <param name="state">only those in this state</param>
     public IAsyncEnumerable<MemberRecord> MembersAsync(
         string? state,
@@ -118,7 +118,7 @@ public sealed class DueWorkStore
         } while (page.Count == Page);
     }
 
-    /// <summary>As what the person stood in his cases of the procedure, open and closed.</summary>
+    /// <summary>Returns the person's subject data from each of their cases of the procedure, open and closed.</summary>
     public async Task<ImmutableArray<Subject>> SubjectsOfAsync(
         string procedure,
         PersonId person,
@@ -135,7 +135,7 @@ public sealed class DueWorkStore
         ];
     }
 
-    /// <summary>From what these mails are written, by their ids.</summary>
+    /// <summary>Returns the source data of these mails, by mail id.</summary>
     public async Task<Dictionary<long, MailSource>> SourcesAsync(
         IReadOnlyCollection<OutboxMail> mails,
         CancellationToken cancel = default

@@ -25,7 +25,7 @@ public sealed class OpeningStore(IDatabase database)
         """
     );
 
-    /// <summary>Which organisations, or people, have a case of the period already, open or closed: by their numbers.</summary>
+    /// <summary>Returns the ids of the organisations or people that already have a case of the period, open or closed.</summary>
     public async Task<HashSet<int>> OpenedAsync(
         string procedure,
         string period,
@@ -55,7 +55,7 @@ public sealed class OpeningStore(IDatabase database)
         return subjects;
     }
 
-    /// <summary>What is noted of every organisation: congresses, profiles, ratings and awards decide when something is due.</summary>
+    /// <summary>Reads the records of every organisation. Congresses, profiles, ratings and awards decide when something is due.</summary>
     public async Task<Dictionary<FactKey, object?>> NotedAsync(
         OrganisationDirectory directory,
         CancellationToken cancel

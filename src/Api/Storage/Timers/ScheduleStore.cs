@@ -3,7 +3,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Timers;
 
-/// <summary>When things that recur are next due, in case time. Of several hosts the one that moves the row does the work.</summary>
+/// <summary>Stores when recurring jobs are next due, in case time. With several hosts, the one that updates the row does the work.</summary>
 public sealed class ScheduleStore(IDatabase database)
 {
     internal static readonly Statement Read = new("select next_due from schedules where name = $1", Str);

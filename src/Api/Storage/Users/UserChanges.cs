@@ -21,12 +21,12 @@ public sealed record UsersFound(
 );
 
 /// <summary>
-/// Accounts, posts and absences as an act finds them, and what it changes of them. All of it is one commit, with the entries of the protocol and the note that
-/// open work has to follow.
+/// Reads accounts, posts and absences for an act, and collects its changes. They are written in one commit, together with the entries of
+/// the audit log and the request to re-route open work.
 /// </summary>
 public sealed class UserChanges
 {
-    /// <summary>Above this open work is looked through once as a whole, not for each change.</summary>
+    /// <summary>Above this number of changes, all open work is checked once instead of once per change.</summary>
     private const int ManyChanges = 200;
 
     private static readonly Statement ReadPeople = new(
@@ -36,7 +36,7 @@ public sealed class UserChanges
     private static readonly Statement ReadPerson = new("select name, state, cell from persons where id = $1", Int);
     private static readonly Statement Taken = new("select user_name from accounts where user_name like $1", Str);
 
-    // need-to-know work is counted for nobody but himself
+    // need-to-know work is counted only when its holder is the one who asks
     private static readonly Statement Claimed = new(
         $"select count(*) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.person = $1 and a.box = 'mine' and w.claimed_by = $1 and (w.{ByClass.Open} or a.person = $2)",
         Int,
@@ -115,7 +115,9 @@ public sealed class UserChanges
     /// <summary>The posts and absences before the act.</summary>
     public OrganisationDirectory Directory { get; }
 
-    /// <summary>Whether the same request was answered before; null: its key was not used yet; false: it was, for another content.</summary>
+    /// <summary>
+    /// Returns true if the same request was answered before, false if its key was used for other content, and null if the key is new.
+    /// </summary>
     public async Task<bool?> RepeatsAsync(Idempotency? idempotency)
     {
         if (idempotency is null)
@@ -134,7 +136,7 @@ public sealed class UserChanges
         return found;
     }
 
-    /// <summary>The one with which he can sign in, where he has several.</summary>
+    /// <summary>Returns a person's account. If there are several, it prefers an enabled one.</summary>
     public Task<Account?> AccountAsync(PersonId person) => FirstAsync(each => AccountStore.Reading(person, each));
 
     public Task<Account?> AccountAsync(string userName) => FirstAsync(each => AccountStore.Reading(userName, each));
@@ -182,7 +184,7 @@ public sealed class UserChanges
         return taken;
     }
 
-    /// <summary>How many work items he has taken out of a queue, as far as whoever asks may know.</summary>
+    /// <summary>Counts the work items that a person has claimed from a queue, as far as the asking person may know.</summary>
     public async Task<int> ClaimedAsync(PersonId person, PersonId? asking)
     {
         var claimed = 0;
@@ -190,7 +192,7 @@ public sealed class UserChanges
         return claimed;
     }
 
-    /// <summary>Whether a case that only its circle knows, or a removal from a post not long ago, keeps somebody from another one.</summary>
+    /// <summary>Checks whether a need-to-know case or a recent removal from a post bars a person from a new post.</summary>
     public async Task<bool> IsBarredAsync(PersonId person, DateOnly from, ReferenceData current)
     {
         var facts = new FactLoader(session.ReadAsync, clock.Now);
@@ -207,7 +209,7 @@ public sealed class UserChanges
 
     public void Put(Account account) => calls.Add(AccountStore.Putting(account));
 
-    /// <summary>Somebody whom no list names.</summary>
+    /// <summary>Adds a person who is on no list of members.</summary>
     public async Task<PersonId> AddPersonAsync(string name, OrganisationId at)
     {
         var id = default(PersonId);
@@ -235,7 +237,7 @@ public sealed class UserChanges
         return id;
     }
 
-    /// <summary>An empty register gets its province.</summary>
+    /// <summary>Creates the province if the register is empty.</summary>
     public async Task FoundProvinceAsync()
     {
         var empty = true;
@@ -272,7 +274,7 @@ public sealed class UserChanges
         calls.Add(EndPost.With(post.Id, last));
     }
 
-    /// <summary>He works on paper from now on, or no longer.</summary>
+    /// <summary>Sets whether a person works on paper.</summary>
     public void WorksOnPaper(PersonId person, bool on)
     {
         if (onPaper.TryAdd(person, on))
@@ -285,7 +287,7 @@ public sealed class UserChanges
         calls.Add(AddAbsence.With(absence.Person, absence.From, absence.To, absence.Substitute));
     }
 
-    /// <param name="last">before its first day: it is taken back</param>
+    /// <param name="last">the absence's last day; a day before its first day cancels the absence</param>
     public void End(Absence absence, DateOnly last)
     {
         var gone = last < absence.From;
@@ -303,11 +305,11 @@ public sealed class UserChanges
 
     public void Set(string setting, string value) => calls.Add(SettingStore.Setting(setting, value));
 
-    /// <summary>Cases that name these people look again who does their work.</summary>
+    /// <summary>Requests re-routing of the cases that name these people.</summary>
     public void Follow(IEnumerable<PersonId> people, Text why) =>
         presences.Add(new(RoutingChangeKind.Presence, null, [.. people], why));
 
-    /// <summary>An entry in the protocol.</summary>
+    /// <summary>Adds an entry to the audit log.</summary>
     public void Log(string act, AuditLogEntry entry) => entries.Add((act, entry));
 
     /// <param name="by">null: the server itself</param>
@@ -351,7 +353,7 @@ public sealed class UserChanges
         ]);
     }
 
-    /// <summary>The posts and absences as they are then; null when they stay.</summary>
+    /// <summary>Returns the posts and absences after the act, or null if they are unchanged.</summary>
     private OrganisationDirectory? After() =>
         given.Count + ended.Count + onPaper.Count == 0 && absences is null
             ? null

@@ -23,7 +23,7 @@ public sealed record UserFilter(
     int Size = 50
 );
 
-/// <summary>A person of the register with his account, if he has one.</summary>
+/// <summary>A person of the register with their account, if any.</summary>
 public sealed record UserRow(
     PersonId Person,
     string Name,
@@ -38,7 +38,7 @@ public sealed record UserRow(
 
 public sealed record UserListing(ImmutableArray<UserRow> Items, string? Next);
 
-/// <summary>An entry of the protocol as it was written.</summary>
+/// <summary>An entry of the audit log as it was written.</summary>
 public sealed record AuditLogRow(
     int Number,
     Instant At,
@@ -57,11 +57,11 @@ public sealed record AuditLogRow(
     string? Detail = null
 );
 
-/// <summary>The entries about some committees, their people and the lists that their officials took.</summary>
+/// <summary>Selects the entries about some committees, their people and the lists that their officials exported.</summary>
 /// <param name="ActsForAll">acts that concern every committee</param>
 public sealed record AuditLogPart(OrganisationId[] Committees, string[] ActsForAll);
 
-/// <summary>Accounts, people who have none, and the protocol. Who may look is asked before.</summary>
+/// <summary>Reads accounts, people without an account, and the audit log. The caller checks who may read them.</summary>
 public sealed class UserStore
 {
     private const string OfPapers = "paper-%";
@@ -116,7 +116,7 @@ public sealed class UserStore
         );
     }
 
-    /// <summary>The first people of the register who fit and have no account.</summary>
+    /// <summary>Returns the first matching people of the register who have no account.</summary>
     public async Task<ImmutableArray<UserRow>> WithoutAccountAsync(
         string words,
         int limit,
@@ -218,7 +218,7 @@ public sealed class UserStore
     )
     {
         await using var db = database.Open();
-        // what was done to papers stands with each of them
+        // acts on papers are shown with each paper instead
         return await LatestAsync(
             organisation is { } at
                 ? db.AdministrationActs.Where(row =>
@@ -275,7 +275,7 @@ public sealed class UserStore
             row.Detail
         );
 
-    /// <summary>The organisations whose names fit, and who holds posts there.</summary>
+    /// <summary>Returns the organisations whose names match, and the people who hold posts there.</summary>
     private async Task<(OrganisationId[], PersonId[])> AtAsync(string words, CancellationToken cancel)
     {
         await using var db = database.Open();

@@ -5,16 +5,19 @@ using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Storage.Users;
 
-/// <summary>Runs acts on accounts, posts and absences, one at a time over all hosts: each sees what the one before it wrote, so that two administrators cannot remove each other.</summary>
+/// <summary>
+/// Runs acts on accounts, posts and absences one at a time across all hosts. Each sees what the one before it wrote, so two administrators
+/// cannot remove each other.
+/// </summary>
 public sealed class UserTransactions(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
-    /// <summary>What the act does not commit was never there.</summary>
-    /// <param name="first">writes what has to stand or fall with the act</param>
+    /// <summary>Runs an act in a transaction. Whatever the act does not commit is rolled back.</summary>
+    /// <param name="first">writes rows that are committed or rolled back with the act</param>
     public Task<T> RunAsync<T>(Func<UserChanges, Task<T>> act, Func<ITransaction, Task>? first = null) =>
         database.RunAsync(
             async session =>
             {
-                // the lock; how many entries there will be is known later, and their numbers have no gaps
+                // takes only the lock: the number of entries is not known yet, and their numbers must have no gaps
                 await AuditLog.NextAsync(session, 0);
                 if (first is not null)
                     await first(session);

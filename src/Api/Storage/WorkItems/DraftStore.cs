@@ -81,8 +81,8 @@ public sealed class DraftStore(IDatabase database, TimeProvider time)
         return saved;
     }
 
-    /// <summary>Saves over the version that was seen, 0 where there was none; without one, over any.</summary>
-    /// <returns>as it is kept now; null when another page of the same person has saved meanwhile</returns>
+    /// <summary>Saves a draft over the expected version. 0 expects no draft; null overwrites any version.</summary>
+    /// <returns>the stored draft; null if another page of the same person has saved in the meantime</returns>
     public async Task<Draft?> SaveAsync(
         CaseId @case,
         int item,

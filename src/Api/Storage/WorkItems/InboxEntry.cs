@@ -4,7 +4,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.WorkItems;
 
-/// <summary>The tabs of an inbox: his alone, one of several who may, what he has done and waits for others, what came back, what he did.</summary>
+/// <summary>
+/// The tabs of an inbox: the person's own work, work shared with others, cases they worked on that wait for others, returned work, and done
+/// work.
+/// </summary>
 public enum InboxBox
 {
     Mine,
@@ -14,7 +17,7 @@ public enum InboxBox
     Done,
 }
 
-/// <param name="Returned">of mine and queue, those that came back</param>
+/// <param name="Returned">the items of Mine and Queue that were returned</param>
 public sealed record InboxCounts(int Mine, int Queue, int Waiting, int Returned, int Done)
 {
     public int Of(InboxBox box) =>
@@ -29,8 +32,8 @@ public sealed record InboxCounts(int Mine, int Queue, int Waiting, int Returned,
 }
 
 /// <param name="Search">number and subject of the case, folded</param>
-/// <param name="Role">the post through which he has it; null where he has not</param>
-/// <param name="DraftAt">when he last kept what he has typed into it; null when nothing is kept. Real time</param>
+/// <param name="Role">the post through which the person has the item; null if the person does not have it</param>
+/// <param name="DraftAt">when the person last saved a draft, in real time; null if there is no draft</param>
 public sealed record InboxEntry(
     CaseId Case,
     string Number,
@@ -54,10 +57,10 @@ public sealed record InboxEntry(
     Instant? DraftAt
 )
 {
-    /// <summary>How secret the item is, its case too.</summary>
+    /// <summary>How secret the item is, taking its case into account.</summary>
     public Confidentiality Class { get; init; }
 
-    /// <summary>The shared sheet on which it stands; null: it has a page of its own.</summary>
+    /// <summary>The shared sheet that the item is on; null if it has its own page.</summary>
     public SheetKey? Sheet { get; init; }
 
     /// <summary>Id of the part that is due or was done; null: its step is done in one go.</summary>

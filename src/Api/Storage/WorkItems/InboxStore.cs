@@ -10,18 +10,18 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.WorkItems;
 
 /// <summary>
-/// A person's inbox with the counts of all tabs, in one round trip. What is open is read whole: it is what one person can have to do, and is searched,
-/// counted and grouped by words that no table has. What is done grows for ever and is read page by page.
+/// Reads a person's inbox with the counts of all tabs, in one round trip. Open work is read completely: one person has only so much, and it
+/// is searched, counted and grouped by texts that no table holds. Done work grows for ever and is read page by page.
 /// </summary>
 public sealed class InboxStore(IDatabase database)
 {
-    /// <summary>How many words of a search count.</summary>
+    /// <summary>The most words of a search that are used.</summary>
     private const int Words = 4;
 
     private const string Columns =
         "c.id, c.number, c.procedure, c.definition_version, c.subject_name, c.organisation, w.item, w.version, w.step, w.due, w.statutory, w.returned, w.claimed_by, w.opened_at, w.done_at, w.outcome, c.search, w.sheet_group, w.part, w.class";
 
-    // work that came through a post ends with it, what was done and what waits alike; $2 holds the posts that he has lost
+    // work that came through a post ends with that post, whether done or waiting; $2 holds the posts that the person has lost
     private static readonly string Kept = KeptBy("a");
     private static readonly string KeptDone =
         $"($2 = '' or not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and not {Kept}))";
@@ -29,7 +29,8 @@ public sealed class InboxStore(IDatabase database)
     private const string DraftAt =
         "(select d.at from drafts d where d.case_id = w.case_id and d.item = w.item and d.person = $1)";
 
-    // what waits for others: open items of cases in which he has done something, without those that are his own; of secret items only those he knows of
+    // Work that waits for others: the open items of cases in which the person has done something, except the person's own. Secret items are
+    // included only if the person knows of them.
     private static readonly string WaitingRows = $"""
         from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id
         where w.state = 'open' and w.case_id in (select w.case_id from work_items w where w.done_by = $1 and {KeptDone})
@@ -88,7 +89,7 @@ public sealed class InboxStore(IDatabase database)
         Int
     );
 
-    // what others must not know of shows in no count either
+    // work that others must not know of is not counted either
     private static readonly ManyStatement Load = LoadOf("'mine'"),
         LoadWithQueue = LoadOf("'mine', 'queue'");
 
@@ -108,17 +109,17 @@ public sealed class InboxStore(IDatabase database)
             [.. Enumerable.Repeat<Column[]>([Case, Int], items).SelectMany(pair => pair)]
         );
 
-    /// <summary>All that lies in a box, in no order; of what is done the last 200.</summary>
+    /// <summary>Returns all items of a box, unordered. For done work it returns the last 200.</summary>
     public Task<InboxListing> ReadAsync(ReadScope scope, InboxBox box, CancellationToken cancel = default) =>
         box == InboxBox.Done
             ? DoneAsync(scope, size: 200, cancel: cancel)
             : ReadAsync(scope, OpenIn(box).With(scope.Person, LostBy(scope)), int.MaxValue, cancel);
 
-    /// <summary>All that he can act on: his own work and the queue of his posts, in no order.</summary>
+    /// <summary>Returns everything that the person can act on, unordered: their own work and the queue of their posts.</summary>
     public Task<InboxListing> MineAndQueueAsync(ReadScope scope) =>
         ReadAsync(scope, MineAndQueue.With(scope.Person, LostBy(scope)), int.MaxValue, CancellationToken.None);
 
-    /// <summary>What he did, last done first.</summary>
+    /// <summary>Returns the person's done work, the latest first.</summary>
     /// <param name="words">parts of number or name</param>
     public Task<InboxListing> DoneAsync(
         ReadScope scope,
@@ -177,7 +178,7 @@ public sealed class InboxStore(IDatabase database)
         );
     }
 
-    /// <summary>Whether he has work that waits on a shared sheet.</summary>
+    /// <summary>Checks whether the person has work waiting on a shared sheet.</summary>
     public async Task<bool> HasAsync(ReadScope scope, SheetKey sheet, CancellationToken cancel = default)
     {
         var has = false;
@@ -188,7 +189,7 @@ public sealed class InboxStore(IDatabase database)
         return has;
     }
 
-    /// <summary>Whom a case is about in which the person has or had work.</summary>
+    /// <summary>Returns the subject's name of a case in which the person has or had work.</summary>
     public async Task<string?> SubjectNameAsync(ReadScope scope, CaseId @case, CancellationToken cancel = default)
     {
         string? name = null;
@@ -200,7 +201,7 @@ public sealed class InboxStore(IDatabase database)
     public async Task<string?> CampaignNameAsync(CaseId launching, CancellationToken cancel = default) =>
         (await CampaignNamesAsync([launching], cancel)).GetValueOrDefault(launching);
 
-    /// <summary>The same of several; those of which only a circle may know are not among them.</summary>
+    /// <summary>Returns the names of several campaigns, except need-to-know ones.</summary>
     public async Task<IReadOnlyDictionary<CaseId, string>> CampaignNamesAsync(
         IEnumerable<CaseId> launching,
         CancellationToken cancel = default
@@ -228,7 +229,7 @@ public sealed class InboxStore(IDatabase database)
         CancellationToken cancel = default
     ) => LoadsAsync(Load, people, today, cancel);
 
-    /// <summary>The same with what waits for them and others of their post.</summary>
+    /// <summary>Returns the same counts, including work in the queues of their posts.</summary>
     public Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> OpenAsync(
         IEnumerable<PersonId> people,
         DateOnly today,
@@ -242,7 +243,7 @@ public sealed class InboxStore(IDatabase database)
         CancellationToken cancel
     )
     {
-        // who has nothing to do has no row
+        // a person without work has no row
         var loads = people.Distinct().ToDictionary(person => person, _ => (0, 0));
         Query[] queries = [.. load.Of(loads.Keys, row => loads[row.Person(0)] = (row.Int(1), row.Int(2)), today)];
         if (queries.Length > 0)
@@ -263,7 +264,7 @@ public sealed class InboxStore(IDatabase database)
             .Select(some =>
             {
                 var statement = Assignees.First(assignee => assignee.Columns.Length / 2 >= some.Length);
-                // no item has the number -1: it stands for those that are missing
+                // pad the list with item -1, which never exists
                 return new Query(
                     statement.With([
                         .. some.Concat(
@@ -293,13 +294,15 @@ public sealed class InboxStore(IDatabase database)
         return found.ToLookup(each => each.Key, each => each.One);
     }
 
-    /// <summary>"|clerk@12|": empty for nearly everybody, and then nothing is compared.</summary>
+    /// <summary>Returns the lost posts as text, such as "|clerk@12|". It is empty for nearly everybody, and then nothing is compared.</summary>
     internal static string LostBy(ReadScope scope) =>
         scope.Lost.IsEmpty
             ? ""
             : $"|{string.Join('|', scope.Lost.Select(post => $"{post.Role}@{post.Organisation}"))}|";
 
-    /// <summary>That work which came through a post is still his: <see cref="LostBy"/> is parameter $2.</summary>
+    /// <summary>
+    /// Returns the condition that the person still holds the post through which the work came. <see cref="LostBy"/> is parameter $2.
+    /// </summary>
     /// <param name="assignee">the alias of the table</param>
     internal static string KeptBy(string assignee) =>
         $"($2 = '' or {assignee}.how = '{WorkItemAssigneeRow.ByName}' or $2 not like '%|' || {assignee}.role || '@' || {assignee}.organisation || '|%')";

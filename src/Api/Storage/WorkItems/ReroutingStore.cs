@@ -12,8 +12,8 @@ namespace Procedures.Api.Storage.WorkItems;
 public sealed record PendingRerouting(long Id, RoutingChange Change);
 
 /// <summary>
-/// Changes of posts, absences and the tree that open work has not followed yet. They are written with the change itself, and go when the work has
-/// followed: a host that dies in between leaves them for the next.
+/// Changes of posts, absences and the tree for which open work is not re-routed yet. A row is written with the change and deleted after the
+/// re-routing. If a host crashes in between, the next one finds the row.
 /// </summary>
 public sealed class ReroutingStore
 {
@@ -72,7 +72,7 @@ public sealed class ReroutingStore
 
     public ReroutingStore(IDatabase database) => this.database = database;
 
-    /// <summary>To be written with the change.</summary>
+    /// <summary>Returns the call to write together with the change.</summary>
     public static Call Adding(RoutingChange change) =>
         Add.With(
             change.Kind.ToString().ToLowerInvariant(),
@@ -111,7 +111,7 @@ public sealed class ReroutingStore
     public Task RemoveAsync(IEnumerable<PendingRerouting> done, CancellationToken cancel) =>
         database.WriteAsync([.. done.Select(rerouting => Remove.With(rerouting.Id))], cancel);
 
-    /// <summary>The open cases whose work the change may concern. Whether it does, the engine says.</summary>
+    /// <summary>Returns the open cases whose work the change may affect. The engine decides whether it does.</summary>
     public async Task<HashSet<CaseId>> CasesAsync(
         RoutingChange change,
         OrganisationDirectory directory,
@@ -142,7 +142,7 @@ public sealed class ReroutingStore
                 break;
             case RoutingChangeKind.Presence:
                 queries.AddRange(change.People.Select(person => Each(OfPerson.With(person))));
-                // a case that names somebody names a member of its own cell
+                // a case can name only members of its own cell
                 var cells = new HashSet<OrganisationId>();
                 await database.ReadAsync(
                     cancel,

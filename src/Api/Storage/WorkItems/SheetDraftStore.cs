@@ -5,7 +5,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.WorkItems;
 
-/// <summary>What a person has typed into a shared sheet: the sheet is one form, and is kept as one. It goes when nothing of it is left to send.</summary>
+/// <summary>Stores what a person has typed into a shared sheet, as one form. The draft is deleted when nothing is left to send.</summary>
 public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
 {
     private static readonly Statement Read = new(
@@ -53,7 +53,7 @@ public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
         return draft;
     }
 
-    /// <summary>Saves over the version that was seen, 0 where there was none; without one, over any.</summary>
+    /// <summary>Saves a draft over the expected version. 0 expects no draft; null overwrites any version.</summary>
     /// <returns>null when another page of the same person has saved meanwhile</returns>
     public async Task<Draft?> SaveAsync(
         PersonId person,

@@ -13,18 +13,18 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.WorkItems;
 
 /// <summary>An open row of a shared sheet, with its case as whoever has the row sees it.</summary>
-/// <param name="Draft">what he has typed into the work itself, on its own page</param>
+/// <param name="Draft">what the holder has typed on the work item's own page</param>
 public sealed record SheetWork(CaseState State, WorkItem Item, Draft? Draft);
 
-/// <summary>Work that has left the sheet of who had it there.</summary>
-/// <param name="State">of the case no more than its row says, unless the work is still open</param>
-/// <param name="IsDone">null: it is still open, and somebody else's</param>
+/// <summary>Work that is no longer on a person's sheet.</summary>
+/// <param name="State">only the data of the case's row, unless the work is still open</param>
+/// <param name="IsDone">null if it is still open and belongs to somebody else</param>
 public sealed record SheetGone(CaseState State, WorkItem Item, bool? IsDone, PersonId? DoneBy);
 
 /// <summary>Somebody else who has typed into a sheet and not sent it.</summary>
 public sealed record SheetTypist(PersonId Person, string Name, Instant At);
 
-/// <summary>How far a part of a sitting is.</summary>
+/// <summary>The progress of one part of a sitting.</summary>
 /// <param name="All">cases that have or had work on it</param>
 /// <param name="Open">those that still have</param>
 /// <param name="Since">when the first work came to it</param>
@@ -33,7 +33,7 @@ public sealed record SheetProgress(SheetKey Sheet, int All, int Open, Instant Si
 /// <summary>Shared sheets, read as a whole: a committee's list has thousands of rows.</summary>
 public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceData)
 {
-    /// <summary>So many states are read by one thread faster than by several.</summary>
+    /// <summary>Below this number of states, one thread reads faster than several.</summary>
     private const int Few = 60;
 
     private static readonly Statement Rows = new(
@@ -53,7 +53,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         Str
     );
 
-    // what he had on a sheet he may know of
+    // a person may know of work that they had on a sheet
     private static readonly Statement Gone = new(
         $"""
         select w.step, w.version, w.state, w.done_by, w.opened_at, case when w.state = 'open' then {StoredCases.Of(
@@ -70,7 +70,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         Int
     );
 
-    // whoever may do a row of it is named by its name alone: both see the sheet
+    // only the name of another holder is shown; both people see the sheet
     private static readonly Statement Typists = new(
         """
         select distinct d.person, p.name, d.at from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item
@@ -94,7 +94,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         Str
     );
 
-    // a sheet and those of the days to which its rows were put off
+    // matches a sheet and the sheets of the days to which its rows were postponed
     private const string OnAnyDay = "w.sheet_group >= $1 and w.sheet_group < $2";
 
     private static readonly Statement Waiting = new(
@@ -127,7 +127,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         Str
     );
 
-    /// <summary>The open rows that he has on the sheet, in no order.</summary>
+    /// <summary>Returns the person's open rows on the sheet, unordered.</summary>
     /// <param name="only">which of them; null: all</param>
     public async Task<IReadOnlyList<SheetWork>> ReadAsync(
         ReadScope scope,
@@ -170,7 +170,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         }
     }
 
-    /// <summary>What became of work that he had on a sheet and has no more, read together. Of need-to-know work nothing is told here.</summary>
+    /// <summary>Returns what became of work that the person no longer has on a sheet, in one read. Need-to-know work is left out.</summary>
     public async Task<IReadOnlyList<SheetGone>> GoneAsync(
         ReadScope scope,
         IReadOnlyCollection<(CaseId Case, int Item)> items,
@@ -236,9 +236,12 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         return found;
     }
 
-    /// <summary>Cases that have or had work on a sheet, on whatever day and whoever has it, each with the step: to be counted, not shown.</summary>
-    /// <param name="path">the way to the organisation whose sheet it is</param>
-    /// <param name="like">outside a campaign, done work is that of the same procedure and period as one of these</param>
+    /// <summary>
+    /// Returns the cases that have or had work on a sheet, on any day and with any holder, each with its step. They are for counting, not
+    /// for showing.
+    /// </summary>
+    /// <param name="path">the path of the organisation whose sheet it is</param>
+    /// <param name="like">outside a campaign, done work counts if it has the same procedure and period as one of these cases</param>
     /// <param name="but">open work that is left out while it has this version</param>
     public async Task<IReadOnlyList<(CaseState State, string Step)>> OthersAsync(
         SheetKey sheet,
@@ -250,7 +253,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     {
         var (found, known) = (new HashSet<(CaseId Case, string Step)>(), new HashSet<(CaseId Case, string Step)>());
         var list = sheet with { On = null };
-        // the stroke follows the point
+        // "/" sorts directly after ".", so it ends the range
         var (first, last, end) = (list.ToString(), $"{list}/", SubCaseStore.EndOf(path));
         void Add(Row row, HashSet<(CaseId, string)> to)
         {
@@ -260,7 +263,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         IEnumerable<Call> done = list.Campaign is { } campaign
             ? [DoneInCampaign.With(first, last, campaign, path, end)]
             : like.Select(id => DoneInPeriod.With(first, last, id, path, end));
-        // what is open is read first, so that nothing is missed that is done in between
+        // open work is read first, so that work finished between the reads is not missed
         await database.ReadAsync(
             cancel,
             [
@@ -296,8 +299,10 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         return found;
     }
 
-    /// <summary>How far these sheets of one campaign are, in the order in which their work came; one to which none came is left out.</summary>
-    /// <param name="path">the way to the organisation whose sheets they are</param>
+    /// <summary>
+    /// Returns the progress of these sheets of one campaign, in the order in which their work came. Sheets without work are left out.
+    /// </summary>
+    /// <param name="path">the path of the organisation whose sheets they are</param>
     public async Task<IReadOnlyList<SheetProgress>> ProgressAsync(
         CaseId campaign,
         string path,

@@ -34,7 +34,7 @@ public sealed class StrandedWorkStore(IDatabase database)
 
     public async Task<bool> AnyAsync() => (await database.ListAsync(ReadAny.With(), _ => true)).Count > 0;
 
-    /// <summary>Who holds most comes first.</summary>
+    /// <summary>Returns the holders, those with the most items first.</summary>
     public Task<List<StrandedHolder>> HoldersAsync(int most) =>
         database.ListAsync(ReadHolders.With(most), row => new StrandedHolder(
             row.Person(0),

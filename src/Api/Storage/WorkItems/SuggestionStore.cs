@@ -25,7 +25,7 @@ public sealed record StoredSuggestion(
 /// <summary>A suggestion that the morning's job has found.</summary>
 public sealed record FoundSuggestion(byte[] Key, PersonId? Person, OrganisationId Place, Suggestion Suggestion);
 
-/// <summary>The table of suggestions. A case that is open for the same occasion answers one, whoever opened it.</summary>
+/// <summary>The table of suggestions. A case for the same occasion settles a suggestion, whoever opened it.</summary>
 public sealed class SuggestionStore(IDatabase database, SettingStore settings)
 {
     private static readonly Statement ReadNoted = new(
@@ -55,7 +55,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         and exists (select 1 from definitions d where d.procedure = s.procedure and d.published)
         """;
 
-    // what was dismissed is not said again
+    // a dismissed suggestion is not made again
     private static readonly Statement Put = new(
         """
         insert into suggestions (procedure, subject_key, person, place, organisation, role, vi, en, occasion, data, since, seen) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
@@ -151,11 +151,11 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
             cancel
         );
 
-    /// <summary>What was found on a morning is so today.</summary>
+    /// <summary>Marks the suggestions found on an earlier morning as still valid today.</summary>
     public Task KeepAsync(string procedure, DateOnly found, DateOnly today, CancellationToken cancel) =>
         database.WriteAsync([Keep.With(procedure, found, today)], cancel);
 
-    /// <summary>What was not found this morning is no longer so.</summary>
+    /// <summary>Deletes the suggestions that were not found this morning.</summary>
     public Task DropOldAsync(string procedure, DateOnly today, CancellationToken cancel) =>
         database.WriteAsync([Drop.With(procedure, today)], cancel);
 
@@ -166,7 +166,9 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     public Task DropAsync(IEnumerable<StoredSuggestion> groundless) =>
         database.WriteAsync([.. groundless.Select(suggestion => DropOne.With(suggestion.Id))]);
 
-    /// <summary>What waits for a holder of these posts, the oldest first. Nobody decides on a suggestion about himself.</summary>
+    /// <summary>
+    /// Returns the suggestions that wait for a holder of these posts, the oldest first. Nobody decides on a suggestion about themselves.
+    /// </summary>
     public async Task<ImmutableArray<StoredSuggestion>> OfAsync(
         PersonId holder,
         IEnumerable<(OrganisationId Organisation, string Role)> posts,
@@ -234,7 +236,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
             row.Day(10)
         );
 
-    /// <summary>The last record and the last row of members' histories: while both stay, nothing new can be suggested.</summary>
+    /// <summary>Returns the ids of the last record and the last history row. While both are unchanged, nothing new can be suggested.</summary>
     public Task<(long Record, long MemberRow)> LastNotedAsync(bool withAbsences, CancellationToken cancel) =>
         database.SingleAsync(
             (withAbsences ? ReadLast : ReadLastBesideAbsences).With(),
@@ -242,7 +244,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
             cancel
         );
 
-    /// <summary>The records of one kind that stand for these people; who has none has an empty list.</summary>
+    /// <summary>Returns these people's valid records of one kind. A person without any gets an empty list.</summary>
     public async Task<Dictionary<PersonId, List<RegisterRecord>>> RecordsAsync(
         string kind,
         IReadOnlyCollection<PersonId> people,

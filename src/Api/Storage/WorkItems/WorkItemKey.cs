@@ -30,7 +30,7 @@ public readonly record struct WorkItemKey(CaseId Case, int Item) : IParsable<Wor
     public static WorkItemKey Parse(string s, IFormatProvider? provider) =>
         TryParse(s, provider, out var key) ? key : throw new FormatException("A work item is written {case}-{number}.");
 
-    /// <summary>The same word as in an address.</summary>
+    /// <summary>Writes the key in JSON as the same text as in an address.</summary>
     internal sealed class InJson : JsonConverter<WorkItemKey>
     {
         public override WorkItemKey Read(
