@@ -87,7 +87,7 @@ internal sealed class Soundness : DefinitionCheck
             new SortedSet<string>(StringComparer.Ordinal)
         );
         var left = MostStates;
-        foreach (var (node, host) in drawing.Begins.Select(node => (node, (string?)null)).Concat(SideRoads(definition)))
+        foreach (var (node, host) in drawing.Begins.Select(node => (node, (string?)null)).Concat(SidePaths(definition)))
         {
             var seen = new HashSet<string>();
             var open = new Queue<TokenSpace.State>(space.Begin(node, host));
@@ -120,6 +120,6 @@ internal sealed class Soundness : DefinitionCheck
     }
 
     /// <summary>Returns the side paths that start when a deadline passes. Each runs in parallel with its step.</summary>
-    private static IEnumerable<(string Node, string? Host)> SideRoads(Definition definition) =>
+    private static IEnumerable<(string Node, string? Host)> SidePaths(Definition definition) =>
         definition.Lines.Where(line => line.Port == HumanStep.Overdue).Select(line => (line.To, (string?)line.From));
 }

@@ -10,7 +10,7 @@ namespace Procedures.Steps;
 /// </summary>
 public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label)
 {
-    /// <summary>The port of the side road that opens when the step's deadline has passed.</summary>
+    /// <summary>The port of the side path that opens when the step's deadline has passed.</summary>
     public const string Overdue = "overdue";
 
     public sealed override ImmutableArray<string> Ports => [.. Outcomes.Select(outcome => outcome.Id), Overdue];

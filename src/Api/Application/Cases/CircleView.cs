@@ -17,7 +17,7 @@ public sealed record CircleView(
     bool MayAsk
 );
 
-/// <param name="Part">handles, named, asked or inspects</param>
+/// <param name="Part">handles, named, asked, inspects or keeps</param>
 /// <param name="For">the person's part in the case, in words</param>
 /// <param name="Until">null: as long as the person has the work</param>
 /// <param name="By">whose action added the person to the circle</param>

@@ -144,7 +144,7 @@ public sealed class ImportReader(
     public RegisterPeople People() =>
         new(database, procedure => referenceData.Current.Definitions.Latest(procedure)?.Name.Vi ?? procedure);
 
-    /// <summary>Of a refused file only the reason is kept. A file without a header row stays for a day, so that the row can be chosen.</summary>
+    /// <summary>Of a refused file only the reason is kept. A file without a header row stays for some days, so that the row can be chosen.</summary>
     private async Task RefuseAsync(Import import, ImportHead head, CancellationToken cancel)
     {
         await imports.DropLinesAsync(import.Number, cancel);

@@ -55,7 +55,7 @@ public sealed record StepReference(string Id, string Kind, string Name)
 /// <summary>A deadline as of the case clock's day.</summary>
 /// <param name="Id">number within the case, for an extension</param>
 /// <param name="Of">id of the step or span</param>
-/// <param name="State">running, soon (two working days or fewer), late, paused</param>
+/// <param name="State">running, soon (two working days or fewer), late, paused, waiting or reached</param>
 /// <param name="DaysLeft">working days left; negative when late; what was left when paused</param>
 /// <param name="DaysAllowed">working days from the start to the due day; <paramref name="DaysUsed"/> of them have passed</param>
 /// <param name="Words">"Còn 3 ngày làm việc", "Quá hạn 1 ngày làm việc", "Tạm dừng"</param>

@@ -153,7 +153,7 @@ public sealed record FieldView
 {
     public required string Id { get; init; }
 
-    /// <summary>text, longText, number, date, choice, multiChoice, yesNo, member, organisation, file or repeat.</summary>
+    /// <summary>text, longText, number, date, choice, multiChoice, yesNo, member, organisation, file, scores or repeat.</summary>
     public required string Type { get; init; }
     public required string Label { get; init; }
     public required bool Required { get; init; }
@@ -358,8 +358,6 @@ public sealed record ReturnStepView(string Id, string Name);
 /// <param name="Threshold">"ít nhất 2/3 đảng viên chính thức"</param>
 /// <param name="Basis">the source of the threshold</param>
 /// <param name="Words">"Cần 14/20 (…)"</param>
-/// <param name="SecondPersons">who may be the second person</param>
-/// <param name="Subject">the person voted on, for the heading of the sheet</param>
 /// <param name="Committee">a committee's body votes: written opinions are allowed</param>
 public sealed record VoteView(
     int Base,

@@ -11,7 +11,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Reads and writes the kinds of records that an office defines.</summary>
+/// <summary>What terms and conditions read of the register: records, organisations, members and earlier cases.</summary>
 internal sealed class RegisterValues(Run run) : RunPart(run)
 {
     /// <summary>Resolves <c>records.kind</c> to the rows, and <c>records.kind.value</c> to that value of the latest row.</summary>

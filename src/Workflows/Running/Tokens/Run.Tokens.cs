@@ -147,7 +147,7 @@ internal sealed partial class Run
             Emit(new TokenConsumed(token.Id));
     }
 
-    internal void CloseSideRoads(int host, string reason)
+    internal void CloseSidePaths(int host, string reason)
     {
         foreach (var side in State.Tokens.Values.Where(token => token.Host == host))
             Close(side, reason);

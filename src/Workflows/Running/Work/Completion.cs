@@ -182,7 +182,7 @@ internal sealed class Completion(Run run) : RunPart(run)
             )
         )
         {
-            Run.CloseSideRoads(item.Id, "Bước chính đã xong.");
+            Run.CloseSidePaths(item.Id, "Bước chính đã xong.");
             Run.Settle();
             return;
         }
@@ -194,7 +194,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         if (outcome.MovesTo is { } field && values.At(field).Number is { } moved)
             Run.Moves.Relocate(new OrganisationId((int)moved), on, new(outcome.Label.Vi, IsByHand: false));
         if (!again)
-            Run.CloseSideRoads(item.Id, "Bước chính đã xong.");
+            Run.CloseSidePaths(item.Id, "Bước chính đã xong.");
         var returned =
             target is not null || outcome.Supplement ? new Returned(step.Id, By.Name, done.Comment ?? "", Now) : null;
         if (outcome.SuspendsUntil is { } until)

@@ -66,7 +66,7 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
         Run.Reminders.EndReminders(item);
         Run.Deadlines.EndFor(item, null, null);
         Emit(new WorkItemClosed(item.Id, item.Step, reason));
-        Run.CloseSideRoads(item.Id, reason);
+        Run.CloseSidePaths(item.Id, reason);
     }
 
     internal WorkItem Require(int id)
