@@ -35,13 +35,19 @@ public sealed partial class LevelTests
                 .. levels.Skip(index + 1).SelectMany(above => above).Select(folder => $"{name}.{folder}"),
             ];
             var failing = Types.InAssembly(project).ShouldNot().HaveDependencyOnAny(higher).GetResult().FailingTypes;
-            users.UnionWith(failing.Where(type => level.Contains(FolderOf(type.FullName))).Select(type => type.Name));
+            users.UnionWith(
+                failing
+                    .Where(type => level.Contains(FolderOf(type.FullName)))
+                    .Select(type => OuterNameOf(type.FullName))
+            );
         }
         return users.Where(user => !user.EndsWith("Registration", StringComparison.Ordinal));
 
         string? FolderOf(string? fullName) =>
             fullName?.StartsWith($"{name}.", StringComparison.Ordinal) == true ? fullName.Split('.')[3] : null;
     }
+
+    private static string OuterNameOf(string fullName) => fullName.Split('.')[^1].Split('/', '+')[0];
 
     private static string[][] LevelsOf(string project) =>
         [

@@ -1,6 +1,4 @@
-using System.Text.Json.Serialization;
 using Procedures.Api.Application.Viewing;
-using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Cases;
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Designing.Simulator;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;

@@ -1,9 +1,3 @@
-using Ical.Net;
-using Ical.Net.CalendarComponents;
-using Ical.Net.DataTypes;
-using Ical.Net.Serialization;
-using Calendar = Ical.Net.Calendar;
-
 namespace Procedures.Api.Application.Mail;
 
 /// <summary>A meeting as a calendar stores it. The same id with a higher sequence replaces what was sent before.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Viewing;

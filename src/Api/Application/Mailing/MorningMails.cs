@@ -6,7 +6,6 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Timers;
-using Procedures.Definitions;
 using Procedures.Digests;
 using Procedures.Organisations;
 

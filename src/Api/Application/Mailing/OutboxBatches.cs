@@ -1,11 +1,8 @@
 using System.Collections.Immutable;
-using Microsoft.Extensions.Options;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
-using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Mailing;
 

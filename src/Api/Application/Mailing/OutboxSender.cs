@@ -4,8 +4,6 @@ using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Mail.Smtp;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Mail;
-using Procedures.Api.Storage.Running;
-using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Mailing;
 

@@ -3,7 +3,6 @@ using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Timers;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;

@@ -1,13 +1,10 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Deadlines;
 using Procedures.Organisations;
-using Procedures.Rules;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Register;

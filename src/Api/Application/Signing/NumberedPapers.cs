@@ -1,9 +1,7 @@
-using System.Text.Json;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;

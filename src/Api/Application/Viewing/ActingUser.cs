@@ -1,6 +1,3 @@
-using Procedures.Organisations;
-using Procedures.Running;
-
 namespace Procedures.Api.Application.Viewing;
 
 /// <summary>The user who acts: an administrator, a person acting for themselves, or the server's command line (null).</summary>

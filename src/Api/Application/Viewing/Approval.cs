@@ -1,8 +1,5 @@
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
-using Procedures.Guarding;
-using Procedures.Organisations;
-using Procedures.Running;
 
 namespace Procedures.Api.Application.Viewing;
 

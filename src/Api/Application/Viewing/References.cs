@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Procedures.Api.Application.Cases;
 
 namespace Procedures.Api.Application.Viewing;
 

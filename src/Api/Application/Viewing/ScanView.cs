@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Procedures.Running;
-
 namespace Procedures.Api.Application.Viewing;
 
 /// <summary>A photo or scan on the line of a paper. <c>Id</c> names the file: GET /api/files/{id}.</summary>

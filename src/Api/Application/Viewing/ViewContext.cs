@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Globalization;
-using Procedures.Api.Application.Access;
 using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Guarding;

@@ -3,7 +3,6 @@ using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Viewing;

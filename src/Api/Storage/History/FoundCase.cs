@@ -1,10 +1,6 @@
 using System.Collections.Immutable;
-using Microsoft.EntityFrameworkCore;
-using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.Database;
 using Procedures.Definitions;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.History;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
 using Procedures.Api.Storage.Database;
-using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 using Procedures.Running;
 

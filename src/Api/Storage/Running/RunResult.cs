@@ -1,7 +1,5 @@
 using System.Buffers.Binary;
 using System.Collections.Immutable;
-using System.Security.Cryptography;
-using System.Text;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
