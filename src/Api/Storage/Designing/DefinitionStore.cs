@@ -105,7 +105,10 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
                 throw new ConfigurationFaultException($"{file.Path}: {new DefinitionRefusedException(errors).Message}");
         }
         await database.WriteAsync(
-            [.. files.SelectMany(file => Adding(file.Definition, file.Json, publish: true)), ReferenceDataCache.MoveVersion.With()],
+            [
+                .. files.SelectMany(file => Adding(file.Definition, file.Json, publish: true)),
+                ReferenceDataCache.MoveVersion.With(),
+            ],
             cancel
         );
         await referenceData.ReloadAsync(definitions, cancel);

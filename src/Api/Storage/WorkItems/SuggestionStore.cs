@@ -275,6 +275,5 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     }
 
     /// <summary>The key that the case gets when somebody opens it.</summary>
-    public byte[] KeyOf(Subject subject, Occasion occasion) =>
-        SubjectKeys.Of(subject, occasion, settings.SubjectKey);
+    public byte[] KeyOf(Subject subject, Occasion occasion) => SubjectKeys.Of(subject, occasion, settings.SubjectKey);
 }
