@@ -58,9 +58,9 @@ internal sealed class CaseAct(ITransaction transaction, StepPlanner planner, Act
 
         var answer = await script(this);
 
-        // the commit of the last try may have arrived while this one was reading
-        if (await tries.Sent.HasArrivedAsync(transaction))
-            return WithoutCommit(tries.Sent.Results);
+        // without the lock, the commit of the last try may have arrived while this one was reading
+        if (!isAlone && await tries.Sent.HasArrivedAsync(transaction))
+            return tries.Sent.Results;
         if (
             answer is not RunResult.Done { Wrote: true }
             && await RepeatedRequests.FindAsync(transaction, idempotency) is { } repeated
