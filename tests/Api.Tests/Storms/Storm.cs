@@ -68,12 +68,20 @@ internal sealed partial class Storm(Desk desk)
         {
             var entries = (await desk.Cases.ReadAsync(@case.Id)).Entries.Where(entry => entry.At >= beginning);
             var written = entries.Select(entry => JsonSerializer.Serialize(entry, CaseJson.Options));
-            lines.AddRange(
-                written.Select(json => $"{desk.Cases.LabelOf(@case.Id)} {Changing().Replace(json, Steady)}")
-            );
+            lines.AddRange(written.Select(json => $"{desk.Cases.LabelOf(@case.Id)} {WithoutChance(json)}"));
         }
         return lines;
     }
+
+    /// <summary>The versions on which a case has run are sorted by their random ids, so they are sorted again without them.</summary>
+    private string WithoutChance(string json) =>
+        Versions()
+            .Replace(Changing().Replace(json, Steady), list =>
+                string.Join(',', list.Value.Split(',').Order(StringComparer.Ordinal))
+            );
+
+    [GeneratedRegex(@"(?<=""ranOn"":\[)[^\]]*")]
+    private static partial Regex Versions();
 
     /// <summary>The id of a case or of a version or file, or an instant.</summary>
     [GeneratedRegex(@"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\b[0-9a-f]{15,64}\b|\b1\d{12}\b")]
