@@ -256,6 +256,54 @@ public sealed class PeriodTests
     }
 
     [Fact]
+    public void A_written_round_ends_on_its_day_though_a_merger_has_left_nobody_competent()
+    {
+        var @case = new AProcedure()
+            .With("matter", "\"admission\"")
+            .Node("start", "Elsa.Start")
+            .Node(
+                "decide",
+                "Procedures.Vote",
+                """{ "body": "decider", "threshold": "competence", "quorum": "quorum.committee", "who": [ { "role": "committee-secretary", "of": "decider" } ] }"""
+            )
+            .Finish("over")
+            .Lines(
+                "start -> decide",
+                "decide.reached -> over",
+                "decide.not-reached -> over",
+                "decide.no-meeting -> over"
+            )
+            .OpenedAbout()
+            .On("2026-03-02");
+        var holder = @case.State.WorkItems.Values.Single().Assignees.Single();
+        var secretary = new Actor(holder.Person, holder.Name, holder.Role, holder.Organisation);
+        var tree = @case.Province.Organisations;
+        var other = tree.Body(holder.Organisation, Bodies.StandingCommittee, Day("2026-03-02"))
+            .First(seat => seat.Person != holder.Person)
+            .Person.Value;
+        var form = JsonSerializer.SerializeToElement(
+            new
+            {
+                chair = holder.Person.Value,
+                minutesTaker = other,
+                secondPerson = other,
+            }
+        );
+        @case.Accepts(new AskInWriting(@case.Item("decide"), form) { By = secretary });
+        var merged = tree.Get(SceneTree.Cell) with { Dissolved = Day("2026-02-28"), Successor = new(22) };
+        var founded = NewCell(22, "2026-03-01") with
+        {
+            Parents = Dated.Since<OrganisationId?>(SceneTree.Commune, Day("2026-03-01")),
+        };
+        @case.Province.Reorganise(tree.With(new TreeChange([merged, founded], [], [])), "Sáp nhập");
+
+        var vote = @case.On("2026-03-16").State.WorkItems.Values.Single();
+
+        vote.InWriting.ShouldBeNull();
+        vote.Assignees.ShouldBe([holder]);
+    }
+
+    [Fact]
     public void A_case_that_is_opened_about_a_person_in_a_merged_cell_lies_at_the_successor()
     {
         var earlier = WaitingForCompetentBody();

@@ -155,7 +155,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         var step = Definition.Step(item.Step);
         var seated = Run.Bodies.BaseOf(step.Voters!, Today).Counted.Select(member => member.Member).ToHashSet();
         var gone = round.Members.RemoveAll(member => seated.Contains(member.Person));
-        var holders = Run.Routing.Assignees(step, State.Tokens[item.Token]);
+        var holders = HoldersOf(item);
         if (gone.IsEmpty && holders.SequenceEqual(round.Holders))
             return;
 
@@ -293,16 +293,18 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         Emit(new WrittenRoundChanged(waiting, words));
     }
 
+    /// <summary>Who holds the vote today. Where the rules name nobody, as after a merger, the keepers of the round do.</summary>
+    private ImmutableArray<Assignee> HoldersOf(WorkItem item) =>
+        Run.Routing.HoldersToday(item with { Assignees = item.InWriting!.Holders });
+
     private void EndRound(WorkItem item, Text words, string? reason = null)
     {
         EndClosingOf(item);
-        var step = Definition.Step(item.Step);
-        var token = State.Tokens[item.Token];
         var ordinary = item with
         {
             InWriting = null,
-            Assignees = Run.Routing.Assignees(step, token),
-            Together = Run.SharedSheets.RowOf(step, token),
+            Assignees = HoldersOf(item),
+            Together = Run.SharedSheets.RowToday(item),
             Version = item.Version + 1,
         };
         Emit(new WrittenRoundChanged(ordinary, words, reason));

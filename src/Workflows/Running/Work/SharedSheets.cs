@@ -38,7 +38,7 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
     }
 
     /// <summary>Where the rules name nobody, the row stays on its sheet.</summary>
-    private SheetRow? RowToday(WorkItem item)
+    internal SheetRow? RowToday(WorkItem item)
     {
         try
         {
