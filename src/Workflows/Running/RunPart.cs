@@ -6,7 +6,10 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>One job within a decision. A part reads the case and changes it only by events. It reaches tokens and other parts through <see cref="Run"/>.</summary>
+/// <summary>
+/// One job within a decision. A part reads the case and changes it only by events.
+/// It reaches tokens and other parts through <see cref="Run"/>.
+/// </summary>
 internal abstract class RunPart(Run run)
 {
     protected static Answer Nothing { get; } = new(null, null);

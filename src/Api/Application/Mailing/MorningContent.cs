@@ -167,9 +167,12 @@ internal static class MorningContent
             );
         }
 
+        string LateTasks(MorningUnit unit) =>
+            Say($"{unit.Late} việc", unit.Late == 1 ? "1 task" : $"{unit.Late} tasks");
+
         MailItem Unit(MorningUnit unit) =>
             new(
-                $"{referenceData.Directory.NameOf(unit.Unit, language == Language.English)}: {Say($"{unit.Late} việc", unit.Late == 1 ? "1 task" : $"{unit.Late} tasks")}",
+                $"{referenceData.Directory.NameOf(unit.Unit, language == Language.English)}: {LateTasks(unit)}",
                 unit is { Holders: [var most, ..], Held: { } count }
                     ? $"{Holder(most)} {Say($"giữ {count} việc", $"holds {count}")}"
                     : "",

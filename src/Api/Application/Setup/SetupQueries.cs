@@ -61,6 +61,10 @@ public sealed class SetupQueries(
         var below = directory
             .All.Where(organisation => organisation.Id != directory.Root && organisation.Exists(today))
             .ToArray();
+        var directlyBelow = directory.ChildrenAt(directory.Root, today).Count();
+        var grassroots = below.Count(organisation =>
+            OrganisationTypes.IsGrassroots(directory.TypeAt(organisation.Id, today))
+        );
         var counted = await members.CountAsync(directory.Root);
         var held = await posts.ListAsync(viewer, new PostQuery(), language);
         var ready = held.All - held.Open;
@@ -105,8 +109,8 @@ public sealed class SetupQueries(
                 below.Length == 0
                     ? context.Say("Nhập từ tệp Excel, hoặc thêm từng tổ chức", "From an Excel file, or one by one")
                     : context.Say(
-                        $"{N(directory.ChildrenAt(directory.Root, today).Count())} đảng bộ trực thuộc, {N(below.Count(organisation => OrganisationTypes.IsGrassroots(directory.TypeAt(organisation.Id, today))))} tổ chức cơ sở đảng",
-                        $"{N(directory.ChildrenAt(directory.Root, today).Count())} directly below, {N(below.Count(organisation => OrganisationTypes.IsGrassroots(directory.TypeAt(organisation.Id, today))))} grassroots organisations"
+                        $"{N(directlyBelow)} đảng bộ trực thuộc, {N(grassroots)} tổ chức cơ sở đảng",
+                        $"{N(directlyBelow)} directly below, {N(grassroots)} grassroots organisations"
                     ),
                 below.Length > 0,
                 Pages.Organisations,

@@ -148,14 +148,16 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                     && other is not UnknownNode,
             null => false,
         };
+        var norMapped =
+            place == node ? (Vi: "", En: "") : (Vi: $" và cũng không có bước “{place}”", En: $", nor “{place}”");
         RefuseUnless(
             holds,
             Refusal.At(
                 $"mapping.{node}",
                 "step-vanished",
                 new(
-                    $"Hồ sơ đang ở bước “{name.Vi}”, phiên bản mới không còn bước này{(place == node ? "" : $" và cũng không có bước “{place}”")}. Đề nghị chọn bước thay thế.",
-                    $"The case is at the step “{name.En}”, which the new version no longer has{(place == node ? "" : $", nor “{place}”")}. Choose the step that takes its place."
+                    $"Hồ sơ đang ở bước “{name.Vi}”, phiên bản mới không còn bước này{norMapped.Vi}. Đề nghị chọn bước thay thế.",
+                    $"The case is at the step “{name.En}”, which the new version no longer has{norMapped.En}. Choose the step that takes its place."
                 )
             )
         );

@@ -153,9 +153,11 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
             .Where(answer => counts.Count.ContainsKey(answer.Id))
             .Select(answer => (answer.Label, Of: $"{counts.Count[answer.Id]}/{counts.Scope}"))
             .ToArray();
+        var vietnamese = string.Concat(said.Select(entry => $"; {entry.Label.Vi.ToLowerInvariant()} {entry.Of}"));
+        var english = string.Concat(said.Select(entry => $"; {entry.Label.En.ToLowerInvariant()} {entry.Of}"));
         return new(
-            $"Trả lời {counts.Done}/{counts.Scope}, đạt {counts.Share}{string.Concat(said.Select(entry => $"; {entry.Label.Vi.ToLowerInvariant()} {entry.Of}"))}; im lặng {silent}/{counts.Scope}",
-            $"{counts.Done} of {counts.Scope} answered, {counts.Share}{string.Concat(said.Select(entry => $"; {entry.Label.En.ToLowerInvariant()} {entry.Of}"))}; silent {silent}/{counts.Scope}"
+            $"Trả lời {counts.Done}/{counts.Scope}, đạt {counts.Share}{vietnamese}; im lặng {silent}/{counts.Scope}",
+            $"{counts.Done} of {counts.Scope} answered, {counts.Share}{english}; silent {silent}/{counts.Scope}"
         );
     }
 

@@ -290,10 +290,14 @@ public sealed class SimulationViews(
             });
     }
 
-    private string Post(Recipient to) =>
-        Simulated.Organisations.PostsOf(to.Person, Simulated.Today).FirstOrDefault() is { } post
-            ? $" ({Simulated.Organisations.Roles.NameOf(post.Role, language == Language.English)}, {Simulated.Organisations.NameOf(post.Organisation, language == Language.English)})"
-            : "";
+    private string Post(Recipient to)
+    {
+        var tree = Simulated.Organisations;
+        if (tree.PostsOf(to.Person, Simulated.Today).FirstOrDefault() is not { } post)
+            return "";
+        var english = language == Language.English;
+        return $" ({tree.Roles.NameOf(post.Role, english)}, {tree.NameOf(post.Organisation, english)})";
+    }
 
     private SimulatedPaperView[] Papers(SimulatedCase @case, ViewContext context)
     {

@@ -7,7 +7,10 @@ namespace Procedures.Api.Portal.Shared.Forms;
 /// <summary>Describes points in words, and gives the page's script what it needs to do the same while they are typed.</summary>
 internal static class ScoreWords
 {
-    /// <summary>"89,9 điểm · cao nhất được xếp Hoàn thành tốt nhiệm vụ, vì tổng điểm là 89,9"; empty while something is missing. If only a total is typed, it is not repeated.</summary>
+    /// <summary>
+    /// "89,9 điểm · cao nhất được xếp Hoàn thành tốt nhiệm vụ, vì tổng điểm là 89,9"; empty while something is missing.
+    /// If only a total is typed, it is not repeated.
+    /// </summary>
     public static string Found(ScoresView scores, Language language)
     {
         if (scores.Sum is not { } sum || scores.Bands.FirstOrDefault(band => band.Id == scores.Ceiling) is not { } best)
