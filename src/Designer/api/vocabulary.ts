@@ -1,4 +1,4 @@
-import type { Option } from '../model/kinds';
+import type { Kinds, Option } from '../model/kinds';
 import type { Text } from '../model/text';
 import { get } from './http';
 
@@ -29,6 +29,12 @@ export interface Vocabulary {
   readonly templates?: readonly Option[];
   readonly builtIn?: BuiltInNames;
   readonly today: string;
+}
+
+/** What does not change while one edits: step kinds and the vocabulary. */
+export interface Surroundings {
+  readonly kinds: Kinds;
+  readonly vocabulary: Vocabulary;
 }
 
 /** Names for the ids that a drawing uses and does not define itself. */

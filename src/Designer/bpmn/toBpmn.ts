@@ -1,4 +1,4 @@
-import type { Surroundings } from '../editor/context';
+import type { Surroundings } from '../api/vocabulary';
 import type { JsonObject } from '../model/json';
 import { objectsOf, stringOf, stringsOf } from '../model/json';
 import type { Kinds } from '../model/kinds';

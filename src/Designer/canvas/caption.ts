@@ -1,4 +1,4 @@
-import type { Surroundings } from '../editor/context';
+import type { Surroundings } from '../api/vocabulary';
 import { isControl } from '../icons/kinds';
 import type { Activity, Workflow } from '../model/workflow';
 import { deadlineWords } from '../words/describe';

@@ -1,5 +1,5 @@
 import type { ElkExtendedEdge, ElkNode, LayoutOptions } from 'elkjs/lib/elk-api';
-import type { Surroundings } from '../editor/context';
+import type { Surroundings } from '../api/vocabulary';
 import { placedByLayout } from '../model/arranged';
 import type { Edit } from '../model/edits';
 import { arrange } from '../model/edits';

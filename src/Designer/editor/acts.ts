@@ -1,3 +1,4 @@
+import type { Surroundings } from '../api/vocabulary';
 import { graphOf, layout } from '../canvas/layout';
 import {
   add,
@@ -20,7 +21,6 @@ import { portsOf } from '../model/kinds';
 import type { Point, Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, labelOf, lineId, positionOf } from '../model/workflow';
 import { t, words } from '../words/say';
-import type { Surroundings } from './context';
 import type { Session } from './session';
 import { workflowOf } from './session';
 

@@ -1,3 +1,4 @@
+import type { Surroundings } from '../api/vocabulary';
 import type { Port } from '../model/kinds';
 import { portsOf } from '../model/kinds';
 import type { Workflow } from '../model/workflow';
@@ -5,7 +6,6 @@ import { activityOf, connectionsOf, labelOf, portOf } from '../model/workflow';
 import { t, words } from '../words/say';
 import { doneBy } from '../words/sentences';
 import { stepName } from './acts';
-import type { Surroundings } from './context';
 
 /** What a screen reader says of a step: its name, its kind, who does it and where it leads. */
 export function announcementOf(step: string, workflow: Workflow, { kinds, vocabulary }: Surroundings): string {

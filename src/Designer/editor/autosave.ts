@@ -1,6 +1,6 @@
 import { ApiFailure } from '../api/http';
 import type { Draft } from '../api/definitions';
-import type { Seen } from '../model/merge';
+import type { Seen } from '../model/mergeLines';
 import type { Workflow } from '../model/workflow';
 
 /** What has become of the edits, for the words in the top bar. */

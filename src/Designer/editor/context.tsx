@@ -1,15 +1,8 @@
 import { createContext, useContext, useSyncExternalStore } from 'react';
-import type { Vocabulary } from '../api/vocabulary';
-import type { Kinds } from '../model/kinds';
+import type { Surroundings } from '../api/vocabulary';
 import type { Workflow } from '../model/workflow';
 import type { Session, State } from './session';
 import { workflowOf } from './session';
-
-/** What does not change while one edits: step kinds and the vocabulary. */
-export interface Surroundings {
-  readonly kinds: Kinds;
-  readonly vocabulary: Vocabulary;
-}
 
 export const SessionContext = createContext<Session | undefined>(undefined);
 export const SurroundingsContext = createContext<Surroundings | undefined>(undefined);

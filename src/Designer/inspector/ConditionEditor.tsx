@@ -1,17 +1,17 @@
-import { useState } from 'react';
 import { Icon } from '../icons/Icon';
 import type { Json, JsonObject } from '../model/json';
-import { isList, isObject, listOf, stringOf, stringsOf } from '../model/json';
-import { isRows, rowFieldsOf } from '../words/describe';
+import { isList, isObject, listOf, stringOf } from '../model/json';
+import { isRows, rowFieldsOf } from '../words/paths';
 import { t, words } from '../words/say';
 import { conditionWords, operatorWords } from '../words/sentences';
-import { optionsAt, withNamesFor } from '../words/values';
+import { optionsAt } from '../words/values';
 import { Field } from './fields';
 import type { Edits, Frame } from './frame';
 import { useFrame } from './frame';
+import { Literal, Several } from './Literal';
 import { PathButton } from './picks';
 import { addAbove } from './reach';
-import { Literal, Term } from './TermEditor';
+import { Term } from './TermEditor';
 import { Among, InRow } from './Within';
 
 /** The forms a condition has; rows joined by all or any, turned round, asked of the rows of a list. */
@@ -361,66 +361,6 @@ function Row({
           )}
         </div>
       )}
-    </div>
-  );
-}
-
-export function Several({
-  label,
-  edits,
-  options,
-}: {
-  readonly label: string;
-  readonly edits: Edits;
-  readonly options: readonly {
-    readonly id: string;
-    readonly label: { readonly vi: string; readonly en?: string | undefined };
-  }[];
-}) {
-  const frame = useFrame();
-  const { locked } = frame;
-  // a comma that was just typed stays, although nothing follows it yet
-  const [typed, setTyped] = useState<string>();
-  const chosen = listOf(edits.value);
-  const named = withNamesFor(chosen, options, frame);
-  const others = stringsOf(chosen).filter((id) => !named.some((option) => option.id === id));
-  if (options.length === 0) {
-    return (
-      <input
-        aria-label={t(`${label}, cách nhau bằng dấu phẩy`, `${label}, separated by commas`)}
-        type="text"
-        readOnly={locked}
-        value={typed ?? chosen.map(String).join(', ')}
-        onBlur={() => setTyped(undefined)}
-        onChange={(event) => {
-          setTyped(event.target.value);
-          edits.change(
-            event.target.value
-              .split(',')
-              .map((each) => each.trim())
-              .filter(Boolean),
-            'several',
-          );
-        }}
-      />
-    );
-  }
-  return (
-    <div className="many-options" role="group" aria-label={label}>
-      {[...named, ...others.map((id) => ({ id, label: { vi: id } }))].map((option) => (
-        <label key={option.id}>
-          <input
-            type="checkbox"
-            value={option.id}
-            disabled={locked}
-            checked={chosen.includes(option.id)}
-            onChange={(event) =>
-              edits.change(event.target.checked ? [...chosen, option.id] : chosen.filter((each) => each !== option.id))
-            }
-          />
-          <span>{words(option.label)}</span>
-        </label>
-      ))}
     </div>
   );
 }

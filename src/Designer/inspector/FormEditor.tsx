@@ -6,7 +6,7 @@ import { listOf, objectOf, objectsOf, stringOf } from '../model/json';
 import { isSpokenOf } from '../model/spoken';
 import { camel, free, kebab, text, textOf } from '../model/text';
 import { procedureOf, withProcedure } from '../model/workflow';
-import { pathWords, stepGroup } from '../words/describe';
+import { pathWords, stepGroup } from '../words/paths';
 import { t, words } from '../words/say';
 import { isFixedRows } from '../words/sentences';
 import { ConditionField } from './ConditionEditor';

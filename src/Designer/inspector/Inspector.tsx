@@ -14,16 +14,9 @@ import { isSpokenOf } from '../model/spoken';
 import { free, kebab, textOf, withTextIn } from '../model/text';
 import type { Activity } from '../model/workflow';
 import { activitiesOf, activityOf, labelOf, notesOf, procedureOf, unwrapped } from '../model/workflow';
-import {
-  deadlineWords,
-  effectWords,
-  labelFor,
-  mergedWords,
-  pathsFor,
-  ruleWords,
-  whoWords,
-  withPaths,
-} from '../words/describe';
+import { deadlineWords, effectWords, labelFor, ruleWords, whoWords } from '../words/describe';
+import { pathsFor } from '../words/drawingPaths';
+import { mergedWords, withPaths } from '../words/paths';
 import { conditionWords, termWords } from '../words/sentences';
 import { t, words } from '../words/say';
 import { PhaseSection } from '../phases/PhaseSection';

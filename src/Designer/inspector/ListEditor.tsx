@@ -5,11 +5,11 @@ import { useSession } from '../editor/context';
 import { Icon } from '../icons/Icon';
 import type { JsonObject } from '../model/json';
 import { moved } from '../model/json';
+import { mergedWords } from '../words/paths';
 import { t, words } from '../words/say';
 import type { Edits } from './frame';
 import { useFrame } from './frame';
 import { addAbove } from './reach';
-import { mergedWords } from '../words/describe';
 
 /** A list of things that are edited one by one and whose order counts: dragged by the handle, or moved by its buttons and Alt+arrows. What happens to a row is said aloud, and the focus stays with it. */
 export function ListEditor({

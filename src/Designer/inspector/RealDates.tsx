@@ -5,7 +5,7 @@ import { ApiFailure } from '../api/http';
 import { whenStill } from '../editor/still';
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, stringOf } from '../model/json';
-import { pathWords } from '../words/describe';
+import { pathWords } from '../words/paths';
 import { day, t, words } from '../words/say';
 import { useFrame } from './frame';
 

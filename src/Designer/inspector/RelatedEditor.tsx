@@ -1,7 +1,7 @@
 import type { JsonObject } from '../model/json';
 import { objectsOf, stringOf } from '../model/json';
 import { free, text } from '../model/text';
-import { pathsFor } from '../words/describe';
+import { pathsFor } from '../words/drawingPaths';
 import { t } from '../words/say';
 import { relatedName } from '../words/unlistedPaths';
 import { ConditionField } from './ConditionEditor';

@@ -1,16 +1,12 @@
-import { useState } from 'react';
 import { Icon } from '../icons/Icon';
-import type { Json } from '../model/json';
-import { isList, isObject, listOf, stringOf } from '../model/json';
+import { listOf, stringOf } from '../model/json';
 import type { Option } from '../model/kinds';
-import { labelFor } from '../words/describe';
-import { t, words } from '../words/say';
-import { withNamesFor } from '../words/values';
-import { ConditionField, Several } from './ConditionEditor';
+import { t } from '../words/say';
+import { ConditionField } from './ConditionEditor';
 import { Field } from './fields';
 import type { Edits, Frame } from './frame';
 import { asObject, at, useFrame } from './frame';
-import { NamedInput } from './NamedField';
+import { Literal } from './Literal';
 import { PathButton, RuleField } from './picks';
 import { addAbove } from './reach';
 import type { TermForm } from './termForms';
@@ -280,120 +276,3 @@ function Parts({
     </div>
   );
 }
-
-/** A fixed value in the control that fits its type. */
-export function Literal({
-  label,
-  edits,
-  type,
-  options = [],
-}: {
-  readonly label: string;
-  readonly edits: Edits;
-  readonly type?: string;
-  readonly options?: readonly Option[];
-}) {
-  const frame = useFrame();
-  const { locked, options: suggested = [] } = frame;
-  const { value } = edits;
-  const named = withNamesFor(value, suggested, frame);
-  const [isTyping, setTyping] = useState(false);
-  if (options.length > 0) {
-    return (
-      <select
-        aria-label={label}
-        value={stringOf(value)}
-        disabled={locked}
-        onChange={(event) => edits.change(event.target.value)}
-      >
-        <option value="">{t('Chọn…', 'Choose…')}</option>
-        {options.map((option) => (
-          <option key={option.id} value={option.id}>
-            {words(option.label)}
-          </option>
-        ))}
-        {stringOf(value) !== '' && !options.some((option) => option.id === value) && (
-          <option value={stringOf(value)}>{stringOf(value)}</option>
-        )}
-      </select>
-    );
-  }
-  if (isList(value) && !value.some(isObject)) return <Several label={label} edits={edits} options={suggested} />;
-  const shape =
-    type === 'yesNo' || typeof value === 'boolean'
-      ? 'yesNo'
-      : type === 'number' || (typeof value === 'number' && type !== 'date')
-        ? 'number'
-        : type === 'date'
-          ? 'date'
-          : 'text';
-  switch (shape) {
-    case 'yesNo':
-      return (
-        <select
-          aria-label={label}
-          value={typeof value === 'boolean' ? `${value}` : ''}
-          disabled={locked}
-          onChange={(event) => edits.change(event.target.value === 'true')}
-        >
-          {typeof value !== 'boolean' && (
-            <option value="" disabled>
-              {t('Chọn…', 'Choose…')}
-            </option>
-          )}
-          <option value="true">{t('Có', 'Yes')}</option>
-          <option value="false">{t('Không', 'No')}</option>
-        </select>
-      );
-    case 'number':
-      return (
-        <input
-          aria-label={label}
-          type="number"
-          value={typeof value === 'number' ? value : ''}
-          readOnly={locked}
-          onChange={(event) =>
-            edits.change(Number.isNaN(event.target.valueAsNumber) ? '' : event.target.valueAsNumber, 'literal')
-          }
-        />
-      );
-    case 'date':
-      return (
-        <input
-          aria-label={label}
-          type="date"
-          value={stringOf(value)}
-          readOnly={locked}
-          onChange={(event) => edits.change(event.target.value)}
-        />
-      );
-    case 'text':
-      if (suggested.length > 0 && typeof value === 'string')
-        return (
-          <NamedInput
-            aria-label={label}
-            options={named}
-            value={value}
-            change={(next) => edits.change(next, 'literal')}
-          />
-        );
-      return (
-        <input
-          aria-label={label}
-          type="text"
-          value={labelFor(isTyping ? [] : named, stringOf(value))}
-          readOnly={locked}
-          onBlur={() => setTyping(false)}
-          onChange={(event) => {
-            setTyping(true);
-            edits.change(literalOf(event.target.value), 'literal');
-          }}
-        />
-      );
-    default:
-      return shape satisfies never;
-  }
-}
-
-/** What was typed: a number when it is one. */
-const literalOf = (typed: string): Json => (/^-?\d+([.,]\d+)?$/.test(typed) ? Number(typed.replace(',', '.')) : typed);

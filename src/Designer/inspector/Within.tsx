@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import type { Option } from '../model/kinds';
-import { withRow } from '../words/describe';
+import { withRow } from '../words/paths';
 import { FrameContext, useFrame } from './frame';
 
 /** Lets the editors inside name the columns of a list's row. */

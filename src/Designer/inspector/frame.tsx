@@ -5,7 +5,7 @@ import type { Json, JsonObject } from '../model/json';
 import { objectOf } from '../model/json';
 import type { Kinds, Option } from '../model/kinds';
 import type { Activity, Workflow } from '../model/workflow';
-import type { Paths } from '../words/describe';
+import type { Paths } from '../words/paths';
 
 /** What every editor of the inspector sees: the step it edits (none: the procedure itself), its words, what the checks found in it. */
 export interface Frame {

@@ -2,8 +2,8 @@ import type { JsonObject } from '../model/json';
 import { objectsOf, stringOf } from '../model/json';
 import { text } from '../model/text';
 import { activitiesOf, labelOf, unwrapped } from '../model/workflow';
-import type { KnownPath } from '../words/describe';
-import { columnsOf, formColumns, isRows } from '../words/describe';
+import type { KnownPath } from '../words/paths';
+import { columnsOf, formColumns, isRows } from '../words/paths';
 import { recordColumns, recordFields } from '../words/recordPaths';
 import { t, words } from '../words/say';
 import { choiceWords, termWords } from '../words/sentences';
@@ -15,11 +15,12 @@ import type { Edits } from './frame';
 import { at, useFrame } from './frame';
 import { KeyedField } from './KeyedField';
 import { ListEditor } from './ListEditor';
+import { Literal } from './Literal';
 import { Loading } from './Loading';
 import { NamedField } from './NamedField';
 import { PathButton } from './picks';
 import { columnOption, columnOptions } from './suggestions';
-import { Literal, TermField } from './TermEditor';
+import { TermField } from './TermEditor';
 import { InRow } from './Within';
 
 /** The editors of terms that have several named parts. */

@@ -5,7 +5,7 @@ import type { Json } from '../model/json';
 import { text } from '../model/text';
 import { repositoryFile, shipped, shippedKinds } from '../test/shipped';
 import { surroundings } from '../test/surroundings';
-import { pathsFor } from '../words/describe';
+import { pathsFor } from '../words/drawingPaths';
 import { termWords } from '../words/sentences';
 import { FrameContext } from './frame';
 import { MergeText } from './MergeText';

@@ -5,8 +5,9 @@ import type { Edit } from './edits';
 import { add, connect, emptyWorkflow, move, remove, withProperty } from './edits';
 import type { JsonObject } from './json';
 import { same, valueAt } from './json';
-import type { Question, Seen } from './merge';
+import type { Question } from './merge';
 import { merged } from './merge';
+import type { Seen } from './mergeLines';
 import type { Activity, Workflow } from './workflow';
 import { activitiesOf, activityOf, connectionsOf, lineId, notesOf, withNotes } from './workflow';
 

@@ -2,18 +2,11 @@ import { storedChecksumOf } from './arranged';
 import { renameStep, resultsFollow } from './edits';
 import type { Json, JsonObject } from './json';
 import { isList, isObject, objectOf, objectsOf, same, stringOf, withValueAt } from './json';
+import type { Seen, Side } from './mergeLines';
 import { mergedLines } from './mergeLines';
 import { free } from './text';
 import type { Activity, Workflow } from './workflow';
 import { activitiesOf, activityOf, connectionsOf } from './workflow';
-
-/** The draft that two people began from: as this page sent it, and as the server has kept it, with what it adds by itself. */
-export interface Seen {
-  readonly sent: Workflow;
-  readonly stored: Workflow;
-}
-
-export type Side = 'mine' | 'theirs';
 
 /** A place that both have changed, each in another way. `undefined`: it is not there any more. */
 export interface Question {

@@ -1,8 +1,15 @@
 import type { Json } from './json';
 import { same } from './json';
-import type { Seen, Side } from './merge';
 import type { Connection, Workflow } from './workflow';
 import { connectionsOf, portOf } from './workflow';
+
+/** The draft that two people began from: as this page sent it, and as the server has kept it, with what it adds by itself. */
+export interface Seen {
+  readonly sent: Workflow;
+  readonly stored: Workflow;
+}
+
+export type Side = 'mine' | 'theirs';
 
 type Ways = ReadonlyMap<string, readonly Connection[]>;
 

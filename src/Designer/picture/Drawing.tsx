@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef } from 'react';
-import type { Surroundings } from '../editor/context';
+import type { Surroundings } from '../api/vocabulary';
 import type { Workflow } from '../model/workflow';
 import type { Mark } from './svg';
 import { svgOf } from './svg';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { Surroundings } from '../editor/context';
+import type { Surroundings } from '../api/vocabulary';
 import type { Json } from '../model/json';
 import { same } from '../model/json';
 import type { Workflow } from '../model/workflow';

@@ -1,5 +1,5 @@
 import { bundleOf } from '../api/bundles';
-import type { Surroundings } from '../editor/context';
+import type { Surroundings } from '../api/vocabulary';
 import type { Workflow } from '../model/workflow';
 import { t } from '../words/say';
 import { svgOf } from './svg';

@@ -1,4 +1,4 @@
-import type { Surroundings } from '../editor/context';
+import type { Surroundings } from '../api/vocabulary';
 import { captionOf } from '../canvas/caption';
 import { Fonts } from '../canvas/card';
 import { geometryOf } from '../canvas/geometry';

@@ -1,5 +1,4 @@
-import type { Vocabulary } from '../api/vocabulary';
-import type { Surroundings } from '../editor/context';
+import type { Surroundings, Vocabulary } from '../api/vocabulary';
 import type { JsonObject } from '../model/json';
 import type { Editor } from '../model/kinds';
 import { kindsOf } from '../model/kinds';

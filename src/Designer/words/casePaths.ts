@@ -1,22 +1,16 @@
+import type { Vocabulary } from '../api/vocabulary';
 import type { JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf } from '../model/json';
 import { textOf } from '../model/text';
 import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, labelOf, procedureOf, unwrapped } from '../model/workflow';
-import type { KnownPath } from './describe';
+import type { KnownPath } from './paths';
+import { knownPath } from './paths';
 import { t, words } from './say';
 import { relatedName } from './unlistedPaths';
-import type { Vocabulary } from '../api/vocabulary';
 
 /** What comes about in a case beside its forms: its papers and their numbers, its dossier, other cases that it asks about. */
 
-const path = (at: string, label: string, group: string, type: string): KnownPath => ({
-  path: at,
-  label,
-  group,
-  type,
-  options: [],
-});
 const nameOf = (one: JsonObject): string => words(textOf(one)) || stringOf(one['code']) || stringOf(one['id']);
 
 /** The papers that steps issue: each has its number and day from then on. */
@@ -27,8 +21,8 @@ export const issuedPaths = (workflow: Workflow): readonly KnownPath[] => {
   const group = t('Văn bản đã ban hành', 'Papers issued');
   return [...new Map(issued.map((document) => [stringOf(document['code']), document])).entries()].flatMap(
     ([code, document]) => [
-      path(`document.${code}.number`, t(`Số ${nameOf(document)}`, `Number of ${nameOf(document)}`), group, 'text'),
-      path(`document.${code}.date`, t(`Ngày ${nameOf(document)}`, `Date of ${nameOf(document)}`), group, 'date'),
+      knownPath(`document.${code}.number`, t(`Số ${nameOf(document)}`, `Number of ${nameOf(document)}`), group, 'text'),
+      knownPath(`document.${code}.date`, t(`Ngày ${nameOf(document)}`, `Date of ${nameOf(document)}`), group, 'date'),
     ],
   );
 };
@@ -39,9 +33,14 @@ export const dossierPaths = (workflow: Workflow): readonly KnownPath[] => {
   return objectsOf(procedureOf(workflow)['dossier']).flatMap((line) => {
     const at = `dossier.${stringOf(line['code'])}`;
     return [
-      path(`${at}.state`, t(`Tình trạng ${nameOf(line)}`, `State of ${nameOf(line)}`), group, 'text'),
-      path(`${at}.paperDate`, t(`Ngày ghi trên ${nameOf(line)}`, `Date on ${nameOf(line)}`), group, 'date'),
-      path(`${at}.validUntil`, t(`Ngày hết giá trị của ${nameOf(line)}`, `Last day of ${nameOf(line)}`), group, 'date'),
+      knownPath(`${at}.state`, t(`Tình trạng ${nameOf(line)}`, `State of ${nameOf(line)}`), group, 'text'),
+      knownPath(`${at}.paperDate`, t(`Ngày ghi trên ${nameOf(line)}`, `Date on ${nameOf(line)}`), group, 'date'),
+      knownPath(
+        `${at}.validUntil`,
+        t(`Ngày hết giá trị của ${nameOf(line)}`, `Last day of ${nameOf(line)}`),
+        group,
+        'date',
+      ),
     ];
   });
 };
@@ -50,16 +49,16 @@ export const dossierPaths = (workflow: Workflow): readonly KnownPath[] => {
 export const besidePaths = (workflow: Workflow, vocabulary: Vocabulary): readonly KnownPath[] => {
   const group = t('Hồ sơ liên quan', 'Other cases');
   return [
-    path('campaign.name', t('Tên đợt công tác', 'Name of the campaign'), group, 'text'),
+    knownPath('campaign.name', t('Tên đợt công tác', 'Name of the campaign'), group, 'text'),
     ...objectsOf(procedureOf(workflow)['related']).flatMap((related, _, all) => {
       const id = stringOf(related['id']);
       // several questions about one procedure are told apart by a number
       const alike = all.filter((other) => other['procedure'] === related['procedure']);
       const name = relatedName(related, vocabulary) + (alike.length > 1 ? ` (${alike.indexOf(related) + 1})` : '');
       return [
-        path(`related.${id}.count`, t(`Số hồ sơ “${name}”`, `Cases “${name}”`), group, 'number'),
-        path(`related.${id}.open`, t(`Số hồ sơ “${name}” chưa xong`, `Open cases “${name}”`), group, 'number'),
-        path(`related.${id}.names`, t(`Tên các hồ sơ “${name}”`, `Names of the cases “${name}”`), group, 'text'),
+        knownPath(`related.${id}.count`, t(`Số hồ sơ “${name}”`, `Cases “${name}”`), group, 'number'),
+        knownPath(`related.${id}.open`, t(`Số hồ sơ “${name}” chưa xong`, `Open cases “${name}”`), group, 'number'),
+        knownPath(`related.${id}.names`, t(`Tên các hồ sơ “${name}”`, `Names of the cases “${name}”`), group, 'text'),
       ];
     }),
   ];
@@ -69,12 +68,19 @@ export const besidePaths = (workflow: Workflow, vocabulary: Vocabulary): readonl
 export const interruptPaths = (interrupt: JsonObject): readonly KnownPath[] => {
   const [id, group] = [stringOf(interrupt['id']), words(textOf(interrupt))];
   return [
-    path(`${id}.reason`, t('Lý do', 'Reason'), group, 'longText'),
-    path(`${id}.on`, t('Ngày', 'Date'), group, 'date'),
-    ...(interrupt['command'] === 'move' ? [path(`${id}.organisation`, t('Nơi đến', 'To'), group, 'organisation')] : []),
+    knownPath(`${id}.reason`, t('Lý do', 'Reason'), group, 'longText'),
+    knownPath(`${id}.on`, t('Ngày', 'Date'), group, 'date'),
+    ...(interrupt['command'] === 'move'
+      ? [knownPath(`${id}.organisation`, t('Nơi đến', 'To'), group, 'organisation')]
+      : []),
   ];
 };
 
 /** Who did a step. */
 export const handlerPath = (step: Activity): KnownPath =>
-  path(`${step.id}.handler`, t('Tổ chức xử lý', 'Organisation that handled it'), words(labelOf(step)), 'organisation');
+  knownPath(
+    `${step.id}.handler`,
+    t('Tổ chức xử lý', 'Organisation that handled it'),
+    words(labelOf(step)),
+    'organisation',
+  );

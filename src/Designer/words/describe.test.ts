@@ -6,7 +6,9 @@ import { kindsOf, proceduresOf } from '../model/kinds';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, activityOf } from '../model/workflow';
 import { surroundings } from '../test/surroundings';
-import { helpOf, pathsFor, rowFieldsOf } from './describe';
+import { helpOf } from './describe';
+import { pathsFor } from './drawingPaths';
+import { rowFieldsOf } from './paths';
 
 const read = (...path: readonly string[]): unknown =>
   JSON.parse(readFileSync(join(import.meta.dirname, '../../../tests/Examples', ...path), 'utf8'));

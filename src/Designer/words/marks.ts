@@ -1,7 +1,6 @@
-import type { KnownPath, Paths } from './describe';
-import { knownAt, pathWords } from './describe';
+import type { KnownPath, Names, Paths } from './paths';
+import { knownAt, pathWords } from './paths';
 import { t, words } from './say';
-import type { Names } from './sentences';
 
 /** By path: how each merge field stands in a text that is edited, "[Số hồ sơ]". No two are alike. */
 export type Marks = ReadonlyMap<string, string>;

@@ -8,7 +8,8 @@ import type { Question } from '../model/merge';
 import { textOf } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { activityOf, labelOf, procedureOf, unwrapped } from '../model/workflow';
-import { deadlineWords, effectWords, labelFor, pathsFor, ruleWords, stepsWords, whoWords } from './describe';
+import { deadlineWords, effectWords, labelFor, ruleWords, stepsWords, whoWords } from './describe';
+import { pathsFor } from './drawingPaths';
 import { conditionWords, literalWords, termWords } from './sentences';
 import { t, words } from './say';
 

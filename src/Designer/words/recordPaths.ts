@@ -2,21 +2,15 @@ import type { Vocabulary } from '../api/vocabulary';
 import type { JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf } from '../model/json';
 import { text } from '../model/text';
-import type { KnownPath } from './describe';
-import { columnsOf, formColumns, labelFor, pathWords } from './describe';
+import { labelFor } from './describe';
+import type { KnownPath, Names } from './paths';
+import { columnsOf, formColumns, knownPath, pathWords } from './paths';
 import { t, words } from './say';
-import type { Names } from './sentences';
 import { gradesOf } from './values';
 
 /** The names of what a drawing reads from records, and of the columns of its named values. */
 
-const column = (path: string, label: string, type: string): KnownPath => ({
-  path,
-  label,
-  group: '',
-  type,
-  options: [],
-});
+const column = (path: string, label: string, type: string): KnownPath => knownPath(path, label, '', type);
 
 const member = column('member', t('Đảng viên', 'Member'), 'member');
 

@@ -1,12 +1,13 @@
-import type { Surroundings } from '../editor/context';
+import type { Surroundings } from '../api/vocabulary';
 import type { JsonObject } from '../model/json';
 import { stringOf } from '../model/json';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, labelOf } from '../model/workflow';
-import type { KnownPath } from './describe';
-import { pathsFor, pathWords } from './describe';
+import { pathsFor } from './drawingPaths';
+import type { KnownPath } from './paths';
+import { pathWords, unlisted } from './paths';
 import { t, words } from './say';
-import { relatedName, unlisted } from './unlistedPaths';
+import { relatedName } from './unlistedPaths';
 
 /** What a drawing may ask about the steps of related cases. The names come from their own drawing. */
 export function relatedPaths(

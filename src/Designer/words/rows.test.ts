@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { formPaths, rowFieldsOf, withRow } from './describe';
+import { formPaths } from './drawingPaths';
+import { rowFieldsOf, withRow } from './paths';
 
 it('offers the columns of a list that has the id of its step', () => {
   const form = [

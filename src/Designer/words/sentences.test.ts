@@ -3,7 +3,7 @@ import { objectOf } from '../model/json';
 import { activityOf, procedureOf } from '../model/workflow';
 import { shipped, shippedIds, shippedKinds } from '../test/shipped';
 import { surroundings } from '../test/surroundings';
-import { pathsFor } from './describe';
+import { pathsFor } from './drawingPaths';
 import { keywordsOf } from './keywords';
 import { conditionWords, termWords } from './sentences';
 

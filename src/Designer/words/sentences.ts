@@ -2,27 +2,15 @@ import type { Vocabulary } from '../api/vocabulary';
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, listOf, objectOf, objectsOf, stringOf } from '../model/json';
 import type { Kinds, Option } from '../model/kinds';
-import type { KnownPath } from './describe';
-import { columnsOf } from './describe';
-import { recordColumns } from './recordPaths';
-import { withNamesFor } from './values';
-
 import type { Activity, Workflow } from '../model/workflow';
 import { unwrapped } from '../model/workflow';
-import type { Paths } from './describe';
-import { columnAt, effectWords, joinWords, labelFor, pathsFor, pathWords, whoWords } from './describe';
+import { effectWords, joinWords, labelFor, whoWords } from './describe';
+import { pathsFor } from './drawingPaths';
+import type { KnownPath, Names } from './paths';
+import { columnAt, columnsOf, pathWords } from './paths';
+import { recordColumns } from './recordPaths';
 import { day, t, words } from './say';
-import { optionsAt } from './values';
-
-/** Where a sentence finds the names of paths, rules and options. */
-export interface Names {
-  readonly paths: Paths;
-  readonly vocabulary: Vocabulary;
-  /** Inside a question about rows: the path of their list. */
-  readonly rows?: string;
-  /** The names of the fixed values that a term may give. */
-  readonly options?: readonly Option[] | undefined;
-}
+import { optionsAt, withNamesFor } from './values';
 
 /** One line under the step's name: who, or what happens by itself. */
 export function doneBy(activity: Activity, vocabulary: Vocabulary, workflow: Workflow, kinds: Kinds): string {

@@ -4,19 +4,11 @@ import { objectsOf, stringOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, labelOf, procedureOf } from '../model/workflow';
-import type { KnownPath } from './describe';
+import type { KnownPath } from './paths';
+import { unlisted } from './paths';
 import { t, words } from './say';
 
 /** Paths that few drawings use. They have a name where they stand, and the lists to choose from leave them out. */
-
-export const unlisted = (path: string, label: string, group = '', options: readonly Option[] = []): KnownPath => ({
-  path,
-  label,
-  group,
-  type: 'any',
-  options,
-  isUnlisted: true,
-});
 
 /** The fields that the kind of a step adds to its form. */
 export const builtInPaths = (

@@ -3,8 +3,9 @@ import type { Json } from '../model/json';
 import { isList, objectOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { text } from '../model/text';
-import { columnAt, knownAt, ruleOf } from './describe';
-import type { Names } from './sentences';
+import { ruleOf } from './describe';
+import type { Names } from './paths';
+import { columnAt, knownAt } from './paths';
 
 /** Names for the fixed values in conditions and terms. */
 

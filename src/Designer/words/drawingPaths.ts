@@ -1,0 +1,240 @@
+import type { Vocabulary } from '../api/vocabulary';
+import type { Json, JsonObject } from '../model/json';
+import { objectOf, objectsOf, stringOf } from '../model/json';
+import type { Found, Kinds, Option } from '../model/kinds';
+import { foundBy, outcomesOf } from '../model/kinds';
+import { perDrawing } from '../model/perDrawing';
+import { termNameOf } from '../model/terms';
+import { textOf } from '../model/text';
+import type { Activity, Workflow } from '../model/workflow';
+import { activitiesOf, activityOf, labelOf, procedureOf } from '../model/workflow';
+import { besidePaths, dossierPaths, handlerPath, interruptPaths, issuedPaths } from './casePaths';
+import type { KnownPath, Paths } from './paths';
+import { caseGroup, columnsOf, knownPath, rowFieldsOf, stepGroup, unlisted } from './paths';
+import { openedRecordPaths, termColumnPaths } from './recordPaths';
+import { t, words } from './say';
+import { builtInPaths, unlistedPaths } from './unlistedPaths';
+
+const pathsByStep = perDrawing(() => new Map<string, Paths>());
+
+/** Everything that a condition or a term of a step may look at; of the procedure when no step is named. */
+export function pathsFor(workflow: Workflow, vocabulary: Vocabulary, kinds: Kinds, step: string | undefined): Paths {
+  const cache = pathsByStep(workflow);
+  const known = cache.get(step ?? '');
+  if (known !== undefined) return known;
+  const paths = new Map(gather(workflow, vocabulary, kinds, step).map((each) => [each.path, each]));
+  const own = activityOf(workflow, step ?? '');
+  const builtIn = own === undefined ? [] : builtInPaths('', own, stepGroup, vocabulary);
+  for (const each of [...builtIn, ...answerPaths(workflow), ...unlistedPaths(workflow, vocabulary)]) {
+    const drawn = paths.get(each.path);
+    if (drawn === undefined) paths.set(each.path, each);
+    // a drawing may refine a built-in field without naming it again
+    else if (drawn.label === each.path.split('.').at(-1)) paths.set(each.path, { ...drawn, label: each.label });
+  }
+  for (const each of activitiesOf(workflow).flatMap((other) => leftPaths(other, paths))) paths.set(each.path, each);
+  for (const column of termColumnPaths(procedureOf(workflow), { paths, vocabulary })) paths.set(column.path, column);
+  // a step that goes through rows one by one may speak of the row that it is at
+  const each = stringOf(own?.['each']);
+  for (const field of rowFieldsOf(paths, each))
+    paths.set(
+      `row.${stringOf(field['id'])}`,
+      knownPath(
+        `row.${stringOf(field['id'])}`,
+        stringOf(field['vi']),
+        t('Mỗi dòng', 'Each row'),
+        stringOf(field['type']),
+      ),
+    );
+  cache.set(step ?? '', paths);
+  return paths;
+}
+
+/** What follows from points. */
+const scored = [
+  { id: 'sum', type: 'number', label: { vi: 'tổng điểm', en: 'sum' } },
+  { id: 'band', type: 'text', label: { vi: 'mức theo điểm', en: 'grade by points' } },
+  { id: 'ceiling', type: 'text', label: { vi: 'mức cao nhất được xếp', en: 'best grade open' } },
+  { id: 'differs', type: 'yesNo', label: { vi: 'khác cột trước', en: 'differs from the column before' } },
+] as const;
+
+/** The fields of a form, and the columns of its groups, as paths that begin so. */
+export function formPaths(prefix: string, fields: Json | undefined, group: string): readonly KnownPath[] {
+  return objectsOf(fields).flatMap((field) => {
+    const id = stringOf(field['id']);
+    const label = words(textOf(field)) || id;
+    const options = objectsOf(field['options']).map((option) => ({
+      id: stringOf(option['id']),
+      label: textOf(option),
+    }));
+    const inside =
+      field['type'] === 'repeat'
+        ? formPaths(`${prefix}${id}.`, field['fields'], group).map((column) => ({
+            ...column,
+            label: `${label} › ${column.label}`,
+          }))
+        : field['type'] === 'scores'
+          ? scored.map((each) =>
+              knownPath(`${prefix}${id}.${each.id}`, `${label} › ${words(each.label)}`, group, each.type),
+            )
+          : [];
+    const own = knownPath(`${prefix}${id}`, label, group, stringOf(field['type']), options);
+    return [{ ...own, optionsFrom: stringOf(field['optionsFrom']) }, ...inside];
+  });
+}
+
+/** A step that opens a case for each row knows the rows whose cases are not done. */
+function leftPaths(step: Activity, paths: Paths): readonly KnownPath[] {
+  const lists = objectsOf(step['opens']).map((opens) => stringOf(objectOf(opens['for'])['rows']));
+  return lists
+    .flatMap((list) => columnsOf(paths, list))
+    .map((column) =>
+      unlisted(
+        `${step.id}.left.${column.path}`,
+        `${t('Dòng chưa xong', 'Rows not done')} › ${column.label}`,
+        words(labelOf(step)),
+      ),
+    );
+}
+
+/** The form of a consultation gives the columns of its answers. */
+const answerPaths = (workflow: Workflow): readonly KnownPath[] =>
+  activitiesOf(workflow)
+    .filter((step) => step.type === 'Procedures.Consultation')
+    .flatMap((step) => formPaths(`${step.id}.answers.`, step['fields'], words(labelOf(step))))
+    .map((each) => ({ ...each, isUnlisted: true }));
+
+/** What a step finds, and the columns of its rows. */
+const foundPaths = (prefix: string, found: Found, group: string): readonly KnownPath[] => [
+  knownPath(`${prefix}${found.path}`, words(found.label), group, found.type),
+  ...found.columns.map((column) =>
+    knownPath(
+      `${prefix}${found.path}.${column.path}`,
+      `${words(found.label)} › ${words(column.label)}`,
+      group,
+      column.type,
+    ),
+  ),
+];
+
+/** A drawing may refine a field of the kind without naming it again. */
+function namedFields(step: Activity, kinds: Kinds): readonly JsonObject[] {
+  const ofKind = foundBy(step, kinds.get(step.type));
+  return objectsOf(step['fields']).map((field) =>
+    field['vi'] === undefined ? { ...ofKind.find((found) => found.path === field['id'])?.label, ...field } : field,
+  );
+}
+
+function gather(
+  workflow: Workflow,
+  vocabulary: Vocabulary,
+  kinds: Kinds,
+  step: string | undefined,
+): readonly KnownPath[] {
+  const own = step === undefined ? undefined : activityOf(workflow, step);
+  const steps = activitiesOf(workflow).filter((each) => kinds.get(each.type)?.isHuman === true);
+  const outcomes = (activity: Activity): readonly Option[] => {
+    const kind = kinds.get(activity.type);
+    return kind === undefined
+      ? []
+      : outcomesOf(activity, kind).map((outcome) => ({ id: stringOf(outcome['id']), label: textOf(outcome) }));
+  };
+
+  // the form of a consultation is filled in by whoever answers
+  const choices = (activity: Activity): readonly Option[] =>
+    activity.type === 'Procedures.Consultation'
+      ? objectsOf(activity['answers']).map((answer) => ({ id: stringOf(answer['id']), label: textOf(answer) }))
+      : outcomes(activity);
+  const counts = t('Số lần, thời hạn', 'Counts and deadlines');
+  const interrupts = objectsOf(procedureOf(workflow)['interrupts']);
+  const named = steps.map((each): Option => ({ id: each.id, label: labelOf(each) }));
+  return [
+    ...(own === undefined
+      ? []
+      : [
+          ...formPaths('', namedFields(own, kinds), stepGroup),
+          knownPath('outcome', t('Kết quả được chọn', 'The outcome chosen'), stepGroup, 'choice', outcomes(own)),
+        ]),
+    ...steps.flatMap((each) => {
+      const name = words(labelOf(each));
+      return [
+        ...formPaths(`${each.id}.`, namedFields(each, kinds), name),
+        ...foundBy(each, kinds.get(each.type))
+          .filter((own) => !objectsOf(each['fields']).some((field) => field['id'] === own.path))
+          .flatMap((own) => foundPaths(`${each.id}.`, own, name)),
+        knownPath(`${each.id}.outcome`, t('Kết quả', 'Outcome'), name, 'choice', outcomes(each)),
+        knownPath(`${each.id}.eventDate`, t('Ngày thực hiện', 'Event date'), name, 'date'),
+        handlerPath(each),
+      ];
+    }),
+    ...interrupts.flatMap((each) => [
+      ...formPaths(`${stringOf(each['id'])}.`, each['fields'], words(textOf(each))),
+      ...interruptPaths(each),
+    ]),
+    ...issuedPaths(workflow),
+    ...openedRecordPaths(procedureOf(workflow), vocabulary),
+    ...Object.entries(objectOf(procedureOf(workflow)['terms'])).map(([name, term]) =>
+      knownPath(
+        `terms.${name}`,
+        words(termNameOf(procedureOf(workflow), name)),
+        t('Giá trị tính sẵn', 'Named values'),
+        'holds' in objectOf(term) ? 'yesNo' : 'any',
+      ),
+    ),
+    ...vocabulary.paths.map((each) =>
+      knownPath(
+        each.path,
+        words(each.label),
+        caseGroup,
+        each.type,
+        each.path === 'outcome' && own !== undefined ? choices(own) : [],
+      ),
+    ),
+    ...[
+      ...steps.map((each) => [each.id, words(labelOf(each))] as const),
+      ...interrupts.map((each) => [stringOf(each['id']), words(textOf(each))] as const),
+    ].flatMap(([id, name]) => [
+      knownPath(`visits.${id}`, t(`Số lần qua “${name}”`, `Times through “${name}”`), counts, 'number'),
+      knownPath(`opened.${id}`, t(`Ngày mở “${name}”`, `Day “${name}” opened`), counts, 'date'),
+      knownPath(`deadline.${id}.due`, t(`Hạn của “${name}”`, `Due day of “${name}”`), counts, 'date'),
+    ]),
+    ...steps.flatMap((each) =>
+      outcomes(each)
+        .filter((_, __, all) => all.length > 1)
+        .map((outcome) =>
+          knownPath(
+            `visits.${each.id}.${outcome.id}`,
+            t(
+              `Số lần “${words(labelOf(each))}” có kết quả “${words(outcome.label)}”`,
+              `Times “${words(labelOf(each))}” ended with “${words(outcome.label)}”`,
+            ),
+            counts,
+            'number',
+          ),
+        ),
+    ),
+    ...steps.map((each) =>
+      knownPath(
+        `from.${each.id}`,
+        t(`Bước chuyển đến “${words(labelOf(each))}”`, `Step that sent the case to “${words(labelOf(each))}”`),
+        counts,
+        'choice',
+        named,
+      ),
+    ),
+    ...objectsOf(procedureOf(workflow)['spans']).map((span) =>
+      knownPath(
+        `deadline.${stringOf(span['id'])}.due`,
+        t(`Hạn của “${words(textOf(span))}”`, `Due day of “${words(textOf(span))}”`),
+        counts,
+        'date',
+      ),
+    ),
+    knownPath('place.proposer', t('Tổ chức đề nghị', 'The organisation that proposes'), caseGroup, 'organisation'),
+    knownPath('place.decider', t('Tổ chức quyết định', 'The organisation that decides'), caseGroup, 'organisation'),
+    ...(own?.['group'] === undefined
+      ? []
+      : [knownPath('group', t('Nhóm đang xét', 'The group in hand'), stepGroup, 'text')]),
+    ...dossierPaths(workflow),
+    ...besidePaths(workflow, vocabulary),
+  ];
+}

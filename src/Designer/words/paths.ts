@@ -1,0 +1,131 @@
+import type { Vocabulary } from '../api/vocabulary';
+import type { JsonObject } from '../model/json';
+import type { Option } from '../model/kinds';
+import { ruleWords } from './describe';
+import { t } from './say';
+
+/** A path that may stand in a term, in words: "Ngày sinh (Lập hồ sơ)". */
+export interface KnownPath {
+  readonly path: string;
+  readonly label: string;
+  readonly group: string;
+  readonly type: string;
+  readonly options: readonly Option[];
+  /** Of a field whose options are not drawn. */
+  readonly optionsFrom?: string;
+  /** It has a name, but no list offers it. */
+  readonly isUnlisted?: boolean;
+}
+export type Paths = ReadonlyMap<string, KnownPath>;
+
+/** Where a sentence finds the names of paths, rules and options. */
+export interface Names {
+  readonly paths: Paths;
+  readonly vocabulary: Vocabulary;
+  /** Inside a question about rows: the path of their list. */
+  readonly rows?: string;
+  /** The names of the fixed values that a term may give. */
+  readonly options?: readonly Option[] | undefined;
+}
+
+export const knownPath = (
+  path: string,
+  label: string,
+  group: string,
+  type: string,
+  options: readonly Option[] = [],
+): KnownPath => ({ path, label, group, type, options });
+
+export const unlisted = (path: string, label: string, group = '', options: readonly Option[] = []): KnownPath => ({
+  ...knownPath(path, label, group, 'any', options),
+  isUnlisted: true,
+});
+
+/** Of what every case has. */
+export const caseGroup = t('Hồ sơ', 'The case');
+export const stepGroup = t('Bước này', 'This step');
+
+/** The fields of a row of such a list, to choose from. */
+export const rowFieldsOf = (paths: Paths, list: string): readonly JsonObject[] =>
+  list === ''
+    ? []
+    : [...paths.values()]
+        .filter((each) => !each.isUnlisted && each.path.startsWith(`${list}.`))
+        .map((each) => ({
+          id: each.path.slice(list.length + 1),
+          vi: each.label.split(' › ').at(-1) ?? each.label,
+          type: each.type,
+        }));
+
+/** Rows to ask of one by one: a group of a form, or what a step finds. */
+export const isRows = (type: string): boolean => type === 'repeat' || type === 'rows';
+
+export function knownAt(path: string, paths: Paths): KnownPath | undefined {
+  if (!path.startsWith('previous.')) return paths.get(path);
+  const known = paths.get(path.slice('previous.'.length));
+  return known && { ...known, group: t(`${known.group}, hồ sơ lần trước`, `${known.group}, last case`) };
+}
+
+const asColumn = (known: KnownPath, id: string): KnownPath => ({
+  ...known,
+  path: id,
+  label: known.label.split(' › ').at(-1) ?? id,
+  group: '',
+  isUnlisted: true,
+});
+
+/** The columns of all lists, by their bare ids. */
+export const formColumns = (paths: Paths): readonly KnownPath[] => [
+  unlisted('member', t('Đảng viên', 'Member')),
+  ...[...paths.values()]
+    .filter(({ label }) => label.includes(' › '))
+    .map((each) => asColumn(each, each.path.slice(each.path.lastIndexOf('.') + 1))),
+  unlisted('name', t('Họ và tên', 'Name')),
+];
+
+/** The columns of a list, by their bare ids. Where those of a named value are not known, the forms' columns stand in. */
+export function columnsOf(paths: Paths, list: string): readonly KnownPath[] {
+  const known = paths.get(list);
+  if (known?.type === 'multiChoice') return [unlisted('row', t('Mục được chọn', 'The chosen item'), '', known.options)];
+  const prefix = `${list.replace(/^previous\./, '')}.`;
+  const columns = [...paths.values()]
+    .filter((each) => each.path.startsWith(prefix))
+    .map((each) => asColumn(each, each.path.slice(prefix.length)));
+  return columns.length === 0 && list.startsWith('terms.') ? formColumns(paths) : columns;
+}
+
+export const columnAt = (list: string | undefined, id: string, paths: Paths): KnownPath | undefined =>
+  list === undefined ? undefined : columnsOf(paths, list).find((column) => column.path === id);
+
+export const withPaths = (paths: Paths, more: readonly KnownPath[]): Paths =>
+  more.length === 0 ? paths : new Map([...paths, ...more.map((each) => [each.path, each] as const)]);
+
+/** The paths as a row of a list sees them: its columns, with or without "row." in front. */
+export function withRow(paths: Paths, list: string): Paths {
+  // a step and its list may have one id, so a column with a dot never hides a known path
+  const columns = columnsOf(paths, list)
+    .filter((column) => !(column.path.includes('.') && paths.has(column.path)))
+    .toReversed();
+  return withPaths(
+    paths,
+    columns.flatMap((column) => [column, paths.get(`row.${column.path}`) ?? { ...column, path: `row.${column.path}` }]),
+  );
+}
+
+export const mergeFieldWords = (name: string, paths: Paths, vocabulary: Vocabulary): string =>
+  name.startsWith('rule.') ? ruleWords(vocabulary, name.slice('rule.'.length)) : pathWords(name, paths);
+
+/** A text with its merge fields in words: "Hồ sơ [Số hồ sơ]". */
+export const mergedWords = (text: string, paths: Paths, vocabulary: Vocabulary): string =>
+  text.replace(/\{([^{}\s]+)\}/g, (_, name: string) => `[${mergeFieldWords(name, paths, vocabulary)}]`);
+
+export function pathWords(path: string, paths: Paths): string {
+  const known = knownAt(path, paths);
+  if (known === undefined) return path;
+  return known.group === caseGroup ||
+    known.group === stepGroup ||
+    known.group === '' ||
+    /^(terms|visits|opened|deadline|from|dossier|document|campaign|related)\./.test(path)
+    ? known.label
+    : `${known.label} (${known.group})`;
+}
