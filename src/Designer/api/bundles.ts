@@ -1,22 +1,12 @@
 import type { Json } from '../model/json';
 import type { Workflow } from '../model/workflow';
 import { ApiFailure, post } from './http';
+import type { Refined } from './schemas';
 
 /** A bundle holds the templates, rule values and scenarios that travel with a drawing. Only the server reads it. */
 const root = '/api/designer/bundles';
 
-export interface BundleItem {
-  readonly id: string;
-  readonly kind: string;
-  readonly name: string;
-  readonly revision: string;
-  readonly exists: boolean;
-  readonly same: boolean;
-  readonly here?: string | null;
-  readonly inFile: readonly string[];
-  readonly warning?: string | null;
-  readonly fault?: string | null;
-}
+export type BundleItem = Refined<'BundleItemView', { exists: boolean; same: boolean; inFile: readonly string[] }>;
 
 export interface Bundled {
   readonly bundle: Json;
@@ -25,10 +15,8 @@ export interface Bundled {
   readonly fault?: string;
 }
 
-export interface Imported {
-  readonly definitionId: string;
-  readonly awaitsApproval?: boolean;
-}
+/** The import of a drawing without a bundle does not say `awaitsApproval`. */
+export type Imported = Refined<'BundleImported', { awaitsApproval?: boolean }>;
 
 export const bundleOf = (definition: Workflow): Promise<Json> => post(`${root}/export`, { definition });
 

@@ -1,40 +1,17 @@
 import type { Text } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { call, get, post, put } from './http';
+import type { Refined, Schema } from './schemas';
 
-export interface Problem {
-  readonly check: string;
-  readonly severity: 'error' | 'warning';
-  readonly node: string | null;
-  readonly path: string | null;
-  readonly text: Text;
-}
-
-export interface Post {
-  readonly unit: { readonly id: string | number; readonly name: string };
-  readonly at: { readonly id: string | number; readonly name: string } | null;
-  readonly holders: readonly { readonly name: string; readonly how: string }[];
-  readonly units: number;
-  readonly without: number;
-}
-export interface Unit {
-  readonly id: string | number;
-  readonly name: string;
-  readonly path: string;
-  readonly type: string;
-}
-/** `due` is null while a value is missing; `asks`: paths of the case on which it rests. */
-export interface Reckoned {
-  readonly due: string | null;
-  readonly explanation: Text;
-  readonly reminders: readonly { readonly on: string; readonly to: Text }[];
-  readonly asks: readonly string[];
-}
-export interface Lock {
-  readonly holder: { readonly name: string } | null;
-  readonly mine: boolean;
-  readonly until: string | null;
-}
+/** The designer's own checks also make problems. These may lack a path or an English text. */
+export type Problem = Refined<'CheckView', { severity: 'error' | 'warning'; path: string | null; text: Text }>;
+export type Post = Schema<'PostsView'>;
+export type Unit = Schema<'UnitView'>;
+/** `due` is null while a value is missing. `asks` lists the paths of the case that the deadline depends on. */
+export type Reckoned = Schema<'DeadlinePreview'>;
+export type PaperField = Schema<'DraftPaperField'>;
+export type Version = Refined<'VersionView', { state: 'draft' | 'published' | 'retired' | 'undone' }>;
+type Pattern = Refined<'PatternView', { definition: Workflow }>;
 
 const of = (values: Readonly<Record<string, string | number | undefined>>): string =>
   new URLSearchParams(
@@ -48,20 +25,15 @@ export const postHolders = (
   role: string,
   place: string,
   matter: string,
-  unit?: string | number,
+  unit?: number,
   signal?: AbortSignal,
 ): Promise<Post> => get(`/api/designer/posts?${of({ role, of: place, matter, unit })}`, signal);
-export const findUnits = (q: string, signal?: AbortSignal): Promise<{ items: readonly Unit[]; next: string | null }> =>
+export const findUnits = (q: string, signal?: AbortSignal): Promise<Schema<'PageOfUnitView'>> =>
   get(`/api/designer/units?${of({ q })}`, signal);
 /** A deadline and its reminders as real dates, through the working calendar; asked for as JSON. */
 export const reckonDeadline = (asked: string): Promise<Reckoned> => post('/api/designer/deadline', JSON.parse(asked));
 
-/** Something of a case that a paper may print. */
-export interface PaperField {
-  readonly path: string;
-  readonly label: Text;
-  readonly group: Text;
-}
+/** The values of a case that a paper may print. */
 export const paperFields = (definition: Workflow, step: string): Promise<readonly PaperField[]> =>
   post('/api/designer/paper-fields', { definition, step });
 
@@ -70,19 +42,17 @@ export const serverChecks = async (definition: Workflow): Promise<readonly Probl
 
 const lock = (id: string) => `/api/designer/procedures/${encodeURIComponent(id)}/lock`;
 /** Says that one edits; another one is warned. Renewed every 30 s. */
-export const takeLock = (id: string, takeOver: boolean): Promise<Lock> => put(lock(id), { takeOver });
+export const takeLock = (id: string, takeOver: boolean): Promise<Schema<'LockView'>> => put(lock(id), { takeOver });
 export const releaseLock = async (id: string): Promise<void> => {
   await call(lock(id), { method: 'DELETE', keepalive: true });
 };
 
 /** Procedures that an order switches on; without a number they are off. */
-export const switches = (): Promise<readonly { readonly procedure: string; readonly number: string | null }[]> =>
-  get('/api/begin/switches');
+export const switches = (): Promise<readonly Schema<'SwitchView'>[]> => get('/api/begin/switches');
 
 /** Drawings from which a new procedure may begin. */
-export const patterns = async (): Promise<readonly { readonly id: string; readonly definition: Workflow }[]> =>
-  (await get<{ items: readonly { readonly id: string; readonly definition: Workflow }[] }>('/api/designer/patterns'))
-    .items;
+export const patterns = async (): Promise<readonly Pattern[]> =>
+  (await get<{ items: readonly Pattern[] }>('/api/designer/patterns')).items;
 
 /** Nobody opens a case by it any more; those that run go on. */
 export const stopUsing = (id: string, reason: string): Promise<void> =>
@@ -90,14 +60,5 @@ export const stopUsing = (id: string, reason: string): Promise<void> =>
 export const takeBackIntoUse = (id: string): Promise<void> =>
   post(`/api/designer/procedures/${encodeURIComponent(id)}/use-again`, {});
 
-export interface Version {
-  readonly id: string;
-  readonly version: number;
-  readonly state: 'draft' | 'published' | 'retired' | 'undone';
-  readonly author: string | null;
-  readonly at: string;
-  readonly reason: string | null;
-  readonly open: number;
-}
 export const versions = async (id: string): Promise<readonly Version[]> =>
   (await get<{ items: readonly Version[] }>(`/api/designer/procedures/${encodeURIComponent(id)}/versions`)).items;

@@ -1,57 +1,18 @@
-import type { Text } from '../model/text';
 import type { Problem } from './designer';
 import { get, post } from './http';
+import type { Refined, Schema } from './schemas';
 
-/** A group of running cases: those of a version that wait at one step (null: only for a day). */
-export interface CaseGroup {
-  readonly version: string;
-  readonly versionNumber: number;
-  readonly step: { readonly id: string | null; readonly name: string };
-  readonly count: number;
-  readonly becomeOverdue: number;
-  readonly vanished: boolean;
-}
-export interface Change {
-  readonly node: string | null;
-  readonly text: Text;
-}
-
-export interface FailedScenario {
-  readonly file: string;
-  readonly variant: number;
-  readonly name: Text;
-  readonly explanation: Text;
-  readonly failedBefore: boolean;
-  /** What an update would change. Empty: only a person can rewrite the scenario. */
-  readonly updates: readonly Text[];
-}
-export interface ScenarioReport {
-  readonly count: number;
-  readonly failed: readonly FailedScenario[];
-}
-
-export interface Preview {
-  readonly changes: readonly Change[];
-  /** Null while the drawing has errors. */
-  readonly scenarios: ScenarioReport | null;
-  readonly problems: readonly Problem[];
-  readonly cases: readonly CaseGroup[];
-  readonly running: number;
-}
-export interface Move {
-  readonly version: string;
-  readonly step: string | null;
-}
-export interface Published {
-  readonly version: string;
-  readonly versionNumber: number;
-  readonly total: number;
-  readonly moved: number;
-  readonly failed: readonly { readonly case: string; readonly sentence: string }[];
-  /** What ends the time for undoing it; null when it cannot be undone any more. */
-  readonly undoUntil: string | null;
-  readonly undone: boolean;
-}
+/** The running cases of one version that wait at one step. The step's id is null if they only wait for a day. */
+export type CaseGroup = Schema<'GroupView'>;
+export type Change = Schema<'ChangeView'>;
+/** `updates` lists what an update would change. If it is empty, only a person can rewrite the scenario. */
+export type FailedScenario = Schema<'FailedScenario'>;
+export type ScenarioReport = Schema<'ScenarioReport'>;
+/** `scenarios` is null while the drawing has errors. */
+export type Preview = Refined<'PreviewView', { problems: readonly Problem[]; scenarios: ScenarioReport | null }>;
+export type Move = Schema<'CaseGroup'>;
+/** `undoUntil` names the event that ends the chance to undo. It is null if that chance is over. */
+export type Published = Schema<'PublicationView'>;
 
 const of = (id: string, rest: string) => `/api/designer/procedures/${encodeURIComponent(id)}/${rest}`;
 /** `mapping`: where cases go whose step vanished. */
@@ -72,5 +33,5 @@ export const restoreVersion = (id: string, version: string): Promise<void> =>
   post(of(id, `versions/${encodeURIComponent(version)}/restore`), {});
 export const updateScenarios = (id: string, revision: number | undefined, files: readonly string[]): Promise<void> =>
   post(of(id, 'scenario-updates'), { revision, files });
-export const changesBetween = (id: string, since: string, version: string): Promise<{ items: readonly Change[] }> =>
+export const changesBetween = (id: string, since: string, version: string): Promise<Schema<'PageOfChangeView'>> =>
   get(of(id, `versions/${encodeURIComponent(version)}/changes?${new URLSearchParams({ since })}`));

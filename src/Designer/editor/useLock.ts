@@ -10,7 +10,7 @@ export function useLock(id: string): { readonly takeOver: () => void } {
   const ask = useCallback(
     (over: boolean) => {
       takeLock(id, over).then(
-        (lock) => session.hold(lock.mine ? undefined : (lock.holder?.name ?? '')),
+        (lock) => session.hold(lock.mine ? undefined : lock.holder.name),
         () => undefined,
       );
     },

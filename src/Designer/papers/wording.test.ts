@@ -2,7 +2,11 @@ import { expect, it } from 'vitest';
 import { shownText, storedText } from '../words/marks';
 import { marksOf } from './wording';
 
-const field = (path: string, label: string, group: string) => ({ path, label: { vi: label }, group: { vi: group } });
+const field = (path: string, label: string, group: string) => ({
+  path,
+  label: { vi: label, en: '' },
+  group: { vi: group, en: '' },
+});
 const marks = marksOf([
   field('a.day', 'Ngày', 'Xin'),
   field('b.day', 'Ngày', 'Duyệt'),

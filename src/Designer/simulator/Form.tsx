@@ -64,7 +64,7 @@ function One({
     id,
     'aria-describedby': described,
     'aria-invalid': wrong.length > 0 || undefined,
-    readOnly: field.readOnly,
+    readOnly: field.readOnly === true,
   };
   const group =
     ['multiChoice', 'repeat', 'yesNo'].includes(field.type) ||

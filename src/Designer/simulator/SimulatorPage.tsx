@@ -188,7 +188,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
   const place = (chosen: Unit | undefined) => {
     setUnit(chosen);
     const { unit: _, scene: __, ...others } = story.given;
-    begin(chosen === undefined ? others : { ...others, unit: Number(chosen.id) });
+    begin(chosen === undefined ? others : { ...others, unit: chosen.id });
   };
   const now = told === undefined ? story.given.clock : told.now.slice(0, 10);
   return (

@@ -8,6 +8,7 @@ const field = (id: string, value?: FormField['value']): FormField => ({
   label: id,
   required: false,
   shown: true,
+  conditional: false,
   readOnly: false,
   ...(value === undefined ? {} : { value }),
 });
