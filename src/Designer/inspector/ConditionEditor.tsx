@@ -1,4 +1,5 @@
 import { Icon } from '../icons/Icon';
+import { fieldType } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, listOf, stringOf } from '../model/json';
 import { isRows, rowFieldsOf } from '../words/paths';
@@ -280,7 +281,7 @@ function Row({
                 : [before]
             : isList(before)
               ? (before[0] ?? '')
-              : (before ?? (known?.type === 'yesNo' ? true : '')),
+              : (before ?? (fieldType(known?.type).value === 'boolean' ? true : '')),
       });
   };
   const operators =

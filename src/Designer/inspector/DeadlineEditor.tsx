@@ -1,7 +1,7 @@
 import { Icon } from '../icons/Icon';
+import { isLongText, isShortText } from '../model/fieldTypes';
 import type { JsonObject } from '../model/json';
-import { isObject, objectsOf, stringOf } from '../model/json';
-import { textOf } from '../model/text';
+import { isObject, objectsOf } from '../model/json';
 import { conditionWords } from '../words/sentences';
 import { t } from '../words/say';
 import { ConditionField } from './ConditionEditor';
@@ -12,6 +12,7 @@ import { LengthField, OtherLengths, RemindEditor, usualOf, withUsual } from './L
 import { ListEditor } from './ListEditor';
 import { RuleField } from './picks';
 import { RealDates } from './RealDates';
+import { fieldsOfType } from './suggestions';
 import { TermField } from './TermEditor';
 
 const ways = {
@@ -140,9 +141,7 @@ function Drawn({ edits, value }: { readonly edits: Edits; readonly value: JsonOb
       <SelectField
         label={t('Trường ghi lý do quá hạn', 'Field for the reason of a delay')}
         edits={at(own, 'breachReason')}
-        options={fields
-          .filter((field) => field['type'] === 'longText' || field['type'] === 'text')
-          .map((field) => ({ id: stringOf(field['id']), label: textOf(field) }))}
+        options={fieldsOfType(fields, (type) => isLongText(type) || isShortText(type))}
         empty={t('Không đòi lý do', 'No reason asked')}
       />
       <RealDates deadline={value} />

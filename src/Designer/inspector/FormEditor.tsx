@@ -1,11 +1,13 @@
 import { useState } from 'react';
 import { useSession } from '../editor/context';
+import { fieldType, isDate, isNumber, isShortText } from '../model/fieldTypes';
 import { mayName } from '../model/follow';
 import type { Json, JsonObject } from '../model/json';
 import { listOf, objectOf, objectsOf, stringOf } from '../model/json';
 import { isSpokenOf } from '../model/spoken';
 import { camel, free, kebab, text, textOf } from '../model/text';
 import { procedureOf, withProcedure } from '../model/workflow';
+import { labelFor } from '../words/describe';
 import { pathWords, stepGroup } from '../words/paths';
 import { t, words } from '../words/say';
 import { isFixedRows } from '../words/sentences';
@@ -69,10 +71,6 @@ export function FormEditor({
   const { vocabulary, paths } = useFrame();
   const value = objectsOf(edits.value);
   const types = vocabulary.fieldTypes.filter((type) => !inside || type.id !== 'repeat');
-  const typeWords = (id: string) => {
-    const type = vocabulary.fieldTypes.find((each) => each.id === id);
-    return type === undefined ? id : words(type.label);
-  };
   return (
     <ListEditor
       value={value}
@@ -82,7 +80,7 @@ export function FormEditor({
       summary={(field) => words(textOf(field)) || pathWords(stringOf(field['id']), paths)}
       detail={(field) =>
         [
-          typeWords(stringOf(field['type'])),
+          labelFor(vocabulary.fieldTypes, stringOf(field['type'])),
           field['required'] === true ? t('bắt buộc', 'required') : '',
           field['requiredWhen'] !== undefined ? t('bắt buộc có điều kiện', 'required sometimes') : '',
           field['private'] === true ? t('riêng tư', 'private') : '',
@@ -127,6 +125,7 @@ function One({
   /** In a group: what its own row holds. */ readonly columns?: readonly JsonObject[];
 }) {
   const type = stringOf(field['type']);
+  const traits = fieldType(type);
   const frame = useFrame();
   const { workflow, paths, vocabulary } = frame;
   const options = fieldOptions(field, frame);
@@ -154,7 +153,7 @@ function One({
     ),
   ];
   const columnSources = [...paths.values()]
-    .filter(({ type, label, group }) => type === 'text' && label.includes(' › ') && group !== stepGroup)
+    .filter(({ type, label, group }) => isShortText(type) && label.includes(' › ') && group !== stepGroup)
     .map(({ path }) => ({ id: path, label: text(t('Cột: ', 'Column: ') + pathWords(path, paths)) }));
   const ruleSources = vocabulary.rules
     .filter((rule) => ['grades', 'bands', 'list'].includes(rule.kind))
@@ -180,12 +179,11 @@ function One({
         burst,
       ),
   };
-  const choice = type === 'choice' || type === 'multiChoice';
-  const bounds =
-    type === 'number'
-      ? ([t('Không nhỏ hơn', 'Not less than'), t('Không lớn hơn', 'Not more than')] as const)
-      : ([t('Không trước', 'Not before'), t('Không sau', 'Not after')] as const);
-  const picks = choice || type === 'member' || type === 'organisation';
+  const choice = traits.options === 'drawn';
+  const [lower, upper] = isNumber(type)
+    ? [t('Không nhỏ hơn', 'Not less than'), t('Không lớn hơn', 'Not more than')]
+    : [t('Không trước', 'Not before'), t('Không sau', 'Not after')];
+  const firstBound = isDate(type) ? 'today' : '';
   return (
     <>
       <TextPair label={t('Tên trường', 'Label')} edits={named} />
@@ -199,7 +197,7 @@ function One({
       <TextObject label={t('Giải thích dưới tên trường', 'Help under the label')} edits={at(edits, 'help')} />
       {choice && <QuickOptions edits={at(edits, 'options')} />}
       {choice && <Options edits={at(edits, 'options')} />}
-      {picks && (
+      {traits.options !== 'none' && (
         <SelectField
           label={t('Lấy danh sách từ', 'Choices come from')}
           edits={at(edits, 'optionsFrom')}
@@ -212,22 +210,24 @@ function One({
         />
       )}
       {type === 'organisation' && <OfferedKinds edits={at(edits, 'for')} of={type} />}
-      {type === 'number' && (
+      {isNumber(type) && (
         <div className="pair">
           <NumberField label={t('Từ', 'From')} edits={at(edits, 'min')} />
           <NumberField label={t('Đến', 'To')} edits={at(edits, 'max')} />
         </div>
       )}
-      {type === 'number' && (
+      {isNumber(type) && (
         <CheckField
           label={t('Số nguyên (đếm người, phiếu)', 'Whole numbers (people, ballots)')}
           edits={at(edits, 'whole')}
         />
       )}
-      {(type === 'repeat' || type === 'file' || type === 'multiChoice') && (
+      {traits.holdsMany && (
         <div className="pair">
           <NumberField
-            label={type === 'file' ? t('Ít nhất (tệp)', 'At least (files)') : t('Ít nhất (dòng)', 'At least (rows)')}
+            label={
+              traits.value === 'file' ? t('Ít nhất (tệp)', 'At least (files)') : t('Ít nhất (dòng)', 'At least (rows)')
+            }
             edits={at(edits, 'minItems')}
             min={0}
           />
@@ -243,23 +243,13 @@ function One({
         </div>
       )}
       {type === 'scores' && <ScoresEditor edits={edits} />}
-      {type === 'date' && (
+      {isDate(type) && (
         <CheckField label={t('Được chọn ngày trong tương lai', 'May lie in the future')} edits={at(edits, 'future')} />
       )}
-      {(type === 'date' || type === 'number') && (
+      {traits.hasRange && (
         <>
-          <Bounds
-            label={bounds[0]}
-            edits={at(edits, 'notBefore')}
-            first={type === 'date' ? 'today' : ''}
-            columns={columns}
-          />
-          <Bounds
-            label={bounds[1]}
-            edits={at(edits, 'notAfter')}
-            first={type === 'date' ? 'today' : ''}
-            columns={columns}
-          />
+          <Bounds label={lower} edits={at(edits, 'notBefore')} first={firstBound} columns={columns} />
+          <Bounds label={upper} edits={at(edits, 'notAfter')} first={firstBound} columns={columns} />
         </>
       )}
       <details className="more">
@@ -298,7 +288,7 @@ function One({
           <TermField
             label={t('Ví dụ (bản dùng thử)', 'Example (demo)')}
             edits={at(edits, 'example')}
-            options={type === 'member' || type === 'organisation' ? optionSources : options}
+            options={traits.options === 'register' ? optionSources : options}
             type={type}
             rows={columns}
           />

@@ -1,5 +1,5 @@
 import type { Vocabulary } from '../api/vocabulary';
-import type { JsonObject } from '../model/json';
+import { isDate } from '../model/fieldTypes';
 import { isList, stringOf } from '../model/json';
 import type { Input, Option, StepKind } from '../model/kinds';
 import { textOf } from '../model/text';
@@ -33,7 +33,7 @@ import {
 import { OutcomesEditor } from './OutcomesEditor';
 import { PathField, RuleField, StepField } from './picks';
 import { RealDates } from './RealDates';
-import { notedRecordOf, suggestionsFor } from './suggestions';
+import { fieldsOfType, notedRecordOf, suggestionsFor } from './suggestions';
 import { TermField } from './TermEditor';
 import { WhoEditor, WhoOrNobody } from './WhoEditor';
 
@@ -252,13 +252,12 @@ function EventDate({
   readonly edits: Edits;
 }) {
   const { fields } = useFrame();
-  const dates: readonly JsonObject[] = fields.filter((field) => field['type'] === 'date');
   return (
     <SelectField
       label={label}
       help={help}
       edits={edits}
-      options={dates.map((field) => ({ id: stringOf(field['id']), label: textOf(field) }))}
+      options={fieldsOfType(fields, isDate)}
       empty={t('Ngày nhập vào hệ thống', 'The day it was entered')}
     />
   );

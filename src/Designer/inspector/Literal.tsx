@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { fieldType } from '../model/fieldTypes';
 import type { Json } from '../model/json';
 import { isList, isObject, listOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
@@ -8,6 +9,13 @@ import { withNamesFor } from '../words/values';
 import type { Edits } from './frame';
 import { useFrame } from './frame';
 import { NamedInput } from './NamedField';
+
+function shapeOf(type: string | undefined, value: Json | undefined): 'boolean' | 'date' | 'number' | 'text' {
+  const expected = fieldType(type).value;
+  if (expected === 'boolean' || typeof value === 'boolean') return 'boolean';
+  if (expected === 'date') return 'date';
+  return expected === 'number' || typeof value === 'number' ? 'number' : 'text';
+}
 
 /** A fixed value in the control that fits its type. */
 export function Literal({
@@ -47,16 +55,9 @@ export function Literal({
     );
   }
   if (isList(value) && !value.some(isObject)) return <Several label={label} edits={edits} options={suggested} />;
-  const shape =
-    type === 'yesNo' || typeof value === 'boolean'
-      ? 'yesNo'
-      : type === 'number' || (typeof value === 'number' && type !== 'date')
-        ? 'number'
-        : type === 'date'
-          ? 'date'
-          : 'text';
+  const shape = shapeOf(type, value);
   switch (shape) {
-    case 'yesNo':
+    case 'boolean':
       return (
         <select
           aria-label={label}

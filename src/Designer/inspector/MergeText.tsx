@@ -2,6 +2,7 @@ import { useId, useRef, useState } from 'react';
 import type { Choice } from '../editor/Picker';
 import { Picker } from '../editor/Picker';
 import { Icon } from '../icons/Icon';
+import { fitsInSentence } from '../model/fieldTypes';
 import type { JsonObject } from '../model/json';
 import { isObject, stringOf } from '../model/json';
 import { ruleWords } from '../words/describe';
@@ -71,11 +72,7 @@ export function MergeText({
         <Picker
           title={t('Chèn trường', 'Insert a field')}
           placeholder={t('Tên trường hoặc tên bước', 'Name of a field or step')}
-          choices={[
-            ...extra,
-            ...pathChoices(frame, (type) => type !== 'repeat' && type !== 'file'),
-            ...ruleChoices(frame),
-          ]}
+          choices={[...extra, ...pathChoices(frame, fitsInSentence), ...ruleChoices(frame)]}
           choose={put}
           close={() => setPicking(false)}
         />

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { describeStep } from '../model/edits';
+import { isSingleChoice } from '../model/fieldTypes';
 import type { JsonObject } from '../model/json';
 import { objectsOf, stringOf } from '../model/json';
 import type { StepKind } from '../model/kinds';
@@ -17,7 +18,7 @@ import { ListEditor } from './ListEditor';
 import { PathField, StepField } from './picks';
 import { SequelsEditor } from './SequelsEditor';
 import { TermField } from './TermEditor';
-import { papersOf } from './suggestions';
+import { fieldsOfType, papersOf } from './suggestions';
 
 /** How a step may end. The first is the straight way; each is a port of the card. */
 export function OutcomesEditor({
@@ -210,9 +211,7 @@ function One({
         <SelectField
           label={t('Gộp vào hồ sơ có số ở trường', 'Joins the case whose number is in')}
           edits={at(edits, 'joins')}
-          options={fields
-            .filter((field) => field['type'] === 'choice')
-            .map((field) => ({ id: stringOf(field['id']), label: textOf(field) }))}
+          options={fieldsOfType(fields, isSingleChoice)}
           empty={t('Không gộp', 'Joins none')}
         />
         <CheckField

@@ -1,5 +1,6 @@
 import { useSession } from '../editor/context';
 import { Icon } from '../icons/Icon';
+import { fitsInSentence } from '../model/fieldTypes';
 import { withSubject } from '../model/follow';
 import type { Json, JsonObject } from '../model/json';
 import { isObject, objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
@@ -113,7 +114,7 @@ export function ProcedureInspector() {
         label={t('Gọi hồ sơ theo trường', 'A case is called by')}
         help={t('Để trống: theo tên đối tượng.', 'Empty: by its subject’s name.')}
         edits={at(own, 'title')}
-        wants={(type) => type !== 'repeat' && type !== 'file'}
+        wants={fitsInSentence}
       />
       <SelectField label={t('Mức bảo mật', 'Class')} edits={at(own, 'class')} options={vocabulary.classes} />
       <SelectField

@@ -3,6 +3,7 @@ import type { Reckoned } from '../api/designer';
 import { reckonDeadline } from '../api/designer';
 import { ApiFailure } from '../api/http';
 import { whenStill } from '../editor/still';
+import { fieldType } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, stringOf } from '../model/json';
 import { pathWords } from '../words/paths';
@@ -36,7 +37,7 @@ export function RealDates({ deadline }: { readonly deadline: JsonObject }) {
   const length = drawn['rule'] ?? drawn['due'] ?? drawn['lasts'];
   const hasLength = length !== undefined && !hasGap(length);
   const asks = typeof reckoned === 'object' ? reckoned.asks : [];
-  const isNumber = (path: string): boolean => paths.get(path)?.type === 'number';
+  const isNumber = (path: string): boolean => fieldType(paths.get(path)?.type).value === 'number';
   const valueOf = (path: string): Json => given[path] ?? (isNumber(path) ? 1 : start);
   const request = JSON.stringify({
     ...drawn,

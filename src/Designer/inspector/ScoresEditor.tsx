@@ -1,11 +1,11 @@
+import { isLongText, isShortText, isSingleChoice } from '../model/fieldTypes';
 import type { JsonObject } from '../model/json';
-import { stringOf } from '../model/json';
-import { textOf } from '../model/text';
 import { t } from '../words/say';
 import { ManyField, SelectField } from './fields';
 import type { Edits } from './frame';
 import { at, useFrame } from './frame';
 import { RuleField } from './picks';
+import { fieldsOfType } from './suggestions';
 
 const typed = [
   { id: 'criteria', label: { vi: 'Từng tiêu chí', en: 'Every criterion' } },
@@ -24,10 +24,6 @@ const columns = [
 /** By what points are given, and the fields beside them that follow from it. */
 export function ScoresEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
   const { fields, paths } = useFrame();
-  const beside = (type: string) =>
-    fields
-      .filter((field) => field['type'] === type)
-      .map((field) => ({ id: stringOf(field['id']), label: textOf(field) }));
   const earlier = [...paths.values()]
     .filter((path) => path.type === 'scores' && path.path.includes('.'))
     .map((path) => ({ id: path.path, label: `${path.label} (${path.group})` }));
@@ -49,13 +45,13 @@ export function ScoresEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
         label={t('Mức đề nghị', 'Grade beside them')}
         help={t('Không vượt mức cao nhất được xếp', 'Not beyond the best one that is open')}
         edits={at(edits, 'grade')}
-        options={beside('choice')}
+        options={fieldsOfType(fields, isSingleChoice)}
         empty={t('Không', 'None')}
       />
       <SelectField
         label={t('Lý do khi khác mức trước', 'Reason for another grade than before')}
         edits={at(edits, 'reason')}
-        options={[...beside('longText'), ...beside('text')]}
+        options={[...fieldsOfType(fields, isLongText), ...fieldsOfType(fields, isShortText)]}
         empty={t('Không đòi lý do', 'No reason asked')}
       />
     </>

@@ -1,3 +1,4 @@
+import { isMultipleChoice } from '../model/fieldTypes';
 import type { JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf } from '../model/json';
 import { text, textOf } from '../model/text';
@@ -26,7 +27,7 @@ export function SituationAnswers({ fields, edits }: { readonly fields: readonly 
     if (field['type'] === 'repeat')
       return <SituationAnswers key={id} fields={objectsOf(field['fields'])} edits={firstRowOf(answer)} />;
     const options = field['type'] === 'member' ? [chosenMember] : fieldOptions(field, frame);
-    if (options.length === 0 || field['type'] === 'multiChoice' || field['readOnly'] === true) return null;
+    if (options.length === 0 || isMultipleChoice(stringOf(field['type'])) || field['readOnly'] === true) return null;
     const name = words(textOf(field));
     return (
       <SelectField

@@ -1,4 +1,5 @@
 import { Icon } from '../icons/Icon';
+import { isShortText } from '../model/fieldTypes';
 import { listOf, stringOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { t } from '../words/say';
@@ -181,7 +182,7 @@ function Body({
           label={label}
           value={stringOf(main.value)}
           choose={main.change}
-          wants={(each) => each === 'text'}
+          wants={isShortText}
           {...rowsProps}
         />
       );

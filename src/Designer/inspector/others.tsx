@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { Icon } from '../icons/Icon';
+import { isDate, isNumber, isShortText } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
@@ -21,7 +22,7 @@ import { ListEditor } from './ListEditor';
 import { MailEditor, MergeText } from './MergeText';
 import { NamedField } from './NamedField';
 import { PathField, RuleField, RulesField } from './picks';
-import { checkPlaces, columnOptions } from './suggestions';
+import { checkPlaces, columnOptions, fieldsOfType, optionOf } from './suggestions';
 import { TermField } from './TermEditor';
 import { WhoEditor } from './WhoEditor';
 import { InRow } from './Within';
@@ -400,18 +401,9 @@ export function DocumentEditor({ edits }: { readonly edits: Edits }) {
   const frame = useFrame();
   const { fields, vocabulary } = frame;
   const own: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change: edits.change };
-  const ofType = (...types: readonly string[]) =>
-    fields
-      .filter((field) => types.includes(stringOf(field['type'])))
-      .map((field) => ({ id: stringOf(field['id']), label: textOf(field) }));
   const rows = stringOf(own.value?.['rows']);
   const inRows =
-    rows === ''
-      ? undefined
-      : objectsOf(fields.find((field) => field['id'] === rows)?.['fields']).map((field) => ({
-          id: stringOf(field['id']),
-          label: textOf(field),
-        }));
+    rows === '' ? undefined : objectsOf(fields.find((field) => field['id'] === rows)?.['fields']).map(optionOf);
   return (
     <>
       <WordingEditor paper={own} />
@@ -437,19 +429,19 @@ export function DocumentEditor({ edits }: { readonly edits: Edits }) {
       <SelectField
         label={t('Mỗi dòng một văn bản', 'One paper for each row')}
         edits={at(own, 'rows')}
-        options={ofType('repeat')}
+        options={fieldsOfType(fields, (type) => type === 'repeat')}
         empty={t('Không, một văn bản', 'No, one paper')}
       />
       <SelectField
         label={t('Số lấy từ trường', 'Number from the field')}
         edits={at(own, 'numberField')}
-        options={inRows ?? ofType('text', 'number')}
+        options={inRows ?? fieldsOfType(fields, (type) => isShortText(type) || isNumber(type))}
         empty={t('Số kế tiếp trong sổ', 'The next number of the register')}
       />
       <SelectField
         label={t('Ngày lấy từ trường', 'Date from the field')}
         edits={at(own, 'dateField')}
-        options={inRows ?? ofType('date')}
+        options={inRows ?? fieldsOfType(fields, isDate)}
         empty={t('Ngày nhập', 'The day it was entered')}
       />
       <Printed edits={own} />

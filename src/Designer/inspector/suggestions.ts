@@ -1,3 +1,4 @@
+import { isDate } from '../model/fieldTypes';
 import type { JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
@@ -15,6 +16,10 @@ import type { Frame } from './frame';
 const stepOf = ({ workflow, step }: Frame): JsonObject => activityOf(workflow, step ?? '') ?? {};
 
 export const optionOf = (item: JsonObject): Option => ({ id: stringOf(item['id']), label: textOf(item) });
+
+/** The fields whose type is wanted, as options to choose from. */
+export const fieldsOfType = (fields: readonly JsonObject[], wants: (type: string) => boolean): readonly Option[] =>
+  fields.filter((field) => wants(stringOf(field['type']))).map(optionOf);
 
 const pathOptions = (paths: Paths, type?: string): readonly Option[] =>
   [...paths.values()]
@@ -85,7 +90,7 @@ export function paperOutcomes(
 export const paperDates = (paper: JsonObject, paths: Paths): readonly Option[] =>
   stringsOf(paper['of'])
     .flatMap((step) => columnsOf(paths, step))
-    .filter(({ path, type }) => ['date', 'any'].includes(type) && path !== 'eventDate' && !path.includes('.'))
+    .filter(({ path, type }) => (isDate(type) || type === 'any') && path !== 'eventDate' && !path.includes('.'))
     .map(columnOption);
 
 /** The organisations that a case names, as places of a post. */

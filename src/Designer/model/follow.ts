@@ -1,4 +1,5 @@
 import type { Edit } from './edits';
+import { fieldType } from './fieldTypes';
 import type { JsonObject } from './json';
 import { objectOf, objectsOf, same, stringOf, withValueAt } from './json';
 import type { Activity, Workflow } from './workflow';
@@ -33,10 +34,9 @@ const starterFollows = (before: Workflow, after: Workflow): Workflow => {
     : withProcedure(after, { ...procedureOf(after), start: { ...start, who: now } });
 };
 
-/** What names a case in a few words. */
-const naming = new Set(['text', 'longText', 'choice']);
+/** Whether the value of this field may name a case. */
 export const mayName = (field: JsonObject): boolean =>
-  naming.has(stringOf(field['type'])) && field['private'] !== true && field['identity'] !== true;
+  fieldType(field['type']).mayNameCase && field['private'] !== true && field['identity'] !== true;
 
 /** Cases about organisations all bear their names: the first field with words names them, until somebody says otherwise. A field that gets another id is still the one. */
 const titleFollows = (before: Workflow, after: Workflow): Workflow => {

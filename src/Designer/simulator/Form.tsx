@@ -1,6 +1,7 @@
 import { useId } from 'react';
 import type { FormField } from '../api/simulator';
 import { Icon } from '../icons/Icon';
+import { fieldType } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
 import { listOf, objectOf } from '../model/json';
 import { t } from '../words/say';
@@ -8,6 +9,7 @@ import { rowsIn } from './story';
 
 /** More rows than these, as of a roll, are folded. */
 const MostOpen = 5;
+const MostRadios = 5;
 
 type Values = Readonly<Record<string, Json | undefined>>;
 
@@ -43,6 +45,13 @@ export function Form({
   );
 }
 
+/** Whether the field shows several controls under one legend. */
+function isGroup(field: FormField): boolean {
+  const { control } = fieldType(field.type);
+  if (control === 'radios') return (field.options?.length ?? 0) <= MostRadios;
+  return control === 'checkboxes' || control === 'yesOrNo' || control === 'rows';
+}
+
 function One({
   field,
   value,
@@ -66,9 +75,6 @@ function One({
     'aria-invalid': wrong.length > 0 || undefined,
     readOnly: field.readOnly === true,
   };
-  const group =
-    ['multiChoice', 'repeat', 'yesNo'].includes(field.type) ||
-    (field.type === 'choice' && (field.options?.length ?? 0) <= 5);
   const label = (
     <>
       {field.label}
@@ -89,7 +95,7 @@ function One({
       )}
     </>
   );
-  return group ? (
+  return isGroup(field) ? (
     <fieldset className={`field ${wrong.length > 0 ? 'wrong' : ''}`} aria-describedby={described} data-path={path}>
       <legend>{label}</legend>
       {notes}
@@ -118,7 +124,8 @@ function Single({
   readonly change: (value: Json | undefined) => void;
   readonly common: { readonly id: string; readonly readOnly: boolean };
 }) {
-  const numbered = field.type === 'number' || field.type === 'member' || field.type === 'organisation';
+  const traits = fieldType(field.type);
+  const numbered = traits.value === 'number' || traits.value === 'registerId';
   const take = (typed: string): void =>
     change(typed === '' ? undefined : numbered && Number.isFinite(Number(typed)) ? Number(typed) : typed);
   if (field.options && field.options.length > 0) {
@@ -133,8 +140,8 @@ function Single({
       </select>
     );
   }
-  switch (field.type) {
-    case 'longText':
+  switch (traits.control) {
+    case 'area':
       return <textarea {...common} rows={3} value={plain(value)} onChange={(event) => take(event.target.value)} />;
     case 'date':
       return <input {...common} type="date" value={plain(value)} onChange={(event) => take(event.target.value)} />;
@@ -150,9 +157,9 @@ function Single({
           onChange={(event) => take(event.target.value)}
         />
       );
-    case 'scores':
+    case 'points':
       return <Points value={value} change={change} common={common} />;
-    case 'file':
+    case 'upload':
       return <p className="soft">{t('Khi chạy thử không cần tệp.', 'No file is needed while trying.')}</p>;
     default:
       return <input {...common} type="text" value={plain(value)} onChange={(event) => take(event.target.value)} />;
@@ -226,19 +233,19 @@ function Group({
       <label htmlFor={`${name}-${id}`}>{label}</label>
     </div>
   );
-  switch (field.type) {
-    case 'yesNo':
+  switch (fieldType(field.type).control) {
+    case 'yesOrNo':
       return (
         <>
           {radio('yes', t('Có', 'Yes'), value === true, true)}
           {radio('no', t('Không', 'No'), value === false, false)}
         </>
       );
-    case 'choice':
+    case 'radios':
       return (
         <>{(field.options ?? []).map((option) => radio(option.id, option.label, value === option.id, option.id))}</>
       );
-    case 'multiChoice': {
+    case 'checkboxes': {
       const chosen = listOf(value);
       return (
         <>

@@ -1,4 +1,5 @@
 import type { Vocabulary } from '../api/vocabulary';
+import { isMultipleChoice } from '../model/fieldTypes';
 import type { JsonObject } from '../model/json';
 import type { Option } from '../model/kinds';
 import { ruleWords } from './describe';
@@ -86,7 +87,8 @@ export const formColumns = (paths: Paths): readonly KnownPath[] => [
 /** The columns of a list, by their bare ids. Where those of a named value are not known, the forms' columns stand in. */
 export function columnsOf(paths: Paths, list: string): readonly KnownPath[] {
   const known = paths.get(list);
-  if (known?.type === 'multiChoice') return [unlisted('row', t('Mục được chọn', 'The chosen item'), '', known.options)];
+  if (known !== undefined && isMultipleChoice(known.type))
+    return [unlisted('row', t('Mục được chọn', 'The chosen item'), '', known.options)];
   const prefix = `${list.replace(/^previous\./, '')}.`;
   const columns = [...paths.values()]
     .filter((each) => each.path.startsWith(prefix))

@@ -1,0 +1,157 @@
+import type { Json } from './json';
+import { stringOf } from './json';
+
+/** What the designer needs to know about a type of form field. The host's vocabulary gives the names of the types. */
+export interface FieldType {
+  /** What one value is. This decides how a condition compares it, and which settings of a step may point to the field. */
+  readonly value:
+    'shortText' | 'longText' | 'number' | 'date' | 'boolean' | 'option' | 'registerId' | 'file' | 'row' | 'other';
+  /** The control that the simulator shows. A single control becomes a drop-down list when the host sends options. */
+  readonly control:
+    'line' | 'area' | 'number' | 'date' | 'points' | 'upload' | 'yesOrNo' | 'radios' | 'checkboxes' | 'rows';
+  /** `drawn`: the author lists the options or names their source. `register`: the author can only name a source. */
+  readonly options: 'none' | 'drawn' | 'register';
+  /** The field holds a list, and the author may limit its length. */
+  readonly holdsMany: boolean;
+  /** The author may give a lower and an upper bound. */
+  readonly hasRange: boolean;
+  /** The value can stand in a mail, a message or a title. */
+  readonly fitsInSentence: boolean;
+  /** The designer offers to name the case after this field. */
+  readonly mayNameCase: boolean;
+}
+
+const fieldTypes: Readonly<Record<string, FieldType>> = {
+  text: {
+    value: 'shortText',
+    control: 'line',
+    options: 'none',
+    holdsMany: false,
+    hasRange: false,
+    fitsInSentence: true,
+    mayNameCase: true,
+  },
+  longText: {
+    value: 'longText',
+    control: 'area',
+    options: 'none',
+    holdsMany: false,
+    hasRange: false,
+    fitsInSentence: true,
+    mayNameCase: true,
+  },
+  number: {
+    value: 'number',
+    control: 'number',
+    options: 'none',
+    holdsMany: false,
+    hasRange: true,
+    fitsInSentence: true,
+    mayNameCase: false,
+  },
+  date: {
+    value: 'date',
+    control: 'date',
+    options: 'none',
+    holdsMany: false,
+    hasRange: true,
+    fitsInSentence: true,
+    mayNameCase: false,
+  },
+  choice: {
+    value: 'option',
+    control: 'radios',
+    options: 'drawn',
+    holdsMany: false,
+    hasRange: false,
+    fitsInSentence: true,
+    mayNameCase: true,
+  },
+  multiChoice: {
+    value: 'option',
+    control: 'checkboxes',
+    options: 'drawn',
+    holdsMany: true,
+    hasRange: false,
+    fitsInSentence: true,
+    mayNameCase: false,
+  },
+  yesNo: {
+    value: 'boolean',
+    control: 'yesOrNo',
+    options: 'none',
+    holdsMany: false,
+    hasRange: false,
+    fitsInSentence: true,
+    mayNameCase: false,
+  },
+  member: {
+    value: 'registerId',
+    control: 'line',
+    options: 'register',
+    holdsMany: false,
+    hasRange: false,
+    fitsInSentence: true,
+    mayNameCase: false,
+  },
+  organisation: {
+    value: 'registerId',
+    control: 'line',
+    options: 'register',
+    holdsMany: false,
+    hasRange: false,
+    fitsInSentence: true,
+    mayNameCase: false,
+  },
+  file: {
+    value: 'file',
+    control: 'upload',
+    options: 'none',
+    holdsMany: true,
+    hasRange: false,
+    fitsInSentence: false,
+    mayNameCase: false,
+  },
+  repeat: {
+    value: 'row',
+    control: 'rows',
+    options: 'none',
+    holdsMany: true,
+    hasRange: false,
+    fitsInSentence: false,
+    mayNameCase: false,
+  },
+  scores: {
+    value: 'other',
+    control: 'points',
+    options: 'none',
+    holdsMany: false,
+    hasRange: false,
+    fitsInSentence: true,
+    mayNameCase: false,
+  },
+};
+
+/** For a type without a row, such as the `any` of a named value. */
+const otherType: FieldType = {
+  value: 'other',
+  control: 'line',
+  options: 'none',
+  holdsMany: false,
+  hasRange: false,
+  fitsInSentence: true,
+  mayNameCase: false,
+};
+
+const byName = new Map(Object.entries(fieldTypes));
+export const fieldType = (name: Json | undefined): FieldType => byName.get(stringOf(name)) ?? otherType;
+
+export const fitsInSentence = (type: string): boolean => fieldType(type).fitsInSentence;
+export const isShortText = (type: string): boolean => fieldType(type).value === 'shortText';
+export const isLongText = (type: string): boolean => fieldType(type).value === 'longText';
+export const isNumber = (type: string): boolean => fieldType(type).value === 'number';
+export const isDate = (type: string): boolean => fieldType(type).value === 'date';
+export const isSingleChoice = (type: string): boolean =>
+  fieldType(type).value === 'option' && !fieldType(type).holdsMany;
+export const isMultipleChoice = (type: string): boolean =>
+  fieldType(type).value === 'option' && fieldType(type).holdsMany;
