@@ -6,6 +6,7 @@ import { isRows, rowFieldsOf } from '../words/paths';
 import { t, words } from '../words/say';
 import { conditionWords, operatorWords } from '../words/sentences';
 import { optionsAt } from '../words/values';
+import { AddButton } from './buttons';
 import { Field } from './fields';
 import type { Edits, Frame } from './frame';
 import { useFrame } from './frame';
@@ -35,28 +36,20 @@ export function ConditionField({
   readonly label: string;
   readonly help?: string | undefined;
   readonly edits: Edits;
-  readonly rows?: Frame['fields'];
+  readonly rows?: Frame['fields'] | undefined;
 }) {
   const { locked, paths, vocabulary } = useFrame();
   const { value } = edits;
   return (
-    <Field label={label} path={edits.path} {...(help === undefined ? {} : { help })}>
+    <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy }) =>
         !isObject(value) ? (
-          <button
-            type="button"
-            id={id}
-            className="pick small"
-            disabled={locked}
-            aria-describedby={describedBy}
-            onClick={() => edits.change(freshRow)}
-          >
-            <Icon name="plus" size={14} />
+          <AddButton id={id} disabled={locked} aria-describedby={describedBy} onClick={() => edits.change(freshRow)}>
             {t('Đặt điều kiện', 'Set a condition')}
-          </button>
+          </AddButton>
         ) : (
           <div className="condition-box" id={id} role="group" aria-label={label} tabIndex={-1}>
-            <Condition edits={edits} remove={() => edits.change(undefined)} {...(rows === undefined ? {} : { rows })} />
+            <Condition edits={edits} remove={() => edits.change(undefined)} rows={rows} />
             <p className="in-words">
               {t('Nghĩa là: ', 'That is: ')}
               {conditionWords(value, { paths, vocabulary })}
@@ -75,12 +68,11 @@ function Condition({
 }: {
   readonly edits: Edits;
   readonly remove: () => void;
-  readonly rows?: Frame['fields'];
+  readonly rows?: Frame['fields'] | undefined;
 }) {
   const { locked } = useFrame();
   const condition: JsonObject = isObject(edits.value) ? edits.value : freshRow;
   const form = formOf(condition);
-  const rowsProps = rows === undefined ? {} : { rows };
 
   const become = (next: Form): void => {
     const parts =
@@ -144,7 +136,7 @@ function Condition({
         <div className="condition">
           {head}
           <Among options={[]}>
-            <Row edits={edits} condition={condition} {...rowsProps} />
+            <Row edits={edits} condition={condition} rows={rows} />
           </Among>
         </div>
       );
@@ -159,7 +151,7 @@ function Condition({
               change: (value, burst) => edits.change({ not: value ?? freshRow }, burst),
             }}
             remove={remove}
-            {...rowsProps}
+            rows={rows}
           />
         </div>
       );
@@ -207,20 +199,15 @@ function Condition({
                       put(value === undefined ? parts.toSpliced(index, 1) : parts.with(index, value), burst),
                   }}
                   remove={() => put(parts.toSpliced(index, 1))}
-                  {...rowsProps}
+                  rows={rows}
                 />
               </li>
             ))}
           </ul>
           {!locked && (
-            <button
-              type="button"
-              className="pick small"
-              onClick={(event) => addAbove(event.currentTarget, () => put([...parts, freshRow]))}
-            >
-              <Icon name="plus" size={14} />
+            <AddButton onClick={(event) => addAbove(event.currentTarget, () => put([...parts, freshRow]))}>
               {t('Thêm dòng', 'Add a row')}
-            </button>
+            </AddButton>
           )}
         </div>
       );
@@ -242,7 +229,7 @@ function Row({
 }: {
   readonly edits: Edits;
   readonly condition: JsonObject;
-  readonly rows?: Frame['fields'];
+  readonly rows?: Frame['fields'] | undefined;
 }) {
   const { paths, vocabulary, locked } = useFrame();
   const list = rows
@@ -250,7 +237,7 @@ function Row({
     .find((id) => id.startsWith('@'))
     ?.slice(1);
   const inRow = rowFieldsOf(paths, list ?? '');
-  const rowsProps = inRow.length > 0 ? { rows: inRow } : {};
+  const columns = inRow.length > 0 ? inRow : undefined;
   const field = condition['field'];
   const known =
     typeof field === 'string'
@@ -292,7 +279,7 @@ function Row({
   const computed = isObject(value);
   return (
     <div className="condition-row">
-      <Term label={t('Trường', 'Field')} edits={put('field')} {...rowsProps} />
+      <Term label={t('Trường', 'Field')} edits={put('field')} rows={columns} />
       <select
         aria-label={t('So sánh', 'Comparison')}
         value={op}
@@ -327,7 +314,7 @@ function Row({
                     burst,
                   ),
               }}
-              {...rowsProps}
+              rows={columns}
             />
           ) : op === 'in' || op === 'not-in' ? (
             <Several label={t('Giá trị', 'Value')} edits={put('value')} options={options} />

@@ -2,12 +2,12 @@ import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { Picker } from '../editor/Picker';
-import { Icon } from '../icons/Icon';
 import type { Json } from '../model/json';
 import { objectOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { labelFor } from '../words/describe';
 import { t } from '../words/say';
+import { AddButton } from './buttons';
 import { Field } from './fields';
 import type { Edits } from './frame';
 import { asObject, at, useFrame } from './frame';
@@ -62,19 +62,16 @@ export function KeyedField({
               <div key={key}>{children(at(entries, key), nameOf(key), key)}</div>
             ))}
           </div>
-          <button
-            type="button"
+          <AddButton
             id={id}
-            className="pick small"
             disabled={locked}
             aria-describedby={describedBy}
             aria-haspopup="dialog"
             onClick={() => setPicking(true)}
             aria-label={`${label}: ${addLabel.toLowerCase()}`}
           >
-            <Icon name="plus" size={14} />
             {addLabel}
-          </button>
+          </AddButton>
           {isPicking && (
             <Picker
               title={label}

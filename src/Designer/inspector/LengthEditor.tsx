@@ -25,7 +25,7 @@ export function LengthField({
   const { amount, ...others } = value;
   const unit = stringOf(value['unit']) || 'working-days';
   return (
-    <Field label={label} path={edits.path} {...(help === undefined ? {} : { help })}>
+    <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy, invalid }) => (
         <div className="pair">
           <input

@@ -26,7 +26,7 @@ export function Literal({
 }: {
   readonly label: string;
   readonly edits: Edits;
-  readonly type?: string;
+  readonly type?: string | undefined;
   readonly options?: readonly Option[];
 }) {
   const frame = useFrame();

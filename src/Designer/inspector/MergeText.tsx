@@ -1,7 +1,6 @@
 import { useId, useRef, useState } from 'react';
 import type { Choice } from '../editor/Picker';
 import { Picker } from '../editor/Picker';
-import { Icon } from '../icons/Icon';
 import { fitsInSentence } from '../model/fieldTypes';
 import type { JsonObject } from '../model/json';
 import { isObject, stringOf } from '../model/json';
@@ -10,6 +9,7 @@ import { marksFor, shownText, storedText } from '../words/marks';
 import type { Paths } from '../words/paths';
 import { mergeFieldWords } from '../words/paths';
 import { t, words } from '../words/say';
+import { AddButton } from './buttons';
 import type { Edits, Frame } from './frame';
 import { at, useFrame } from './frame';
 import { pathChoices } from './picks';
@@ -51,12 +51,7 @@ export function MergeText({
     <div className={`f ${own.length > 0 ? 'wrong' : ''}`} data-path={edits.path}>
       <div className="label-row">
         <label htmlFor={id}>{label}</label>
-        {!frame.locked && (
-          <button type="button" className="pick small" onClick={() => setPicking(true)}>
-            <Icon name="plus" size={14} />
-            {t('Chèn trường', 'Insert a field')}
-          </button>
-        )}
+        {!frame.locked && <AddButton onClick={() => setPicking(true)}>{t('Chèn trường', 'Insert a field')}</AddButton>}
       </div>
       {help !== undefined && <small className="help">{help}</small>}
       {own.length > 0 && <span className="error">{own.map((problem) => words(problem.text)).join(' ')}</span>}

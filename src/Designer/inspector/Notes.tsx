@@ -5,6 +5,7 @@ import { withActivity } from '../model/edits';
 import type { Activity } from '../model/workflow';
 import { notesOf, withNotes } from '../model/workflow';
 import { moment, t } from '../words/say';
+import { AddButton } from './buttons';
 
 const author = (): string => document.querySelector<HTMLMetaElement>('meta[name=viewer]')?.content ?? '';
 
@@ -54,10 +55,9 @@ export function Notes({ activity, locked }: { readonly activity: Activity; reado
         <div className="f">
           <label htmlFor="note">{t('Ghi chú cho người cùng thiết kế', 'A comment for who draws with you')}</label>
           <textarea id="note" rows={2} value={typed} onChange={(event) => setTyped(event.target.value)} />
-          <button type="button" className="pick small" disabled={typed.trim() === ''} onClick={add}>
-            <Icon name="plus" size={14} />
+          <AddButton disabled={typed.trim() === ''} onClick={add}>
             {t('Ghim vào bước', 'Pin to the step')}
-          </button>
+          </AddButton>
         </div>
       )}
     </div>

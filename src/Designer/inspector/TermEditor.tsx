@@ -1,8 +1,8 @@
-import { Icon } from '../icons/Icon';
 import { isShortText } from '../model/fieldTypes';
 import { listOf, stringOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { t } from '../words/say';
+import { AddButton, ClearButton, RemoveButton } from './buttons';
 import { ConditionField } from './ConditionEditor';
 import { Field } from './fields';
 import type { Edits, Frame } from './frame';
@@ -28,66 +28,29 @@ export function TermField({
   readonly label: string;
   readonly help?: string | undefined;
   readonly edits: Edits;
-  readonly rows?: Frame['fields'];
+  readonly rows?: Frame['fields'] | undefined;
   readonly allowEmpty?: boolean;
   readonly options?: readonly Option[];
-  readonly type?: string;
+  readonly type?: string | undefined;
 }) {
+  const { locked } = useFrame();
   return (
-    <Field label={label} path={edits.path} {...(help === undefined ? {} : { help })}>
+    <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy }) =>
         edits.value === undefined || edits.value === null ? (
-          <Empty id={id} describedBy={describedBy} fill={() => edits.change('')} />
+          <AddButton id={id} disabled={locked} aria-describedby={describedBy} onClick={() => edits.change('')}>
+            {t('Đặt giá trị', 'Set a value')}
+          </AddButton>
         ) : (
           <div className="row top">
             <Among options={options}>
-              <Term
-                id={id}
-                label={label}
-                edits={edits}
-                {...(rows === undefined ? {} : { rows })}
-                {...(type === undefined ? {} : { type })}
-              />
+              <Term id={id} label={label} edits={edits} rows={rows} type={type} />
             </Among>
-            {allowEmpty && (
-              <button
-                type="button"
-                className="quiet"
-                onClick={() => edits.change(undefined)}
-                aria-label={t(`Bỏ ${label}`, `Clear ${label}`)}
-              >
-                <Icon name="x" size={16} />
-              </button>
-            )}
+            {allowEmpty && <ClearButton label={label} edits={edits} />}
           </div>
         )
       }
     </Field>
-  );
-}
-
-function Empty({
-  id,
-  describedBy,
-  fill,
-}: {
-  readonly id: string;
-  readonly describedBy: string | undefined;
-  readonly fill: () => void;
-}) {
-  const { locked } = useFrame();
-  return (
-    <button
-      type="button"
-      id={id}
-      className="pick small"
-      disabled={locked}
-      aria-describedby={describedBy}
-      onClick={fill}
-    >
-      <Icon name="plus" size={14} />
-      {t('Đặt giá trị', 'Set a value')}
-    </button>
   );
 }
 
@@ -108,18 +71,17 @@ export function Term({
   rows,
   type,
 }: {
-  readonly id?: string;
+  readonly id?: string | undefined;
   readonly label: string;
   readonly edits: Edits;
-  readonly rows?: Frame['fields'];
-  readonly type?: string;
+  readonly rows?: Frame['fields'] | undefined;
+  readonly type?: string | undefined;
 }) {
   const { locked } = useFrame();
   // a file may give a number or a yes without `value` around it
   const isBare = typeof edits.value === 'number' || typeof edits.value === 'boolean';
   const term = isBare ? { value: edits.value } : edits.value;
   const form = formOf(term);
-  const rowsProps = rows === undefined ? {} : { rows };
   return (
     <div className="term">
       <select
@@ -135,7 +97,7 @@ export function Term({
         {formOptions}
       </select>
       {form !== undefined && (
-        <Body id={id} label={label} edits={{ ...edits, value: term }} form={form} rowsProps={rowsProps} type={type} />
+        <Body id={id} label={label} edits={{ ...edits, value: term }} form={form} rows={rows} type={type} />
       )}
     </div>
   );
@@ -146,14 +108,14 @@ function Body({
   label,
   edits,
   form,
-  rowsProps,
+  rows,
   type,
 }: {
   readonly id: string | undefined;
   readonly label: string;
   readonly edits: Edits;
   readonly form: TermForm;
-  readonly rowsProps: { readonly rows?: Frame['fields'] };
+  readonly rows: Frame['fields'] | undefined;
   readonly type: string | undefined;
 }) {
   const term = edits.value;
@@ -161,35 +123,21 @@ function Body({
   const main = operand(own, form.id);
   switch (form.shape) {
     case 'path':
-      return (
-        <PathButton
-          label={label}
-          value={stringOf(term)}
-          choose={edits.change}
-          {...rowsProps}
-          {...(id === undefined ? {} : { id })}
-        />
-      );
+      return <PathButton label={label} value={stringOf(term)} choose={edits.change} rows={rows} id={id} />;
     case 'literal':
-      return <Literal label={label} edits={operand(own, 'value')} {...(type === undefined ? {} : { type })} />;
+      return <Literal label={label} edits={operand(own, 'value')} type={type} />;
     case 'fixedRows':
       return <FixedRows label={label} edits={operand(own, 'value')} />;
     case 'rule':
       return <RuleField label={t('Quy định', 'Rule')} edits={main} />;
     case 'figures':
       return (
-        <PathButton
-          label={label}
-          value={stringOf(main.value)}
-          choose={main.change}
-          wants={isShortText}
-          {...rowsProps}
-        />
+        <PathButton label={label} value={stringOf(main.value)} choose={main.change} wants={isShortText} rows={rows} />
       );
     case 'one':
     case 'date':
     case 'day':
-      return <Term label={label} edits={main} {...rowsProps} />;
+      return <Term label={label} edits={main} rows={rows} />;
     case 'later':
     case 'between':
     case 'two':
@@ -197,18 +145,18 @@ function Body({
       // an operand is a day or a number, whatever the options of the result are
       return (
         <Among options={[]}>
-          <Parts label={label} edits={main} fixed={form.shape !== 'many'} rowsProps={rowsProps} />
+          <Parts label={label} edits={main} fixed={form.shape !== 'many'} rows={rows} />
         </Among>
       );
     case 'byRule':
       return (
         <>
           <RuleField label={t('Quy định', 'Rule')} edits={main} />
-          <TermField label={t('Tính trên', 'Of')} edits={at(own, 'of')} allowEmpty={false} {...rowsProps} />
+          <TermField label={t('Tính trên', 'Of')} edits={at(own, 'of')} allowEmpty={false} rows={rows} />
         </>
       );
     case 'holds':
-      return <ConditionField label={t('Là “có” khi', 'Yes if')} edits={main} {...rowsProps} />;
+      return <ConditionField label={t('Là “có” khi', 'Yes if')} edits={main} rows={rows} />;
     case 'first':
       return <Alternatives label={label} edits={main} />;
     case 'count':
@@ -230,12 +178,12 @@ function Parts({
   label,
   edits,
   fixed,
-  rowsProps,
+  rows,
 }: {
   readonly label: string;
   readonly edits: Edits;
   readonly fixed: boolean;
-  readonly rowsProps: { readonly rows?: Frame['fields'] };
+  readonly rows: Frame['fields'] | undefined;
 }) {
   const { locked } = useFrame();
   const parts = listOf(edits.value);
@@ -245,7 +193,7 @@ function Parts({
         <div key={index} className="row top">
           <Term
             label={t(`${label}, phần ${index + 1}`, `${label}, part ${index + 1}`)}
-            {...rowsProps}
+            rows={rows}
             edits={{
               value: part,
               path: `${edits.path}[${index}]`,
@@ -253,26 +201,17 @@ function Parts({
             }}
           />
           {!fixed && !locked && parts.length > 1 && (
-            <button
-              type="button"
-              className="quiet"
-              onClick={() => edits.change(parts.toSpliced(index, 1))}
-              aria-label={t(`Bỏ phần ${index + 1}`, `Remove part ${index + 1}`)}
-            >
-              <Icon name="x" size={16} />
-            </button>
+            <RemoveButton
+              label={t(`Bỏ phần ${index + 1}`, `Remove part ${index + 1}`)}
+              remove={() => edits.change(parts.toSpliced(index, 1))}
+            />
           )}
         </div>
       ))}
       {!fixed && !locked && (
-        <button
-          type="button"
-          className="pick small"
-          onClick={(event) => addAbove(event.currentTarget, () => edits.change([...parts, '']))}
-        >
-          <Icon name="plus" size={14} />
+        <AddButton onClick={(event) => addAbove(event.currentTarget, () => edits.change([...parts, '']))}>
           {t('Thêm phần', 'Add a part')}
-        </button>
+        </AddButton>
       )}
     </div>
   );

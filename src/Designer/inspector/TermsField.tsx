@@ -1,6 +1,6 @@
-import { Icon } from '../icons/Icon';
 import { listOf, withValueAt } from '../model/json';
 import { t } from '../words/say';
+import { AddButton } from './buttons';
 import { TermField } from './TermEditor';
 import type { Edits } from './frame';
 import { useFrame } from './frame';
@@ -35,16 +35,13 @@ export function TermsField({ label, help, edits, pathsOnly = false }: TermsField
       {terms.map((_, index) => (
         <Item key={index} label={t(`Mục ${index + 1}`, `Item ${index + 1}`)} edits={itemAt(index)} />
       ))}
-      <button
-        type="button"
-        className="pick small"
+      <AddButton
         disabled={locked}
         aria-label={t(`${label}: thêm mục`, `${label}: add an item`)}
         onClick={(event) => addAbove(event.currentTarget, () => edits.change([...terms, '']))}
       >
-        <Icon name="plus" size={14} />
         {t('Thêm mục', 'Add an item')}
-      </button>
+      </AddButton>
     </div>
   );
 }

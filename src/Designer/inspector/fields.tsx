@@ -8,7 +8,7 @@ import { marksFor, shownText, storedText } from '../words/marks';
 import { pathWords } from '../words/paths';
 import { t, words } from '../words/say';
 import type { Edits } from './frame';
-import { at, useFrame } from './frame';
+import { asObject, at, useFrame } from './frame';
 
 /** A label, its help, what the checks say of it, and the control. */
 export function Field({
@@ -26,7 +26,7 @@ export function Field({
     readonly describedBy: string | undefined;
     readonly invalid: boolean;
   }) => ReactNode;
-  readonly compact?: boolean;
+  readonly compact?: boolean | undefined;
 }) {
   const { problems } = useFrame();
   const id = useId();
@@ -64,11 +64,6 @@ interface Control {
   readonly compact?: boolean;
 }
 
-const rest = (compact: boolean | undefined, help: string | undefined) => ({
-  ...(compact === undefined ? {} : { compact }),
-  ...(help === undefined ? {} : { help }),
-});
-
 /** A text that has merge fields shows them by name. */
 function useText(edits: Edits): { readonly shown: string; readonly take: (typed: string) => void } {
   const frame = useFrame();
@@ -92,7 +87,7 @@ export function TextField({
   const { locked } = useFrame();
   const { shown, take } = useText(edits);
   return (
-    <Field label={label} path={edits.path} {...rest(compact, help)}>
+    <Field label={label} path={edits.path} help={help} compact={compact}>
       {({ id, describedBy, invalid }) => (
         <input
           id={id}
@@ -117,7 +112,7 @@ export function AreaField({ label, help, edits, compact, rows = 3 }: Control & {
   const { locked } = useFrame();
   const { shown, take } = useText(edits);
   return (
-    <Field label={label} path={edits.path} {...rest(compact, help)}>
+    <Field label={label} path={edits.path} help={help} compact={compact}>
       {({ id, describedBy, invalid }) => (
         <textarea
           id={id}
@@ -136,7 +131,7 @@ export function AreaField({ label, help, edits, compact, rows = 3 }: Control & {
 export function NumberField({ label, help, edits, compact, min }: Control & { readonly min?: number }) {
   const { locked } = useFrame();
   return (
-    <Field label={label} path={edits.path} {...rest(compact, help)}>
+    <Field label={label} path={edits.path} help={help} compact={compact}>
       {({ id, describedBy, invalid }) => (
         <input
           id={id}
@@ -201,7 +196,7 @@ export function SelectField({
   const { locked, paths } = useFrame();
   const value = stringOf(edits.value);
   return (
-    <Field label={label} path={edits.path} {...rest(compact, help)}>
+    <Field label={label} path={edits.path} help={help} compact={compact}>
       {({ id, describedBy, invalid }) => (
         <select
           id={id}
@@ -263,16 +258,7 @@ export function TextObject({
   readonly edits: Edits;
   readonly long?: boolean;
 }) {
-  const value = (
-    typeof edits.value === 'object' && edits.value !== null && !Array.isArray(edits.value) ? edits.value : {}
-  ) as JsonObject;
-  const own: Edits<JsonObject> = {
-    value,
-    path: edits.path,
-    change: (next, burst) =>
-      edits.change(next === undefined || Object.keys(next).length === 0 ? undefined : next, burst),
-  };
-  return <TextPair label={label} help={help} edits={own} long={long} path={edits.path} />;
+  return <TextPair label={label} help={help} edits={asObject(edits)} long={long} path={edits.path} />;
 }
 
 /** Several of a few. */

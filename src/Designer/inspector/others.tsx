@@ -503,7 +503,7 @@ export function JsonEditor({
   };
   const wrong = read() instanceof Error;
   return (
-    <Field label={label} path={edits.path} {...(help === undefined ? {} : { help })}>
+    <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy }) => (
         <>
           <textarea

@@ -13,6 +13,7 @@ import { activitiesOf, labelOf } from '../model/workflow';
 import { ruleOf } from '../words/describe';
 import { pathWords, rowFieldsOf } from '../words/paths';
 import { day, t, words } from '../words/say';
+import { AddButton, ClearButton, RemoveButton } from './buttons';
 import { Field } from './fields';
 import type { Edits, Frame } from './frame';
 import { useFrame } from './frame';
@@ -50,12 +51,12 @@ export function PathButton({
   rows,
   label,
 }: {
-  readonly id?: string;
+  readonly id?: string | undefined;
   readonly value: string;
   readonly choose: (path: string) => void;
-  readonly wants?: (type: string) => boolean;
+  readonly wants?: ((type: string) => boolean) | undefined;
   readonly describedBy?: string | undefined;
-  readonly rows?: Frame['fields'];
+  readonly rows?: Frame['fields'] | undefined;
   readonly label: string;
 }) {
   const frame = useFrame();
@@ -112,7 +113,7 @@ export function PathField({
   readonly wants?: (type: string) => boolean;
 }) {
   return (
-    <Field label={label} path={edits.path} {...(help === undefined ? {} : { help })}>
+    <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy }) => (
         <div className="row">
           <PathButton
@@ -121,18 +122,9 @@ export function PathField({
             value={stringOf(edits.value)}
             choose={(path) => edits.change(path)}
             describedBy={describedBy}
-            {...(wants === undefined ? {} : { wants })}
+            wants={wants}
           />
-          {edits.value !== undefined && (
-            <button
-              type="button"
-              className="quiet"
-              onClick={() => edits.change(undefined)}
-              aria-label={t(`Bỏ ${label}`, `Clear ${label}`)}
-            >
-              <Icon name="x" size={16} />
-            </button>
-          )}
+          {edits.value !== undefined && <ClearButton label={label} edits={edits} />}
         </div>
       )}
     </Field>
@@ -186,7 +178,7 @@ export function RuleField({
     ...ruleChoices(vocabulary, fitting.length === 0 ? vocabulary.rules : fitting),
   ];
   return (
-    <Field label={label} path={edits.path} {...(help === undefined ? {} : { help })}>
+    <Field label={label} path={edits.path} help={help}>
       {({ id: control, describedBy }) => (
         <>
           <div className="row">
@@ -205,16 +197,7 @@ export function RuleField({
               </span>
               <Icon name="chevronDown" size={16} />
             </button>
-            {edits.value !== undefined && (
-              <button
-                type="button"
-                className="quiet"
-                onClick={() => edits.change(undefined)}
-                aria-label={t(`Bỏ ${label}`, `Clear ${label}`)}
-              >
-                <Icon name="x" size={16} />
-              </button>
-            )}
+            {edits.value !== undefined && <ClearButton label={label} edits={edits} />}
           </div>
           {value !== undefined && (
             <p className="source">
@@ -279,32 +262,25 @@ export function RulesField({
                     {source(each) && <small>{source(each)}</small>}
                   </span>
                   {!locked && (
-                    <button
-                      type="button"
-                      className="quiet"
-                      onClick={() => take(ids.filter((other) => other !== each))}
-                      aria-label={t(`Bỏ ${name(each)}`, `Remove ${name(each)}`)}
-                    >
-                      <Icon name="x" size={16} />
-                    </button>
+                    <RemoveButton
+                      label={t(`Bỏ ${name(each)}`, `Remove ${name(each)}`)}
+                      remove={() => take(ids.filter((other) => other !== each))}
+                    />
                   )}
                 </li>
               ))}
             </ul>
           )}
-          <button
-            type="button"
+          <AddButton
             id={id}
-            className="pick small"
             disabled={locked}
             aria-describedby={describedBy}
             aria-haspopup="dialog"
             onClick={() => setPicking(true)}
             aria-label={t(`${label}: thêm căn cứ`, `${label}: add a ground`)}
           >
-            <Icon name="plus" size={14} />
             {t('Thêm căn cứ', 'Add a ground')}
-          </button>
+          </AddButton>
           {picking && (
             <Picker
               title={label}
@@ -402,7 +378,7 @@ export function StepField({
   };
   const take = (next: readonly string[]) => edits.change(next.length === 0 ? undefined : many ? next : next.at(-1));
   return (
-    <Field label={label} path={edits.path} {...(help === undefined ? {} : { help })}>
+    <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy }) => (
         <>
           <div className="chips">
@@ -420,19 +396,16 @@ export function StepField({
                 )}
               </span>
             ))}
-            <button
-              type="button"
+            <AddButton
               id={id}
-              className="pick small"
               disabled={frame.locked}
               aria-describedby={describedBy}
               aria-haspopup="dialog"
               onClick={() => setPicking(true)}
               aria-label={t(`${label}: chọn bước`, `${label}: choose a step`)}
             >
-              <Icon name="plus" size={14} />
               {t('Chọn bước', 'Choose a step')}
-            </button>
+            </AddButton>
           </div>
           {picking && (
             <Picker

@@ -12,6 +12,7 @@ import { unlisted, withPaths } from '../words/paths';
 import { t, words } from '../words/say';
 import { termWords } from '../words/sentences';
 import { optionsAt } from '../words/values';
+import { AddButton } from './buttons';
 import { ConditionField } from './ConditionEditor';
 import { TextObject } from './fields';
 import type { Edits } from './frame';
@@ -157,15 +158,9 @@ export function Terms({ procedure }: { readonly procedure: Edits<JsonObject> }) 
               if (event.key === 'Enter') add(event.currentTarget.parentElement);
             }}
           />
-          <button
-            type="button"
-            className="pick small"
-            disabled={id === '' || id in value}
-            onClick={(event) => add(event.currentTarget.parentElement)}
-          >
-            <Icon name="plus" size={14} />
+          <AddButton disabled={id === '' || id in value} onClick={(event) => add(event.currentTarget.parentElement)}>
             {t('Thêm', 'Add')}
-          </button>
+          </AddButton>
         </div>
       )}
     </>

@@ -2,7 +2,7 @@ import { useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { PaperField } from '../api/designer';
 import { Picker } from '../editor/Picker';
-import { Icon } from '../icons/Icon';
+import { AddButton } from '../inspector/buttons';
 import { Field } from '../inspector/fields';
 import type { Edits } from '../inspector/frame';
 import { useFrame } from '../inspector/frame';
@@ -53,16 +53,13 @@ export function WordingText({ label, help, rows, edits, fields }: WordingTextPro
             aria-describedby={describedBy}
             onChange={(event) => edits.change(storedText(event.target.value, marks), 'text')}
           />
-          <button
-            type="button"
-            className="pick small"
+          <AddButton
             disabled={locked || fields.length === 0}
             aria-label={`${title}: ${label}`}
             onClick={() => setPicking(true)}
           >
-            <Icon name="plus" size={14} />
             {title}
-          </button>
+          </AddButton>
           {isPicking && (
             <Picker
               title={title}
