@@ -5,6 +5,8 @@ import { kindsOf } from '../model/kinds';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf } from '../model/workflow';
 import { call, get, post, remove } from './http';
+import type { Surroundings } from './vocabulary';
+import { vocabulary } from './vocabulary';
 
 /** Elsa's design-time API. A draft is guarded by its revision (ETag, If-Match). */
 const root = '/elsa/api/workflow-definitions';
@@ -98,4 +100,9 @@ export const openVersion = async (versionId: string): Promise<Workflow> =>
 export async function stepKinds(): Promise<Kinds> {
   const { items } = await get<{ readonly items: readonly JsonObject[] }>('/elsa/api/descriptors/activities');
   return kindsOf(items.filter((each) => stringOf(each['typeName']) !== 'Elsa.Flowchart'));
+}
+
+export async function loadSurroundings(): Promise<Surroundings> {
+  const [kinds, known] = await Promise.all([stepKinds(), vocabulary()]);
+  return { kinds, vocabulary: known };
 }

@@ -18,7 +18,6 @@ export class ApiFailure extends Error {
 export interface Answer<T> {
   readonly body: T;
   readonly tag: string | undefined;
-  readonly status: number;
 }
 
 export interface Call {
@@ -34,22 +33,18 @@ const meta = () => document.querySelector<HTMLMetaElement>('meta[name=csrf]');
 /** A call to the host in the portal's session. What changes something carries the page's anti-forgery token. */
 export async function call<T>(address: string, options: Call = {}): Promise<Answer<T>> {
   const answer = await send(address, options);
-  if (answer.ok)
-    return {
-      body: (answer.status === 204 ? undefined : await json(answer)) as T,
-      tag: answer.headers.get('ETag') ?? undefined,
-      status: answer.status,
-    };
+  if (answer.ok) return read(answer);
   const failure = await failureOf(answer);
   if (failure.code !== 'form-expired' || !(await renewToken())) throw failure;
   const again = await send(address, options);
   if (!again.ok) throw await failureOf(again);
-  return {
-    body: (again.status === 204 ? undefined : await json(again)) as T,
-    tag: again.headers.get('ETag') ?? undefined,
-    status: again.status,
-  };
+  return read(again);
 }
+
+const read = async <T>(answer: Response): Promise<Answer<T>> => ({
+  body: (answer.status === 204 ? undefined : await json(answer)) as T,
+  tag: answer.headers.get('ETag') ?? undefined,
+});
 
 export const get = async <T>(address: string, signal?: AbortSignal): Promise<T> =>
   (await call<T>(address, signal === undefined ? {} : { signal })).body;

@@ -1,9 +1,8 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { Draft } from '../api/definitions';
-import { openDraft, saveDraft, stepKinds } from '../api/definitions';
+import { loadSurroundings, openDraft, saveDraft } from '../api/definitions';
 import { renewToken } from '../api/http';
 import type { Surroundings } from '../api/vocabulary';
-import { vocabulary } from '../api/vocabulary';
 import { same } from '../model/json';
 import { t } from '../words/say';
 import type { Autosave, Kept } from './autosave';
@@ -30,10 +29,10 @@ export function EditorPage({ id }: { readonly id: string }) {
   useEffect(() => {
     let gone = false;
     let saving: Autosave | undefined;
-    Promise.all([openDraft(id), stepKinds(), vocabulary()]).then(
-      ([draft, kinds, words]) => {
+    Promise.all([openDraft(id), loadSurroundings()]).then(
+      ([draft, surroundings]) => {
         if (gone) return;
-        const next = begin(id, draft, { kinds, vocabulary: words });
+        const next = begin(id, draft, surroundings);
         saving = next.saving;
         setOpened(next);
       },

@@ -9,6 +9,14 @@ export const Loading = ({ what }: { readonly what: string }) => (
   </div>
 );
 
+/** Shows nothing while there is no error. */
+export const ErrorLine = ({ text }: { readonly text: string | undefined }) =>
+  text ? (
+    <p className="error" role="alert">
+      {text}
+    </p>
+  ) : null;
+
 /** Why something was not done, in one sentence. */
 export const sentenceOf = (reason: unknown): string => {
   const failure = reason instanceof ApiFailure ? reason : undefined;

@@ -3,7 +3,7 @@ import type { Imported } from '../api/bundles';
 import { importBundle } from '../api/bundles';
 import { importDefinition } from '../api/definitions';
 import { Dialog } from '../editor/Dialog';
-import { sentenceOf } from '../editor/states';
+import { ErrorLine, sentenceOf } from '../editor/states';
 import { withoutIdle } from '../elsa/fromElsa';
 import { summaryOf } from '../elsa/summary';
 import type { Kinds } from '../model/kinds';
@@ -133,11 +133,7 @@ export function Import({
           </label>
         </div>
       )}
-      {wrong !== '' && (
-        <p className="error" role="alert">
-          {wrong}
-        </p>
-      )}
+      <ErrorLine text={wrong} />
       <div className="acts">
         <button type="button" className="button main" disabled={busy} onClick={go}>
           {over === undefined ? t('Nhập thành bản nháp', 'Take it in') : t('Ghi đè bản nháp', 'Overwrite the draft')}

@@ -5,7 +5,7 @@ import { switches, takeBackIntoUse, versions } from '../api/designer';
 import { ApiFailure } from '../api/http';
 import { vocabulary } from '../api/vocabulary';
 import { Dialog } from '../editor/Dialog';
-import { Failed, Loading } from '../editor/states';
+import { ErrorLine, Failed, Loading } from '../editor/states';
 import { Icon } from '../icons/Icon';
 import type { Kinds, Option } from '../model/kinds';
 import { folded } from '../model/text';
@@ -389,11 +389,7 @@ function Remove({
   const [wrong, setWrong] = useState('');
   return (
     <Dialog title={t(`Xóa “${removing.name}”?`, `Remove “${removing.name}”?`)} close={close}>
-      {wrong !== '' && (
-        <p className="error" role="alert">
-          {wrong}
-        </p>
-      )}
+      <ErrorLine text={wrong} />
       <p>
         {t(
           'Mọi phiên bản của quy trình bị xóa và không lấy lại được. Quy trình có hồ sơ thì không xóa được.',

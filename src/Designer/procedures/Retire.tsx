@@ -1,7 +1,7 @@
 import { useId, useState } from 'react';
 import { stopUsing } from '../api/designer';
 import { Dialog } from '../editor/Dialog';
-import { sentenceOf } from '../editor/states';
+import { ErrorLine, sentenceOf } from '../editor/states';
 import { number, t } from '../words/say';
 
 /** Asks once before nobody can begin by a procedure any more, and says what becomes of the cases that run. */
@@ -31,11 +31,7 @@ export function Retire({
   };
   return (
     <Dialog title={t(`Thôi dùng “${name}”?`, `Stop using “${name}”?`)} close={close}>
-      {wrong !== '' && (
-        <p className="error" role="alert">
-          {wrong}
-        </p>
-      )}
+      <ErrorLine text={wrong} />
       <p>
         {t(
           'Từ bây giờ không mở hồ sơ mới theo quy trình này, kể cả hồ sơ tự mở theo kỳ.',

@@ -1,14 +1,14 @@
 import '../simulator/simulator.css';
-import { useCallback, useEffect, useId, useState } from 'react';
-import { openDraft, openVersion, stepKinds } from '../api/definitions';
+import { useEffect, useId, useState } from 'react';
+import { loadSurroundings, openDraft, openVersion } from '../api/definitions';
 import type { Version } from '../api/designer';
 import { versions as versionsOf } from '../api/designer';
 import { ApiFailure } from '../api/http';
 import type { CaseGroup, Preview, Published } from '../api/publishing';
 import { latestPublication, previewPublication, publish, undoPublication, updateScenarios } from '../api/publishing';
 import type { Surroundings } from '../api/vocabulary';
-import { vocabulary } from '../api/vocabulary';
-import { Failed, Loading, sentenceOf } from '../editor/states';
+import { ErrorLine, Failed, Loading, sentenceOf } from '../editor/states';
+import { useOpened } from '../editor/useOpened';
 import { Workshop } from '../editor/Workshop';
 import { Icon } from '../icons/Icon';
 
@@ -28,48 +28,21 @@ interface Opened {
   readonly last: Published | undefined;
 }
 
+async function open(id: string): Promise<Opened> {
+  const [{ workflow: draft, revision }, surroundings, versions, last] = await Promise.all([
+    openDraft(id),
+    loadSurroundings(),
+    versionsOf(id),
+    latestPublication(id),
+  ]);
+  const published = versions.find((version) => version.state === 'published');
+  const before = published === undefined || published.id === draft.id ? undefined : await openVersion(published.id);
+  return { draft, revision, before, surroundings, versions, last };
+}
+
 /** Publishes the draft in plain words: what changed, which running cases stay and which move, why; undoable until the first case has acted. */
 export function PublishPage({ id }: { readonly id: string }) {
-  const [opened, setOpened] = useState<Opened>();
-  const [fault, setFault] = useState<unknown>();
-  const [turn, setTurn] = useState(0);
-  useEffect(() => {
-    let gone = false;
-    const load = async (): Promise<Opened> => {
-      const [{ workflow, revision }, kinds, known, all, last] = await Promise.all([
-        openDraft(id),
-        stepKinds(),
-        vocabulary(),
-        versionsOf(id),
-        latestPublication(id),
-      ]);
-      const published = all.find((each) => each.state === 'published');
-      return {
-        draft: workflow,
-        revision,
-        before: published === undefined || published.id === workflow.id ? undefined : await openVersion(published.id),
-        surroundings: { kinds, vocabulary: known },
-        versions: all,
-        last,
-      };
-    };
-    load().then(
-      (next) => {
-        if (!gone) setOpened(next);
-      },
-      (reason: unknown) => {
-        if (!gone) setFault(reason);
-      },
-    );
-    return () => {
-      gone = true;
-    };
-  }, [id, turn]);
-  const again = useCallback(() => {
-    setFault(undefined);
-    setOpened(undefined);
-    setTurn((before) => before + 1);
-  }, []);
+  const { opened, fault, again } = useOpened(id, open, 'clear');
   if (fault !== undefined) return <Failed fault={fault} again={again} />;
   if (opened === undefined) return <Loading what={t('Đang xem thay đổi…', 'Looking at what changed…')} />;
   return (
@@ -349,11 +322,7 @@ function Publishing({
                 )}
           </label>
         </div>
-        {wrong !== undefined && (
-          <p className="error" role="alert">
-            {wrong}
-          </p>
-        )}
+        <ErrorLine text={wrong} />
         <p className="acts">
           <button
             type="submit"
@@ -485,11 +454,7 @@ function Done({
           )}
         </p>
       )}
-      {wrong !== undefined && (
-        <p className="error" role="alert">
-          {wrong}
-        </p>
-      )}
+      <ErrorLine text={wrong} />
       <p className="acts">
         <a className="button main" href={`/designer/${encodeURIComponent(id)}/versions`}>
           {t('Xem các phiên bản', 'See the versions')}

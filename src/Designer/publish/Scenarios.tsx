@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { FailedScenario, ScenarioReport } from '../api/publishing';
-import { sentenceOf } from '../editor/states';
+import { ErrorLine, sentenceOf } from '../editor/states';
 import { Icon } from '../icons/Icon';
 import { t, words } from '../words/say';
 
@@ -34,11 +34,7 @@ export function Scenarios({
           ))}
         </ul>
       )}
-      {wrong !== undefined && (
-        <p className="error" role="alert">
-          {wrong}
-        </p>
-      )}
+      <ErrorLine text={wrong} />
       {updatable.length > 0 && (
         <>
           <p>

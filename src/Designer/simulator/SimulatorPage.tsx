@@ -1,13 +1,13 @@
 import './simulator.css';
 import { useCallback, useEffect, useId, useMemo, useState } from 'react';
-import { openDraft, stepKinds } from '../api/definitions';
+import { loadSurroundings, openDraft } from '../api/definitions';
 import type { Unit, Version } from '../api/designer';
 import { versions as versionsOf } from '../api/designer';
 import type { Coverage, Story, StoryStep, Told } from '../api/simulator';
 import { simulate } from '../api/simulator';
 import type { Surroundings } from '../api/vocabulary';
-import { vocabulary } from '../api/vocabulary';
 import { Failed, Loading, sentenceOf } from '../editor/states';
+import { useOpened } from '../editor/useOpened';
 import { Workshop } from '../editor/Workshop';
 import { Icon } from '../icons/Icon';
 import { UnitFinder } from '../inspector/WhoEditor';
@@ -31,35 +31,19 @@ interface Opened {
 }
 const keyOf = (id: string) => `designer:story:${id}`;
 
+async function open(id: string): Promise<Opened> {
+  const [{ workflow }, surroundings, versions] = await Promise.all([
+    openDraft(id),
+    loadSurroundings(),
+    versionsOf(id).catch((): readonly Version[] => []),
+  ]);
+  return { workflow, surroundings, versions };
+}
+
 /** Tries the draft out against the real organisation and calendar. */
 export function SimulatorPage({ id }: { readonly id: string }) {
-  const [opened, setOpened] = useState<Opened>();
-  const [fault, setFault] = useState<unknown>();
-  const [turn, setTurn] = useState(0);
-  useEffect(() => {
-    let gone = false;
-    Promise.all([openDraft(id), stepKinds(), vocabulary(), versionsOf(id).catch((): readonly Version[] => [])]).then(
-      ([draft, kinds, known, versions]) => {
-        if (!gone) setOpened({ workflow: draft.workflow, surroundings: { kinds, vocabulary: known }, versions });
-      },
-      (reason: unknown) => {
-        if (!gone) setFault(reason);
-      },
-    );
-    return () => {
-      gone = true;
-    };
-  }, [id, turn]);
-  if (fault !== undefined)
-    return (
-      <Failed
-        fault={fault}
-        again={() => {
-          setFault(undefined);
-          setTurn(turn + 1);
-        }}
-      />
-    );
+  const { opened, fault, again } = useOpened(id, open, 'keep');
+  if (fault !== undefined) return <Failed fault={fault} again={again} />;
   if (opened === undefined) return <Loading what={t('Đang mở quy trình…', 'Opening the procedure…')} />;
   return (
     <Workshop id={id} workflow={opened.workflow} page="simulator">

@@ -1,11 +1,10 @@
 import { useId, useState } from 'react';
-import { openVersion, stepKinds } from '../api/definitions';
+import { loadSurroundings, openVersion } from '../api/definitions';
 import type { Version } from '../api/designer';
 import type { Change } from '../api/publishing';
 import { changesBetween } from '../api/publishing';
 import type { Surroundings } from '../api/vocabulary';
-import { vocabulary } from '../api/vocabulary';
-import { sentenceOf } from '../editor/states';
+import { ErrorLine, sentenceOf } from '../editor/states';
 import type { Workflow } from '../model/workflow';
 import { TwoDrawings } from '../picture/TwoDrawings';
 import { t, words } from '../words/say';
@@ -18,14 +17,13 @@ interface Compared {
 }
 
 async function compare(id: string, from: string, to: string): Promise<Compared> {
-  const [before, after, changes, kinds, known] = await Promise.all([
+  const [before, after, changes, surroundings] = await Promise.all([
     openVersion(from),
     openVersion(to),
     changesBetween(id, from, to),
-    stepKinds(),
-    vocabulary(),
+    loadSurroundings(),
   ]);
-  return { before, after, changes: changes.items, surroundings: { kinds, vocabulary: known } };
+  return { before, after, changes: changes.items, surroundings };
 }
 
 const titleOf = ({ version }: { readonly version: number }): string => t(`Bản ${version}`, `Version ${version}`);
@@ -69,11 +67,7 @@ export function Comparison({ id, versions }: { readonly id: string; readonly ver
           {t('So sánh', 'Compare')}
         </button>
       </div>
-      {wrong !== undefined && (
-        <p className="error" role="alert">
-          {wrong}
-        </p>
-      )}
+      <ErrorLine text={wrong} />
       {compared !== undefined && (
         <>
           <ul className="changes">

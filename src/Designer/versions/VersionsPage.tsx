@@ -1,14 +1,14 @@
 import '../simulator/simulator.css';
-import { useCallback, useEffect, useState } from 'react';
+import { useState } from 'react';
 import { exportAddress, openDraft } from '../api/definitions';
 import type { Version } from '../api/designer';
 import { versions as versionsOf } from '../api/designer';
 import { restoreVersion } from '../api/publishing';
 import { Dialog } from '../editor/Dialog';
 import { Failed, Loading, sentenceOf } from '../editor/states';
+import { useOpened } from '../editor/useOpened';
 import { Workshop } from '../editor/Workshop';
 import { Icon } from '../icons/Icon';
-import type { Workflow } from '../model/workflow';
 import { moment, number, t } from '../words/say';
 import { Comparison } from './Comparison';
 
@@ -19,29 +19,14 @@ const states = {
   undone: t('Đã thu hồi', 'Undone'),
 } as const;
 
+async function open(id: string) {
+  const [{ workflow }, versions] = await Promise.all([openDraft(id), versionsOf(id)]);
+  return { workflow, versions };
+}
+
 /** Every version with who made it and why; an earlier one can be made the draft again. */
 export function VersionsPage({ id }: { readonly id: string }) {
-  const [opened, setOpened] = useState<{ readonly workflow: Workflow; readonly versions: readonly Version[] }>();
-  const [fault, setFault] = useState<unknown>();
-  const [turn, setTurn] = useState(0);
-  useEffect(() => {
-    let gone = false;
-    Promise.all([openDraft(id), versionsOf(id)]).then(
-      ([draft, versions]) => {
-        if (!gone) setOpened({ workflow: draft.workflow, versions });
-      },
-      (reason: unknown) => {
-        if (!gone) setFault(reason);
-      },
-    );
-    return () => {
-      gone = true;
-    };
-  }, [id, turn]);
-  const again = useCallback(() => {
-    setFault(undefined);
-    setTurn((before) => before + 1);
-  }, []);
+  const { opened, fault, again } = useOpened(id, open, 'keep');
   if (fault !== undefined) return <Failed fault={fault} again={again} />;
   if (opened === undefined) return <Loading what={t('Đang tải các phiên bản…', 'Loading the versions…')} />;
   return (
