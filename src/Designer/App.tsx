@@ -3,12 +3,12 @@ import { Loading } from './editor/states';
 import { t } from './words/say';
 
 /** Which page an address means: /designer, /designer/{id}, /designer/{id}/{simulator|versions|publish}. Pages lead to one another by plain links. */
-export type Address =
+type Address =
   | { readonly page: 'procedures' }
   | { readonly page: 'editor' | 'simulator' | 'versions' | 'publish'; readonly id: string }
   | { readonly page: 'unknown' };
 
-export function addressOf(path: string): Address {
+function addressOf(path: string): Address {
   const [first, id, page, ...rest] = path.split('/').filter(Boolean).map(decodeURIComponent);
   if (first !== 'designer' || rest.length > 0) return { page: 'unknown' };
   if (id === undefined) return { page: 'procedures' };

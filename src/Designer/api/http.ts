@@ -2,7 +2,7 @@ import type { Json } from '../model/json';
 import { isObject, listOf, objectOf, stringOf, stringsOf } from '../model/json';
 
 /** Why a call brought nothing. Each is shown in words; none is swallowed. */
-export type FailureKind = 'offline' | 'signed-out' | 'no-right' | 'missing' | 'stale' | 'refused' | 'broken';
+type FailureKind = 'offline' | 'signed-out' | 'no-right' | 'missing' | 'stale' | 'refused' | 'broken';
 
 export class ApiFailure extends Error {
   constructor(
@@ -15,12 +15,12 @@ export class ApiFailure extends Error {
   }
 }
 
-export interface Answer<T> {
+interface Answer<T> {
   readonly body: T;
   readonly tag: string | undefined;
 }
 
-export interface Call {
+interface Call {
   readonly method?: 'GET' | 'POST' | 'PUT' | 'DELETE';
   readonly body?: unknown;
   readonly match?: string | undefined;

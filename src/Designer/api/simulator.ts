@@ -3,7 +3,7 @@ import { get, post, put, remove } from './http';
 import type { Refined, Schema } from './schemas';
 
 /** Trying a procedure out: a story is told from its beginning each time; nothing is stored but stories that are saved. See docs/reference/scenario-format.md. */
-export interface Given {
+interface Given {
   readonly clock: string;
   readonly unit?: number;
   readonly scene?: JsonObject;

@@ -47,7 +47,7 @@ interface BuiltInNames {
   readonly values: Readonly<Record<string, readonly Option[]>>;
 }
 
-export interface RuleValue {
+interface RuleValue {
   readonly words: Text;
   readonly short?: Text | null;
   readonly from: string;
@@ -61,7 +61,7 @@ export interface Rule extends Option {
   /** Of a rule that lists grades. */
   readonly grades?: readonly Option[];
 }
-export interface EffectKind {
+interface EffectKind {
   readonly kind: string;
   readonly label: Text;
   readonly values: readonly {
@@ -72,10 +72,10 @@ export interface EffectKind {
     readonly options?: string | null;
   }[];
 }
-export interface RecordKind extends Option {
+interface RecordKind extends Option {
   readonly values: EffectKind['values'];
 }
-export interface SystemPath {
+interface SystemPath {
   readonly path: string;
   readonly type: string;
   readonly label: Text;

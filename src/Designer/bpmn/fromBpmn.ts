@@ -7,7 +7,7 @@ import { converted } from './converting';
 import { nodesIn } from './process';
 import { attributeOf, childrenOf, descendantsOf, extensionOf, Namespaces } from './xml';
 
-export interface BpmnImport {
+interface BpmnImport {
   /** Names a process that has no name of its own. */
   readonly fileName: string;
   readonly kinds: Kinds;

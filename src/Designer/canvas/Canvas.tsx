@@ -25,7 +25,7 @@ export const KindMime = 'application/x-procedures-kind';
 
 export type Flow = ReactFlowInstance<StepNodeType, LineType>;
 
-export interface CanvasProps {
+interface CanvasProps {
   readonly found: Found;
   /** Where the small map is drawn: beside the canvas, so that it lies over no step. */
   readonly map: HTMLElement | null;

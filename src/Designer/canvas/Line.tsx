@@ -6,7 +6,7 @@ import type { Point } from '../model/workflow';
 import { t } from '../words/say';
 import { middle, rounded, route } from './path';
 
-export interface LineFace {
+interface LineFace {
   readonly [key: string]: unknown;
   readonly bends: readonly Point[];
   readonly lane: number;

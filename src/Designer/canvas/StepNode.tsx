@@ -10,7 +10,7 @@ import type { Card } from './card';
 import { isPlain } from './card';
 
 /** What a card shows; the same object as long as nothing of it changes, so that a card is drawn again only when it does. */
-export interface StepFace {
+interface StepFace {
   readonly [key: string]: unknown;
   readonly type: string;
   readonly kind: string;

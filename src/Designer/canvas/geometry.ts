@@ -6,13 +6,13 @@ import type { Card } from './card';
 import { cardOf, portPlace, topOf } from './card';
 import { route } from './path';
 
-export interface PlacedCard {
+interface PlacedCard {
   readonly activity: Activity;
   readonly card: Card;
   readonly x: number;
   readonly y: number;
 }
-export interface DrawnLine {
+interface DrawnLine {
   readonly id: string;
   readonly from: string;
   readonly to: string;

@@ -6,7 +6,7 @@ import { t, words } from '../words/say';
 import type { Choice } from './Picker';
 
 /** The kinds that may be put into a procedure, in groups. */
-export const paletteOf = (kinds: Kinds): readonly { readonly label: string; readonly kinds: readonly StepKind[] }[] =>
+const paletteOf = (kinds: Kinds): readonly { readonly label: string; readonly kinds: readonly StepKind[] }[] =>
   groups
     .map((group) => ({
       label: words(group.label),

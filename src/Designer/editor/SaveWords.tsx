@@ -3,7 +3,7 @@ import { Icon } from '../icons/Icon';
 import type { SaveState } from './autosave';
 
 /** What has become of the edits, in words. */
-export function saveWords(save: SaveState): string {
+function saveWords(save: SaveState): string {
   switch (save.kind) {
     case 'saved':
       return save.at === undefined

@@ -25,7 +25,7 @@ import type { Session } from './session';
 import { workflowOf } from './session';
 
 /** What a person does at the designer, by intent: canvas, outline, palette and keyboard all call these. Each is said aloud. */
-export interface Acts {
+interface Acts {
   readonly addKind: (
     type: string,
     at?: Point,

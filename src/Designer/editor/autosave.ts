@@ -22,7 +22,7 @@ export interface Kept {
   /** What they began from. */ readonly seen?: Seen | undefined;
 }
 
-export interface Keeper {
+interface Keeper {
   readonly read: () => Kept | undefined;
   readonly write: (kept: Kept) => void;
   /** From what the edits begin that are kept next: once for each save, since it is as large as the drawing. */
@@ -74,7 +74,7 @@ export interface Autosave {
   readonly stop: () => void;
 }
 
-export interface Saving {
+interface Saving {
   readonly save: (draft: Draft) => Promise<Draft>;
   readonly keeper: Keeper;
   readonly revision: string | undefined;

@@ -18,7 +18,7 @@ export interface Command {
 const named: Readonly<Record<string, string>> = { Delete: 'Del', ArrowUp: '↑', ArrowDown: '↓' };
 
 /** "Ctrl+Shift+Z" of a key press; the Command key of a Mac counts as Ctrl. */
-export function keysOf(event: {
+function keysOf(event: {
   readonly key: string;
   readonly ctrlKey: boolean;
   readonly metaKey: boolean;

@@ -17,7 +17,7 @@ interface Asked {
  * Elsa keeps what somebody has answered in a variable, and a script compares it later. Here an answer is an outcome of the step, and a condition looks at it:
  * where a script does no more than that, nobody has to decide anything anew.
  */
-export interface Answers {
+interface Answers {
   /** The step with the outcomes that later steps ask for. */
   readonly given: (activity: JsonObject, nearest: Nearest) => Nearest;
   /** The conditions that follow from answers, once the steps have their ids; none: scripts remain. */

@@ -2,7 +2,7 @@ import type { Text } from '../model/text';
 import { text } from '../model/text';
 
 /** A length of time in seconds, and as people say it. */
-export interface Length {
+interface Length {
   readonly seconds: number;
   readonly words: Text;
 }

@@ -6,7 +6,7 @@ export const Across = Base + 72;
 export const Down = 190;
 const MostSpread = 4;
 
-export interface Spot {
+interface Spot {
   readonly at: Point;
   readonly columns: number;
   readonly rows: number;

@@ -31,7 +31,7 @@ const unlisted = (value: Json): Json => {
   );
 };
 
-export interface Way {
+interface Way {
   readonly from: string;
   readonly port: string;
   readonly to: string;
@@ -54,7 +54,7 @@ export const shortType = (activity: JsonObject): string =>
   (stringOf(activity['type']).split(/[,<`]/)[0] ?? '').split('.').at(-1) ?? '';
 
 /** The value of an input: plain words, or a script that would have made them. */
-export interface Said {
+interface Said {
   readonly words: string;
   readonly isScript: boolean;
 }

@@ -3,12 +3,12 @@ import { t, words } from '../words/say';
 import type { Became } from './steps';
 
 /** Steps that had the same lot, in one line. */
-export interface Lot {
+interface Lot {
   readonly names: readonly string[];
   readonly now: string;
   readonly open: string;
 }
-export interface Part {
+interface Part {
   readonly how: Became['how'];
   readonly title: string;
   readonly lots: readonly Lot[];

@@ -2,7 +2,7 @@ import type { Activity } from '../model/workflow';
 import type { Line } from './unfold';
 
 /** Lines of a drawing, and the steps that had to come between them. */
-export interface Joined {
+interface Joined {
   readonly lines: readonly Line[];
   readonly added: readonly Added[];
 }
@@ -11,7 +11,7 @@ export interface Added {
   readonly after?: string;
   readonly before?: string;
 }
-export type Between = (kind: 'fork' | 'join', at: string, ways: readonly string[]) => Activity;
+type Between = (kind: 'fork' | 'join', at: string, ways: readonly string[]) => Activity;
 
 /**
  * In Elsa one way on may lead to several steps, which then run side by side, and what follows them waits for all. Here both is drawn: a fork, and a join where its

@@ -35,10 +35,10 @@ export interface Piece {
 }
 
 /** Gives a step of the file its name, id and place among the new ones. */
-export type Make = (activity: JsonObject, nearest: Nearest) => Activity;
+type Make = (activity: JsonObject, nearest: Nearest) => Activity;
 
 /** A flowchart with the pieces of its steps, by their ids in the file. */
-export interface Chart {
+interface Chart {
   readonly pieces: ReadonlyMap<string, Piece>;
   readonly lines: readonly Line[];
   readonly first: string | undefined;

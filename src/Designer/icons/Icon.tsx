@@ -16,7 +16,6 @@ import database from 'lucide-static/icons/database.svg?raw';
 import download from 'lucide-static/icons/download.svg?raw';
 import ear from 'lucide-static/icons/ear.svg?raw';
 import ellipsis from 'lucide-static/icons/ellipsis.svg?raw';
-import externalLink from 'lucide-static/icons/external-link.svg?raw';
 import fileBadge from 'lucide-static/icons/file-badge.svg?raw';
 import flag from 'lucide-static/icons/flag.svg?raw';
 import flask from 'lucide-static/icons/flask-conical.svg?raw';
@@ -56,7 +55,6 @@ import upload from 'lucide-static/icons/upload.svg?raw';
 import userCheck from 'lucide-static/icons/user-round-check.svg?raw';
 import users from 'lucide-static/icons/users-round.svg?raw';
 import vote from 'lucide-static/icons/vote.svg?raw';
-import wand from 'lucide-static/icons/wand-sparkles.svg?raw';
 import workflow from 'lucide-static/icons/workflow.svg?raw';
 import x from 'lucide-static/icons/x.svg?raw';
 
@@ -79,7 +77,6 @@ const drawings = {
   download,
   ear,
   ellipsis,
-  externalLink,
   fileBadge,
   flag,
   flask,
@@ -119,7 +116,6 @@ const drawings = {
   userCheck,
   users,
   vote,
-  wand,
   workflow,
   x,
 } as const;

@@ -4,7 +4,7 @@ import type { IconName } from './Icon';
 import { iconNamed } from './Icon';
 
 /** The palette's groups, in the order in which a procedure is thought of. */
-export type Group = 'people' | 'system' | 'ways' | 'bounds';
+type Group = 'people' | 'system' | 'ways' | 'bounds';
 export const groups: readonly { readonly id: Group; readonly label: Text }[] = [
   { id: 'people', label: { vi: 'Người làm', en: 'People' } },
   { id: 'system', label: { vi: 'Tự động', en: 'By itself' } },

@@ -86,7 +86,7 @@ const ruleChoices = ({ vocabulary }: Frame): readonly Choice[] =>
   }));
 
 /** The text as it will read: merge fields stand in words. */
-export function Merged({ text, paths }: { readonly text: string; readonly paths: Paths }) {
+function Merged({ text, paths }: { readonly text: string; readonly paths: Paths }) {
   const { vocabulary } = useFrame();
   return (
     <>

@@ -6,7 +6,7 @@ import { t, words } from '../words/say';
 import { useFrame } from './frame';
 
 /** What the checks say of a property and of what stands in it. */
-export const problemsAt = (problems: readonly Problem[], property: string): readonly Problem[] =>
+const problemsAt = (problems: readonly Problem[], property: string): readonly Problem[] =>
   problems.filter(
     (problem) =>
       problem.path === property ||

@@ -16,7 +16,6 @@ export function Field({
   help,
   path,
   children,
-  compact = false,
 }: {
   readonly label: string;
   readonly help?: string | undefined;
@@ -26,17 +25,13 @@ export function Field({
     readonly describedBy: string | undefined;
     readonly invalid: boolean;
   }) => ReactNode;
-  readonly compact?: boolean | undefined;
 }) {
   const { problems } = useFrame();
   const id = useId();
   const own = problems.filter((problem) => problem.path === path);
   const described = [help ? `${id}-help` : '', own.length > 0 ? `${id}-error` : ''].filter(Boolean).join(' ');
   return (
-    <div
-      className={`f ${compact ? 'compact' : ''} ${own.some((problem) => problem.severity === 'error') ? 'wrong' : ''}`}
-      data-path={path}
-    >
+    <div className={`f ${own.some((problem) => problem.severity === 'error') ? 'wrong' : ''}`} data-path={path}>
       <label htmlFor={id}>{label}</label>
       {help && (
         <small className="help" id={`${id}-help`}>
@@ -61,7 +56,6 @@ interface Control {
   readonly label: string;
   readonly help?: string | undefined;
   readonly edits: Edits;
-  readonly compact?: boolean;
 }
 
 /** A text that has merge fields shows them by name. */
@@ -79,15 +73,13 @@ export function TextField({
   label,
   help,
   edits,
-  compact,
   placeholder,
-  list,
   mono = false,
-}: Control & { readonly placeholder?: string; readonly list?: string; readonly mono?: boolean }) {
+}: Control & { readonly placeholder?: string; readonly mono?: boolean }) {
   const { locked } = useFrame();
   const { shown, take } = useText(edits);
   return (
-    <Field label={label} path={edits.path} help={help} compact={compact}>
+    <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy, invalid }) => (
         <input
           id={id}
@@ -97,7 +89,6 @@ export function TextField({
           aria-describedby={describedBy}
           aria-invalid={invalid || undefined}
           placeholder={placeholder}
-          list={list}
           autoComplete="off"
           className={mono ? 'mono' : undefined}
           spellCheck={!mono}
@@ -108,11 +99,11 @@ export function TextField({
   );
 }
 
-export function AreaField({ label, help, edits, compact, rows = 3 }: Control & { readonly rows?: number }) {
+export function AreaField({ label, help, edits, rows = 3 }: Control & { readonly rows?: number }) {
   const { locked } = useFrame();
   const { shown, take } = useText(edits);
   return (
-    <Field label={label} path={edits.path} help={help} compact={compact}>
+    <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy, invalid }) => (
         <textarea
           id={id}
@@ -128,10 +119,10 @@ export function AreaField({ label, help, edits, compact, rows = 3 }: Control & {
   );
 }
 
-export function NumberField({ label, help, edits, compact, min }: Control & { readonly min?: number }) {
+export function NumberField({ label, help, edits, min }: Control & { readonly min?: number }) {
   const { locked } = useFrame();
   return (
-    <Field label={label} path={edits.path} help={help} compact={compact}>
+    <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy, invalid }) => (
         <input
           id={id}
@@ -189,14 +180,13 @@ export function SelectField({
   label,
   help,
   edits,
-  compact,
   options,
   empty,
 }: Control & { readonly options: readonly Option[]; readonly empty?: string | undefined }) {
   const { locked, paths } = useFrame();
   const value = stringOf(edits.value);
   return (
-    <Field label={label} path={edits.path} help={help} compact={compact}>
+    <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy, invalid }) => (
         <select
           id={id}

@@ -156,7 +156,7 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
   );
 }
 
-export function English({ children }: { readonly children: ReactNode }) {
+function English({ children }: { readonly children: ReactNode }) {
   return useFrame().english ? <>{children}</> : null;
 }
 

@@ -216,7 +216,7 @@ function inheritingPhase(step: Activity, removed: ReadonlySet<string>, workflow:
   return before === undefined ? step : withPhase(step, phaseAt(before));
 }
 
-export const movedTo = (activity: Activity, { x, y }: Point): Activity => {
+const movedTo = (activity: Activity, { x, y }: Point): Activity => {
   const at = positionOf(activity);
   const known = objectOf(objectOf(activity.metadata)['designer'])['position'];
   if (known !== undefined && at.x === Math.round(x) && at.y === Math.round(y)) return activity;
@@ -280,7 +280,7 @@ export const arrange =
     );
 
 /** What the clipboard holds: steps, and the lines between them. */
-export interface Clip {
+interface Clip {
   readonly procedures: 1;
   readonly activities: readonly Activity[];
   readonly connections: readonly Connection[];

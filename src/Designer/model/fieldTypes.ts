@@ -2,7 +2,7 @@ import type { Json } from './json';
 import { stringOf } from './json';
 
 /** What the designer needs to know about a type of form field. The host's vocabulary gives the names of the types. */
-export interface FieldType {
+interface FieldType {
   /** What one value is. This decides how a condition compares it, and which settings of a step may point to the field. */
   readonly value:
     'shortText' | 'longText' | 'number' | 'date' | 'boolean' | 'option' | 'registerId' | 'file' | 'row' | 'other';

@@ -9,7 +9,7 @@ import { activitiesOf, activityOf, connectionsOf, procedureOf, withProcedure } f
 const isFirstDraft = (workflow: Workflow): boolean => workflow.version === 1 && workflow.isPublished !== true;
 
 /** The first step that somebody handles. */
-export function firstStepOf(workflow: Workflow): Activity | undefined {
+function firstStepOf(workflow: Workflow): Activity | undefined {
   const met = new Set<string>();
   for (
     let id = activitiesOf(workflow).find((each) => each.type === 'Elsa.Start')?.id;

@@ -6,7 +6,7 @@ import type { Activity } from './workflow';
 import { unwrapped } from './workflow';
 
 /** How a property is edited. `json` is for what has no editor of its own. */
-export const editors = [
+const editors = [
   'who',
   'text',
   'longText',
@@ -48,7 +48,7 @@ export interface Option {
 }
 
 /** How a step of a kind may end. */
-export interface KindOutcome extends Option {
+interface KindOutcome extends Option {
   /** Where no line is drawn the case comes back to the step. */
   readonly returnsToItself: boolean;
   /** Need not be drawn while another such outcome is. */
@@ -100,7 +100,6 @@ export interface StepKind {
   readonly type: string;
   readonly name: Text;
   readonly description: Text;
-  readonly category: string;
   readonly icon: string;
   readonly isHuman: boolean;
   /** What it does where nobody is named who handles it; else somebody has to be. */
@@ -138,7 +137,6 @@ function kindOf(descriptor: JsonObject): StepKind {
     type: stringOf(descriptor['typeName']),
     name: { vi: stringOf(descriptor['displayName']), en: stringOf(english['displayName']) || undefined },
     description: { vi: stringOf(descriptor['description']), en: stringOf(english['description']) || undefined },
-    category: stringOf(descriptor['category']),
     icon: stringOf(ours['icon']),
     isHuman: ours['isHuman'] === true,
     unattended: ours['unattended'] === undefined ? undefined : textOf(ours['unattended']),

@@ -17,7 +17,7 @@ export interface Question {
   readonly theirs: Json | undefined;
 }
 
-export interface Merged {
+interface Merged {
   readonly workflow: Workflow;
   readonly questions: readonly Question[];
   /** Ids that new steps of ours had to give away, and what they are called now. */

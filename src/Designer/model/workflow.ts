@@ -17,7 +17,7 @@ export interface Workflow {
   readonly [property: string]: Json | undefined;
 }
 
-export interface Flowchart {
+interface Flowchart {
   readonly id?: string;
   readonly type?: string;
   readonly activities?: readonly Activity[];
@@ -36,7 +36,7 @@ export interface Activity {
   readonly [property: string]: Json | undefined;
 }
 
-export interface End {
+interface End {
   readonly activity: string;
   readonly port?: string;
   readonly [property: string]: Json | undefined;
@@ -107,7 +107,7 @@ export function unwrapped(value: Json | undefined): Json | undefined {
 }
 
 /** Comments pinned to a step: kept in its metadata, never shown to officials. */
-export interface Note {
+interface Note {
   readonly text: string;
   readonly author: string;
   readonly at: string;

@@ -14,7 +14,7 @@ interface Focus {
   readonly chosen: string | undefined;
 }
 
-export interface OutlineProps {
+interface OutlineProps {
   readonly found: Found;
   /** Goes into the inspector, to the name. */
   readonly open: (id: string) => void;

@@ -10,7 +10,7 @@ import { labelOf } from '../model/workflow';
 import { t, words } from '../words/say';
 import type { NumberedStep } from './order';
 
-export interface StepBoxProps {
+interface StepBoxProps {
   readonly step: NumberedStep;
   readonly found: Found;
   /** Shows the properties of the chosen step. */

@@ -14,7 +14,7 @@ import { conditionWords, literalWords, termWords } from './sentences';
 import { t, words } from './say';
 
 /** A place that two people changed, in words: what it is, and what each of them has there. */
-export interface Told {
+interface Told {
   readonly what: string;
   readonly mine: string;
   readonly theirs: string;
