@@ -2,7 +2,7 @@ import { Suspense, lazy } from 'react';
 import { Loading } from './editor/states';
 import { t } from './words/say';
 
-/** Which page an address means: /designer, /designer/{id}, /designer/{id}/{simulator|versions|publish}. Pages lead to one another by plain links. */
+/** The page that an address opens: /designer, /designer/{id}, /designer/{id}/{simulator|versions|publish}. Pages use plain links. */
 type Address =
   | { readonly page: 'procedures' }
   | { readonly page: 'editor' | 'simulator' | 'versions' | 'publish'; readonly id: string }
@@ -16,7 +16,7 @@ function addressOf(path: string): Address {
   return page === 'simulator' || page === 'versions' || page === 'publish' ? { page, id } : { page: 'unknown' };
 }
 
-// Pages that one comes to less often than to the drawing: each is asked for when it is opened.
+// The browser loads the code of a page only when somebody opens that page.
 const ProceduresPage = lazy(() =>
   import('./procedures/ProceduresPage').then((part) => ({ default: part.ProceduresPage })),
 );

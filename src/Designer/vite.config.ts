@@ -4,7 +4,7 @@ import { defineConfig } from 'vite';
 
 const needPage = ['*/*.test.tsx', '{bpmn,canvas,editor,elsa,papers,phases,procedures,test,words}/*.test.ts'];
 
-// The Api serves what is built as its own static files; the page itself is one of its Razor pages. Names are fixed: every file is asked for anew by its ETag.
+// The Api serves the build as static files, and the page is one of its Razor pages. File names are fixed, because the browser checks each file by its ETag.
 export default defineConfig({
   plugins: [react()],
   base: '/designer-app/',

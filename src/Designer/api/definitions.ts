@@ -32,13 +32,13 @@ export interface Summary {
   readonly descriptionEn: string;
 }
 
-/** What our host adds to Elsa's answer for its own use is not part of the drawing. */
+/** The host adds these properties to Elsa's answer. They are not part of the drawing. */
 const ofTheHost = new Set(['links', 'revision', 'state', 'savedAt', 'savedBy', 'validationErrors', 'importNotes']);
 export function drawing(definition: JsonObject): Workflow {
   const workflow = Object.fromEntries(
     Object.entries(definition).filter(([name]) => !ofTheHost.has(name)),
   ) as unknown as Workflow;
-  // Elsa Studio is told the ports of each step in a list; here they are its outcomes
+  // the host lists the ports of each step for Elsa Studio; this designer derives them from the outcomes
   return {
     ...workflow,
     root: { ...workflow.root, activities: activitiesOf(workflow).map(({ ports: _, ...step }) => step) },
@@ -86,7 +86,7 @@ export async function createDefinition(workflow: Workflow): Promise<Draft> {
   return { workflow: drawing(objectOf(body['workflowDefinition'] ?? body)), revision: tag };
 }
 
-/** Import overwrites the draft of the procedure that the file names; ask before. */
+/** An import overwrites the draft of the procedure that the file names. Ask the user first. */
 export const importDefinition = async (workflow: Workflow, overwrite: boolean): Promise<Workflow> =>
   drawing(await post<JsonObject>(`${root}/import?overwrite=${overwrite}`, workflow));
 export const deleteDefinition = (definitionId: string): Promise<void> =>

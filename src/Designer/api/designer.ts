@@ -20,7 +20,7 @@ const of = (values: Readonly<Record<string, string | number | undefined>>): stri
     ),
   ).toString();
 
-/** Who holds a post today in one unit, and in how many units nobody does; the matter says who is competent there. */
+/** Who holds a post today in one unit, and in how many units nobody does. The matter decides which level is competent. */
 export const postHolders = (
   role: string,
   place: string,
@@ -30,7 +30,7 @@ export const postHolders = (
 ): Promise<Post> => get(`/api/designer/posts?${of({ role, of: place, matter, unit })}`, signal);
 export const findUnits = (q: string, signal?: AbortSignal): Promise<Schema<'PageOfUnitView'>> =>
   get(`/api/designer/units?${of({ q })}`, signal);
-/** A deadline and its reminders as real dates, through the working calendar; asked for as JSON. */
+/** Computes a deadline and its reminders with the working calendar. `asked` is the request as JSON text. */
 export const reckonDeadline = (asked: string): Promise<Reckoned> => post('/api/designer/deadline', JSON.parse(asked));
 
 /** The values of a case that a paper may print. */
@@ -41,20 +41,20 @@ export const serverChecks = async (definition: Workflow): Promise<readonly Probl
   (await post<{ problems: readonly Problem[] }>('/api/designer/checks', { definition })).problems;
 
 const lock = (id: string) => `/api/designer/procedures/${encodeURIComponent(id)}/lock`;
-/** Says that one edits; another one is warned. Renewed every 30 s. */
+/** Takes or renews the editing lock, so that other editors get a warning. */
 export const takeLock = (id: string, takeOver: boolean): Promise<Schema<'LockView'>> => put(lock(id), { takeOver });
 export const releaseLock = async (id: string): Promise<void> => {
   await call(lock(id), { method: 'DELETE', keepalive: true });
 };
 
-/** Procedures that an order switches on; without a number they are off. */
+/** The procedures that need an order before use. A procedure without an order number is switched off. */
 export const switches = (): Promise<readonly Schema<'SwitchView'>[]> => get('/api/begin/switches');
 
 /** Drawings from which a new procedure may begin. */
 export const patterns = async (): Promise<readonly Pattern[]> =>
   (await get<{ items: readonly Pattern[] }>('/api/designer/patterns')).items;
 
-/** Nobody opens a case by it any more; those that run go on. */
+/** Nobody can open a new case of the procedure any more. Running cases go on. */
 export const stopUsing = (id: string, reason: string): Promise<void> =>
   post(`/api/designer/procedures/${encodeURIComponent(id)}/stop`, { reason });
 export const takeBackIntoUse = (id: string): Promise<void> =>

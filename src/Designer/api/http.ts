@@ -1,7 +1,7 @@
 import type { Json } from '../model/json';
 import { isObject, listOf, objectOf, stringOf, stringsOf } from '../model/json';
 
-/** Why a call brought nothing. Each is shown in words; none is swallowed. */
+/** Why a call failed. The user gets a message for every kind. */
 type FailureKind = 'offline' | 'signed-out' | 'no-right' | 'missing' | 'stale' | 'refused' | 'broken';
 
 export class ApiFailure extends Error {
@@ -30,7 +30,7 @@ interface Call {
 
 const meta = () => document.querySelector<HTMLMetaElement>('meta[name=csrf]');
 
-/** A call to the host in the portal's session. What changes something carries the page's anti-forgery token. */
+/** Calls the host in the portal's session. A call that changes data carries the page's anti-forgery token. */
 export async function call<T>(address: string, options: Call = {}): Promise<Answer<T>> {
   const answer = await send(address, options);
   if (answer.ok) return read(answer);
@@ -130,7 +130,7 @@ function kindOf(status: number, code: string): FailureKind {
   }
 }
 
-/** After signing in anew in another tab this page's token is that of the old session: the page is asked for again. */
+/** A new sign-in in another tab makes this page's token invalid. This fetches the page again to get a new token. */
 export async function renewToken(): Promise<boolean> {
   try {
     const page = new DOMParser().parseFromString(

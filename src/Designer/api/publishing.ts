@@ -15,7 +15,7 @@ export type Move = Schema<'CaseGroup'>;
 export type Published = Schema<'PublicationView'>;
 
 const of = (id: string, rest: string) => `/api/designer/procedures/${encodeURIComponent(id)}/${rest}`;
-/** `mapping`: where cases go whose step vanished. */
+/** `mapping` gives the new step for cases whose step was removed. */
 export const previewPublication = (id: string, mapping: Readonly<Record<string, string>>): Promise<Preview> =>
   post(of(id, 'publication-preview'), { mapping });
 export const publish = (

@@ -2,7 +2,7 @@ import type { Json, JsonObject } from '../model/json';
 import { get, post, put, remove } from './http';
 import type { Refined, Schema } from './schemas';
 
-/** Trying a procedure out: a story is told from its beginning each time; nothing is stored but stories that are saved. See docs/reference/scenario-format.md. */
+/** The start of a story. The host replays the whole story on each call, and stores only saved stories. See docs/reference/scenario-format.md. */
 interface Given {
   readonly clock: string;
   readonly unit?: number;
@@ -36,7 +36,7 @@ export type Ran = Schema<'RunAnswer'>;
 export type Compared = Schema<'CompareAnswer'>;
 
 const of = (id: string, rest: string) => `/api/procedures/${encodeURIComponent(id)}/${rest}`;
-/** `version`: the drawing of that version, a draft too. */
+/** `version` may also be the id of a draft. */
 export const simulate = (id: string, version: string, story: Story): Promise<Told> =>
   post(of(id, 'simulate'), { version, scenario: story });
 export const compareVersions = (id: string, left: string, right: string, story: Story): Promise<Compared> =>

@@ -2,13 +2,13 @@ import type { Kinds, Option } from '../model/kinds';
 import type { Text } from '../model/text';
 import { get } from './http';
 
-/** The words that administrators choose from: posts, places, rule values with their source, what the register can take. */
+/** The lists that administrators choose from: posts, places, rule values with their sources, changes of the register. */
 export interface Vocabulary {
   readonly roles: readonly Option[];
   readonly places: readonly Option[];
   readonly bodies: readonly Option[];
   readonly classes: readonly Option[];
-  /** What the competence table says who decides on. */
+  /** The matters for which the competence table names who decides. */
   readonly matters: readonly Option[];
   readonly feeds: readonly Option[];
   readonly topics: readonly Option[];
@@ -25,13 +25,13 @@ export interface Vocabulary {
   readonly paths: readonly SystemPath[];
   readonly fieldTypes: readonly Option[];
   readonly operators: readonly Option[];
-  /** By which papers may be printed. */
+  /** The templates for printing papers. */
   readonly templates?: readonly Option[];
   readonly builtIn?: BuiltInNames;
   readonly today: string;
 }
 
-/** What does not change while one edits: step kinds and the vocabulary. */
+/** The data that does not change during editing. */
 export interface Surroundings {
   readonly kinds: Kinds;
   readonly vocabulary: Vocabulary;
@@ -58,7 +58,7 @@ interface RuleValue {
 export interface Rule extends Option {
   readonly kind: string;
   readonly values: readonly RuleValue[];
-  /** Of a rule that lists grades. */
+  /** Only a rule that lists grades has them. */
   readonly grades?: readonly Option[];
 }
 interface EffectKind {
@@ -68,7 +68,7 @@ interface EffectKind {
     readonly name: string;
     readonly type: string;
     readonly label: Text;
-    /** Of a choice: the rule that lists its options. */
+    /** For a choice: the id of the rule that lists its options. */
     readonly options?: string | null;
   }[];
 }
@@ -83,6 +83,6 @@ interface SystemPath {
 
 export const vocabulary = (): Promise<Vocabulary> => get<Vocabulary>('/api/designer/vocabulary');
 
-/** The value of a rule that is in force on a day; else the latest. */
+/** The value of a rule that is in force on a day. If none is, the latest value. */
 export const inForce = (rule: Rule, today: string): RuleValue | undefined =>
   rule.values.find((value) => value.from <= today && (value.to === null || today <= value.to)) ?? rule.values.at(-1);

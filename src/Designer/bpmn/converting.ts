@@ -17,7 +17,7 @@ import type { Flow } from './process';
 import { graphOf } from './process';
 import { attributeOf, childOf, extensionOf, oneLine } from './xml';
 
-/** Turns a process into a drawing. What we have exported comes back whole, with the names and flows of the file. */
+/** Turns a process into a drawing. A file that we exported comes back complete, with the names and flows that it has now. */
 export function converted(process: Element, name: string, kinds: Kinds, now: string): FromElsa {
   const { nodes, flows, loose } = graphOf(process);
   const drawing = new Conversion(kinds, now);

@@ -20,7 +20,7 @@ export interface ForeignNode {
   readonly entries: number;
   readonly exits: readonly Exit[];
   readonly isFirstStart: boolean;
-  /** Somewhere in the process, branches run side by side. */
+  /** True if the process has parallel branches anywhere. */
   readonly mayRunBeside: boolean;
 }
 
@@ -28,7 +28,7 @@ const plain = (type: string, own: Nearest['own'] = {}, port = 'Done'): Nearest =
 
 export const timerOf = (event: Element | undefined): Element | undefined => childOf(event, 'timerEventDefinition');
 
-/** The step that comes nearest to a node. Its `port` takes the id of a flow. */
+/** The step that is most like a node. Its `port` takes the id of a flow. */
 export function nearestStep(node: ForeignNode): Nearest {
   const { element, exits } = node;
   const tag = element.localName;
@@ -79,7 +79,7 @@ const notice = (element: Element): Nearest => ({
   open: text('Cần chọn gửi cho ai và viết nội dung thư.', 'Choose who gets the mail, and write it.'),
 });
 
-/** A person does it. A timer on its edge becomes its deadline; choices and other events become outcomes. */
+/** Makes a task for a person. A timer on the node's edge becomes the deadline. Choices and other events become outcomes. */
 function task({ element, lane, exits }: ForeignNode): Nearest {
   const timer = exits.find((exit) => timerOf(exit.boundary) !== undefined)?.boundary;
   const overdue = exits.filter((exit) => timer !== undefined && exit.boundary === timer);

@@ -23,7 +23,7 @@ export function graphOf(process: Element): {
   const elements = nodesIn(process);
   const byId = new Map(childrenOf(process).map((child) => [attributeOf(child, 'id'), child]));
   const nodeAt = (id: string): Element | undefined => elements.find((element) => element === byId.get(id));
-  // our returns stand in the outcomes of their steps
+  // our returns are stored in the outcomes of their steps, so they need no line
   const drawn = childrenOf(process).filter(
     (child) => child.localName === 'sequenceFlow' && extensionOf(child, 'return') === undefined,
   );

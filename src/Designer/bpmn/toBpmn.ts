@@ -17,7 +17,7 @@ interface FlowNode extends LaneNode {
 }
 interface Flow extends LaneFlow {
   readonly name: string;
-  /** It is one of several ways, of which a case takes some. */
+  /** The flow is one of several alternatives. */
   readonly isChoice: boolean;
   readonly content: Element;
 }
@@ -66,7 +66,7 @@ export function toBpmn(workflow: Workflow, surroundings: Surroundings): string {
   );
 }
 
-/** From the top of the drawing to its bottom. A step that nobody does stays in the lane of the step above it. */
+/** Lists the nodes from top to bottom. A step without a handler stays in the lane of the step above it. */
 function nodesOf(workflow: Workflow, { kinds, vocabulary }: Surroundings): readonly FlowNode[] {
   const steps = activitiesOf(workflow).toSorted((a, b) => positionOf(a).y - positionOf(b).y);
   const postOf = (step: Activity): string => {

@@ -27,12 +27,12 @@ export type Flow = ReactFlowInstance<StepNodeType, LineType>;
 
 interface CanvasProps {
   readonly found: Found;
-  /** Where the small map is drawn: beside the canvas, so that it lies over no step. */
+  /** The element that holds the small map. It is beside the canvas, so the map covers no step. */
   readonly map: HTMLElement | null;
   readonly ready: (flow: Flow) => void;
-  /** A line asks for a step in its middle. */
+  /** The user wants to insert a step in this line. */
   readonly insert: (line: string) => void;
-  /** A kind was dropped, or a line drawn into the empty: a step is wanted there. */
+  /** The user wants a step at this point: they dropped a kind there, or ended a line on empty space. */
   readonly dropKind: (type: string, at: Point) => void;
   readonly addAt: (at: Point, from: { readonly step: string; readonly port: string }) => void;
 }
@@ -155,7 +155,7 @@ export function Canvas({ found, map, ready, insert, dropKind, addAt }: CanvasPro
     [join, addAt],
   );
 
-  /** Opens where the procedure begins, large enough to read. */
+  /** Shows the start of the procedure, large enough to read. */
   const fromTheTop = (instance: Flow) => {
     const start = activitiesOf(workflow).find((each) => each.type === 'Elsa.Start') ?? activitiesOf(workflow)[0];
     const at = start === undefined ? { x: 0, y: 0 } : topOf(start);

@@ -9,7 +9,7 @@ import { t, words } from '../words/say';
 import type { Card } from './card';
 import { isPlain } from './card';
 
-/** What a card shows; the same object as long as nothing of it changes, so that a card is drawn again only when it does. */
+/** What a card shows. The object stays the same while its content does, so React skips cards that have not changed. */
 interface StepFace {
   readonly [key: string]: unknown;
   readonly type: string;

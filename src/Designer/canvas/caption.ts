@@ -6,7 +6,7 @@ import { doneBy } from '../words/sentences';
 
 /** What stands under the name of a step. Either part may be empty. */
 export interface Caption {
-  /** Who does it; of a decision, its condition. */
+  /** The handler of the step, or the condition of a decision. */
   readonly who: string;
   readonly time: string;
 }

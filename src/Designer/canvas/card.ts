@@ -6,7 +6,7 @@ import { labelOf, positionOf } from '../model/workflow';
 import { words } from '../words/say';
 import type { Caption } from './caption';
 
-/** Sizes of a card are known before it is drawn: layout, lines and the picture for print need no browser. */
+/** The sizes of a card are computed before it is drawn. So layout, lines and printed pictures need no browser. */
 export interface Card {
   readonly width: number;
   readonly height: number;
@@ -20,7 +20,7 @@ export interface Card {
   readonly portLines: readonly (readonly string[])[];
 }
 
-/** The width that drawings made before the designer have; a wider card grows to both sides of its middle. */
+/** The width of cards in drawings that are older than the designer. A wider card grows equally to both sides. */
 export const Base = 260;
 const PortWidth = 104;
 const Padding = 26;
@@ -72,7 +72,7 @@ function wrapped(value: string, letters: number): readonly string[] {
   return lines;
 }
 
-/** One way on that needs no words. */
+/** The card has only one exit, which needs no label. */
 export const isPlain = (card: Pick<Card, 'ports'>): boolean =>
   card.ports.length === 0 || (card.ports.length === 1 && card.ports[0]?.kind === 'on');
 

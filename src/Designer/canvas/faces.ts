@@ -23,7 +23,7 @@ import { cardOf, portPlace, topOf } from './card';
 import type { LineType } from './Line';
 import type { StepNodeType } from './StepNode';
 
-/** Cards of a drawing. A card is the same object as before when nothing of it changed: only what changed is drawn again. */
+/** Makes the cards of a drawing. An unchanged card keeps its object, so React does not draw it again. */
 export function facesOf(vocabulary: Vocabulary, kinds: Kinds) {
   const known = new Map<string, { readonly activity: Activity; readonly key: string; readonly node: StepNodeType }>();
 
@@ -96,7 +96,7 @@ export function facesOf(vocabulary: Vocabulary, kinds: Kinds) {
 
 type StepHandle = NonNullable<StepNodeType['handles']>[number]['position'];
 
-/** Lines of a drawing; returns and reroutes of the chosen step beside them. */
+/** The lines of a drawing, plus the returns and reroutes of the chosen step. */
 export function linesOf(workflow: Workflow, insert: ((line: string) => void) | undefined): LineType[] {
   const lanes = new Map<string, number>();
   const names = new Map(activitiesOf(workflow).map((activity) => [activity.id, words(labelOf(activity))]));

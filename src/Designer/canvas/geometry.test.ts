@@ -12,7 +12,7 @@ const root = join(import.meta.dirname, '../../..');
 const read = (path: string): unknown => JSON.parse(readFileSync(join(root, path), 'utf8'));
 const kinds = kindsOf(read('tests/Examples/descriptors.json') as readonly JsonObject[]);
 
-/** The host's drawing of a case is held to the same files (Api.Tests … FlowchartTests). After a wanted change: npx vitest run geometry -u. */
+/** FlowchartTests compares the host's drawing with the same files. After an intended change, run: npx vitest run geometry -u. */
 describe('the drawing of a procedure', () => {
   it.each(['admission', 'recognition'])('is the same here and on a case: %s', async (procedure) => {
     const { cards, lines } = geometryOf(read(`workflows/${procedure}/workflow.json`) as Workflow, kinds, () => ({

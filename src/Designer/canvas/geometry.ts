@@ -19,7 +19,7 @@ interface DrawnLine {
   readonly points: readonly Point[];
 }
 
-/** Where cards lie and lines run: what the canvas shows, for pictures. The host draws the same on a case; both are held to tests/Examples/drawings. */
+/** The positions of cards and lines, for pictures. The host draws the same for a case. Tests compare both with tests/Examples/drawings. */
 export function geometryOf(
   workflow: Workflow,
   kinds: Kinds,

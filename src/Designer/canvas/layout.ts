@@ -33,7 +33,7 @@ const Options: LayoutOptions = {
 /** The placement that keeps the main way straight is too slow for more steps. */
 const MostStraightened = 150;
 
-/** What ELK is asked. Drawings with equal graphs get equal layouts. */
+/** The input for ELK. Drawings with equal graphs get equal layouts. */
 export function graphOf(workflow: Workflow, surroundings: Surroundings): ElkNode {
   const { kinds } = surroundings;
   const cardFor = (step: Activity): Card => cardOf(step, kinds.get(step.type), captionOf(step, workflow, surroundings));

@@ -31,7 +31,7 @@ function towards(from: Point, to: Point, most: number): Point {
   };
 }
 
-/** How a line runs from a port (below its card, or beside it for the overdue road) to the top of a card. */
+/** Routes a line from a port to the top of a card. A port is below its card; the overdue port is beside it. */
 export function route(
   source: Point,
   target: Point,
@@ -56,7 +56,7 @@ export function route(
   return [source, { x: source.x, y }, { x: target.x, y }, target];
 }
 
-/** Upwards: around the right side of both. */
+/** Routes an upward line around the right side of both cards. */
 function back(source: Point, target: Point, lane: number, sideways: boolean): readonly Point[] {
   const x = Math.max(source.x, target.x) + 170 + (lane % 6) * 12;
   const start = sideways ? [source] : [source, { x: source.x, y: source.y + 14 }];

@@ -9,7 +9,7 @@ const axes: Readonly<Record<Direction, Point>> = {
   right: { x: 1, y: 0 },
 };
 
-/** The nearest in a direction: what lies straight ahead before what lies aside. */
+/** Finds the nearest place in a direction. It prefers a place straight ahead to one at the side. */
 export function nearest(from: Point, direction: Direction, places: ReadonlyMap<string, Point>): string | undefined {
   const axis = axes[direction];
   let best: { readonly id: string; readonly cost: number } | undefined;

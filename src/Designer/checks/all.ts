@@ -8,7 +8,7 @@ import { stepWithoutWho } from './stepWithoutWho';
 import { unconnectedOutcome } from './unconnectedOutcome';
 import { unreachableStep } from './unreachableStep';
 
-/** What the hand that draws or types has just left open: it must show at once, and without a connection. Everything else the host finds a moment later. */
+/** These checks find unfinished edits at once, even without a connection. The host finds all other problems a moment later. */
 export const checks: readonly Check[] = [duplicateIds, idsInForm, unconnectedOutcome, unreachableStep, stepWithoutWho];
 
 const ids = new Set(checks.map((each) => each.id));

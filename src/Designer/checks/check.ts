@@ -3,7 +3,7 @@ import { text } from '../model/text';
 import { labelOf } from '../model/workflow';
 import type { Drawing, Step } from './drawing';
 
-/** Something wrong with a drawing: the step (null: the procedure's own part) and the JSON path inside it, so that a click leads to the field. Errors block publishing. */
+/** A problem of a drawing. Its step (null for the procedure itself) and JSON path let a click lead to the field. Errors block publishing. */
 export interface Problem {
   readonly check: string;
   readonly severity: 'error' | 'warning';
@@ -12,7 +12,7 @@ export interface Problem {
   readonly text: Text;
 }
 
-/** One thing that can be wrong. The host has the same check, and many more; both are held to tests/Examples/checks. */
+/** The host has the same check, and many more. Tests compare both with tests/Examples/checks. */
 export interface Check {
   readonly id: string;
   readonly find: (drawing: Drawing) => readonly Problem[];
@@ -32,7 +32,7 @@ export const error = (node: string | null, path: string, vi: string, en: string)
   text: text(vi, en),
 });
 
-/** "Thẩm định", and in English where it has one. */
+/** The name of a step in both languages, for the text of a problem. */
 export const nameOf = (step: Step): { readonly vi: string; readonly en: string } => {
   const label = labelOf(step.activity);
   return { vi: label.vi, en: label.en ?? label.vi };

@@ -13,16 +13,16 @@ export interface Step {
   readonly isHuman: boolean;
   readonly outcomes: readonly JsonObject[];
   readonly fields: readonly JsonObject[];
-  /** Ports without that of an expired deadline. */
+  /** All ports except the overdue port. */
   readonly ports: readonly string[];
 }
 
-/** A procedure while it is drawn: its steps, and where a case can come to. */
+/** A procedure as the checks see it: its steps, and which of them a case can reach. */
 export interface Drawing {
   readonly procedure: JsonObject;
   readonly steps: ReadonlyMap<string, Step>;
   readonly isConnected: (step: string, port: string) => boolean;
-  /** Somebody had the case before it comes to the step: it can be given back to him. */
+  /** True if somebody handles the case before this step, so the case can go back to that person. */
   readonly hasStepBefore: (step: string) => boolean;
   readonly reachable: ReadonlySet<string>;
 }
@@ -92,7 +92,7 @@ function stepOf(activity: Activity, kind: StepKind | undefined): Step {
 
 export const outcomeOf = (step: Step, id: string): JsonObject | undefined =>
   step.outcomes.find((outcome) => outcome['id'] === id);
-/** The place of an outcome in the file; the list itself when it is the kind's own. */
+/** The JSON path of an outcome. For an outcome that only the kind defines, it is the path of the list. */
 export const outcomePath = (step: Step, id: string): string => {
   const index = objectsOf(unwrapped(step.activity['outcomes'])).findIndex((outcome) => outcome['id'] === id);
   return index < 0 ? 'outcomes' : `outcomes[${index}]`;

@@ -3,7 +3,7 @@ import { objectsOf, stringOf, stringsOf } from '../model/json';
 import { check, error } from './check';
 import { inputOf } from './drawing';
 
-/** Two things of one id: outcomes or fields of a step, dossier lines, spans, interrupts, cases of a switch, branches of a fork. */
+/** Finds an id that is used twice: in outcomes, fields, dossier lines, spans, interrupts, cases of a switch or branches of a fork. */
 export const duplicateIds = check('duplicate-ids', ({ steps, procedure }) => {
   const twice = (node: string | null, path: string, ids: readonly string[]) =>
     ids.flatMap((id, index) =>
@@ -20,7 +20,7 @@ export const duplicateIds = check('duplicate-ids', ({ steps, procedure }) => {
   return [
     ...twice(null, 'dossier', of(objectsOf(procedure['dossier']), 'code')),
     ...twice(null, 'spans', of(objectsOf(procedure['spans']))),
-    // A command may have several interrupts of one id: the first that fits is taken, and paths name them alike.
+    // Several interrupts of one command may share an id. The engine takes the first that fits, and they share their paths.
     ...[...new Set(interrupts)]
       .filter((id) => steps.has(id))
       .map((id) =>

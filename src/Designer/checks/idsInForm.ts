@@ -6,7 +6,7 @@ import { inputOf } from './drawing';
 const kebab = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 const camel = /^[a-z][A-Za-z0-9]*$/;
 
-/** Ids of steps and outcomes are ASCII kebab-case, those of fields camelCase without points: paths and addresses are made of them. */
+/** Ids of steps and outcomes must be ASCII kebab-case, and ids of fields camelCase without dots. Paths and addresses contain them. */
 export const idsInForm = check('ids-in-form', ({ steps }) =>
   [...steps.values()].flatMap((step) => [
     ...(kebab.test(step.id)

@@ -13,7 +13,7 @@ export const unconnectedOutcome = check('unconnected-outcome', ({ steps, isConne
       .filter((port) => !isConnected(step.id, port))
       .flatMap((port) => {
         const outcome = step.isHuman ? outcomeOf(step, port) : undefined;
-        // A token that only moves its host's deadline, or that stays and waits, needs no line.
+        // An outcome needs no line if it returns to a step, extends its host's deadline or suspends the case.
         if (
           outcome !== undefined &&
           (stringsOf(outcome['returnsTo']).length > 0 ||

@@ -1,6 +1,5 @@
 import { check, error, nameOf } from './check';
 
-/** A step to which no case can ever come. */
 export const unreachableStep = check('unreachable-step', ({ steps, reachable }) =>
   [...steps.values()]
     .filter((step) => !reachable.has(step.id))

@@ -25,8 +25,8 @@ interface Asking {
 }
 
 /**
- * Somebody else has saved this draft, or this browser kept edits while the draft went on: both become one. What only one of them changed needs no word but the news of it;
- * where both changed the same thing the two stand side by side.
+ * Merges two drafts: after somebody else has saved, or when this browser has kept edits of an older draft. If only one side changed
+ * something, the user is just notified. If both changed the same thing, the user sees both and chooses.
  */
 export function Drafts({
   id,
@@ -53,7 +53,7 @@ export function Drafts({
       const theirs = draft.workflow;
       saving.rebase(draft.revision, theirs);
       const { workflow: chosen, renamed } = merged(seen, mine, theirs, answer);
-      // what was not chosen comes back with undo
+      // undo brings back the values that the user did not choose
       const after = questions.length === 0 ? [chosen] : [merged(seen, mine, theirs, () => 'theirs').workflow, chosen];
       if (kept === undefined)
         session.join(
@@ -84,7 +84,7 @@ export function Drafts({
         if (gone) return;
         const [seen, mine] =
           kept === undefined ? [saving.seen(), workflowOf(session.state())] : [kept.seen, kept.workflow];
-        // every step of undo is joined with it: what is as it was has to be the same object
+        // each step of undo is merged with this draft, so its unchanged parts must be the same objects
         const draft = { ...opened, workflow: sharing(seen?.stored, opened.workflow) as Workflow };
         const next = { draft, seen, mine, questions: merged(seen, mine, draft.workflow).questions };
         if (next.questions.length === 0) join(next, () => 'mine');

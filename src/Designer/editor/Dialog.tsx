@@ -3,7 +3,7 @@ import { useEffect, useId, useRef } from 'react';
 import { Icon } from '../icons/Icon';
 import { t } from '../words/say';
 
-/** A dialog of the platform: keeps the focus inside, closes with Escape, gives the focus back. Without `close` one of its buttons has to be chosen. */
+/** A native dialog. It keeps the focus inside, closes with Escape and gives the focus back. Without `close`, the user must press one of its buttons. */
 export function Dialog({
   title,
   children,

@@ -182,7 +182,7 @@ export function Editor({
       if (event.defaultPrevented || document.querySelector('dialog[open]') !== null) return;
       const command = commandFor(commands, event, isTyping(event.target));
       if (command === undefined) return;
-      // what is selected as text is copied as text
+      // if the user has selected text, the browser copies that text
       if (command.id === 'copy' && (getSelection()?.toString() ?? '') !== '') return;
       event.preventDefault();
       command.run();
@@ -203,7 +203,7 @@ export function Editor({
     return () => document.removeEventListener('paste', pasted);
   }, [acts]);
 
-  /** Arrows on the canvas: to the nearest step that way; with Alt the chosen steps move. */
+  /** An arrow key goes to the nearest step in its direction. With Alt, it moves the chosen steps. */
   const arrows = (event: KeyboardEvent<HTMLElement>) => {
     if (event.target !== event.currentTarget) return;
     const direction = ({ ArrowUp: 'up', ArrowDown: 'down', ArrowLeft: 'left', ArrowRight: 'right' } as const)[
@@ -242,7 +242,7 @@ export function Editor({
 
   const spoken = (step: string): string => announcementOf(step, workflow, surroundings);
 
-  /** The dialog is gone, and the focus back where it came from, before anything else is done: who types on loses no letter. */
+  /** Closes the dialog and restores the focus at once, so a user who keeps typing loses no letter. */
   const answered = () => flushSync(() => setAsking(undefined));
   const add = (type: string, asked: Extract<Asking, { kind: 'add' }>) => {
     answered();
@@ -370,7 +370,7 @@ export function Editor({
           )}
           {(view === 'canvas' || view === 'both') && (
             <div className="canvas-frame" onPointerDownCapture={leaveProperties}>
-              {/* one stop for the keyboard: arrows go from step to step, each is said aloud; the outline reads the same */}
+              {/* The canvas is one tab stop. Arrow keys go from step to step, and a screen reader announces each step. */}
               <div
                 className="canvas-focus"
                 role="application"
@@ -543,7 +543,7 @@ export function Editor({
             answered();
             if (!picked.startsWith('+')) {
               flushSync(() => acts.connectTo(asking.step, asking.port, picked));
-              // the way that was stood on may have become the straight one, which has no line of its own
+              // the focused way may have become the straight way, which has no row of its own
               if (document.activeElement === document.body) stand(asking.step);
               return;
             }

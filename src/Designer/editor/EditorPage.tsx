@@ -20,7 +20,7 @@ interface Opened {
   readonly kept: Kept | undefined;
 }
 
-/** Opens a procedure: its draft, the step kinds, the words; and what this browser still keeps of the last time. */
+/** Opens a procedure: its draft, the step kinds, the vocabulary, and any unsent edits that this browser has kept. */
 export function EditorPage({ id }: { readonly id: string }) {
   const [opened, setOpened] = useState<Opened>();
   const [fault, setFault] = useState<unknown>();
@@ -46,7 +46,7 @@ export function EditorPage({ id }: { readonly id: string }) {
     };
   }, [id, turn]);
 
-  // the connection is back, or somebody signed in anew in another tab: what is kept goes out
+  // send the unsent edits when the connection is back, or after a new sign-in in another tab
   useEffect(() => {
     if (opened === undefined) return;
     const send = () => {

@@ -2,7 +2,7 @@ import { t } from '../words/say';
 import type { Command } from './commands';
 import { Dialog } from './Dialog';
 
-/** Every key, from the one list of commands. */
+/** Lists the keys of all commands. */
 export function Help({ commands, close }: { readonly commands: readonly Command[]; readonly close: () => void }) {
   const groups = [...new Set(commands.map((command) => command.group))];
   return (

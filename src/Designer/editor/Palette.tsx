@@ -35,7 +35,7 @@ export function Palette({
   readonly disabled: boolean;
 }) {
   return (
-    // with nothing to press it is still longer than a low window: the keyboard scrolls it
+    // a disabled palette has no button to focus, but the keyboard must still be able to scroll it
     <section className="palette" aria-label={t('Thêm bước', 'Add a step')} tabIndex={disabled ? 0 : undefined}>
       {paletteOf(kinds).map((group) => (
         <div key={group.label}>

@@ -9,7 +9,7 @@ export interface Choice {
   readonly id: string;
   readonly label: string;
   readonly detail?: string;
-  /** Words that find it and are not shown. */
+  /** Hidden words that the search also matches. */
   readonly keywords?: string;
   readonly group?: string;
   readonly icon?: IconName;
@@ -19,7 +19,7 @@ export interface Choice {
 
 const MostShown = 80;
 
-/** One way to choose from many: type a part of it (accents do not matter), arrows, Enter. Commands, steps, ports, fields and rules are all chosen here. */
+/** Chooses one of many commands, steps, ports, fields or rules. The user types a part of the name; accents do not matter. */
 export function Picker({
   title,
   placeholder,
@@ -34,9 +34,9 @@ export function Picker({
   readonly choices: readonly Choice[];
   readonly choose: (id: string) => void;
   readonly close: () => void;
-  /** What was typed may be taken as it is. */
+  /** Turns the typed text itself into a choice. */
   readonly free?: (typed: string) => Choice | undefined;
-  /** Stays for the next choice, until it is closed. */
+  /** The dialog stays open after a choice. */
   readonly stays?: boolean;
 }) {
   const [typed, setTyped] = useState('');
@@ -56,7 +56,7 @@ export function Picker({
   );
   const shown = useMemo(() => {
     const parts = folded(typed).split(/\s+/).filter(Boolean);
-    // what was typed whole comes first, then what is in the name, then what is only said of it
+    // exact matches come first, then matches in the name, then matches in the other words
     const whole = parts.join(' ');
     const rank = ({ label, id }: { readonly label: string; readonly id: string }): number =>
       whole !== '' && (label === whole || id === whole)

@@ -11,7 +11,7 @@ import { byCheck } from './problems';
 
 const MostOfOneCheck = 3;
 
-/** What the checks found: each leads to its step and field. */
+/** Lists the problems. Each one links to its step and field. */
 export function Problems({ found, show }: { readonly found: Found; readonly show: () => void }) {
   const session = useSession();
   const workflow = useWorkflow();
@@ -79,7 +79,7 @@ export function Problems({ found, show }: { readonly found: Found; readonly show
   );
 }
 
-/** All words without English in one line, and each of them for who translates. */
+/** Counts the texts without English in one line. A translator can have them listed. */
 function Untranslated({ count }: { readonly count: number }) {
   const english = useEnglish();
   return (

@@ -2,7 +2,7 @@ import { clock, t } from '../words/say';
 import { Icon } from '../icons/Icon';
 import type { SaveState } from './autosave';
 
-/** What has become of the edits, in words. */
+/** Describes whether the edits are saved. */
 function saveWords(save: SaveState): string {
   switch (save.kind) {
     case 'saved':

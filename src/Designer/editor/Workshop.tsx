@@ -4,7 +4,7 @@ import type { Workflow } from '../model/workflow';
 import { nameOf } from '../model/workflow';
 import { t, words } from '../words/say';
 
-/** The frame of the pages around the drawing: trying it, its versions, publishing it. */
+/** The frame of the simulator, versions and publishing pages. */
 export function Workshop({
   id,
   workflow,

@@ -24,7 +24,7 @@ import { t, words } from '../words/say';
 import type { Session } from './session';
 import { workflowOf } from './session';
 
-/** What a person does at the designer, by intent: canvas, outline, palette and keyboard all call these. Each is said aloud. */
+/** The user's actions. Canvas, outline, palette and keyboard all call them, and a screen reader announces each one. */
 interface Acts {
   readonly addKind: (
     type: string,
@@ -154,7 +154,7 @@ export function actsOf(session: Session, surroundings: Surroundings): Acts {
   return acts;
 }
 
-/** Where the straight way of what is drawn so far leads nowhere yet; nothing where it has come to an end. */
+/** Follows the first line of each step from the start, and returns the last step that it reaches. */
 function endOf(workflow: Workflow): string | undefined {
   const met = new Set<string>();
   let at = activitiesOf(workflow).find((each) => each.type === 'Elsa.Start')?.id;

@@ -8,7 +8,7 @@ import { autosave, keeperOf } from './autosave';
 
 const named = (name: string): Workflow => ({ ...emptyWorkflow('thu', name, 'T') });
 
-/** A server that holds one draft, guards it by its revision, knows what it has already, and can be out of reach, or its answers lost. */
+/** A fake server with one draft, guarded by its revision. It recognises a repeated save. A test can take it offline or lose its answers. */
 function server(): {
   readonly save: (draft: Draft) => Promise<Draft>;
   trouble: 'offline' | 'signed-out' | 'answer-lost' | undefined;

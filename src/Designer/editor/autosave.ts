@@ -3,7 +3,7 @@ import type { Draft } from '../api/definitions';
 import type { Seen } from '../model/mergeLines';
 import type { Workflow } from '../model/workflow';
 
-/** What has become of the edits, for the words in the top bar. */
+/** Whether the edits are saved. The top bar shows it. */
 export type SaveState =
   | { readonly kind: 'saved'; readonly at: Date | undefined }
   | { readonly kind: 'waiting' }
@@ -19,13 +19,13 @@ export interface Kept {
   readonly workflow: Workflow;
   readonly revision: string | undefined;
   readonly at: string;
-  /** What they began from. */ readonly seen?: Seen | undefined;
+  /** The draft on which the edits are based. */ readonly seen?: Seen | undefined;
 }
 
 interface Keeper {
   readonly read: () => Kept | undefined;
   readonly write: (kept: Kept) => void;
-  /** From what the edits begin that are kept next: once for each save, since it is as large as the drawing. */
+  /** Stores the draft on which the next edits are based. It is as large as the drawing, so it is stored only once for each save. */
   readonly begin: (seen: Seen, revision: string | undefined) => void;
   readonly drop: () => void;
 }
@@ -39,7 +39,7 @@ export const keeperOf = (definitionId: string, storage: Storage = localStorage):
       return undefined;
     }
   };
-  // a full or forbidden storage loses nothing yet: the edits are still on the page
+  // if the storage is full or forbidden, the edits are still on the page
   const put = (name: string, value: unknown): void => {
     try {
       storage.setItem(name, JSON.stringify(value));
@@ -65,11 +65,11 @@ export const keeperOf = (definitionId: string, storage: Storage = localStorage):
 
 export interface Autosave {
   readonly changed: (workflow: Workflow) => void;
-  /** Now, not after the pause: before publishing, when the connection is back. */
+  /** Saves now, without the pause. Used before publishing, and when the connection is back. */
   readonly flush: () => Promise<boolean>;
-  /** Another draft to save against: what the server has by now. */
+  /** Bases the next save on the draft that the server has now. */
   readonly rebase: (revision: string | undefined, drawing?: Workflow) => void;
-  /** The draft from which the edits since began. */
+  /** The draft on which the unsaved edits are based. */
   readonly seen: () => Seen | undefined;
   readonly stop: () => void;
 }
@@ -81,7 +81,7 @@ interface Saving {
   /** The draft as it was opened. */
   readonly opened?: Workflow;
   readonly tell: (state: SaveState) => void;
-  /** What the server made of it: version, ids. */
+  /** Receives the draft as the server has saved it, with its version and ids. */
   readonly saved: (draft: Draft) => void;
   readonly now?: () => Date;
 }
@@ -103,7 +103,7 @@ export function autosave({
   let seen: Seen | undefined = opened === undefined ? undefined : { sent: opened, stored: opened };
   let begun = false;
   let pending: Workflow | undefined;
-  /** Sent, and no answer came: it may have been saved. It goes again as it was, which the host knows for the same, before what was edited since. */
+  /** This draft was sent without an answer, so it may be saved. It is sent again before newer edits, and the host recognises it. */
   let unanswered: Workflow | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let running: Promise<boolean> | undefined;

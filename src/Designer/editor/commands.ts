@@ -1,7 +1,7 @@
 import type { IconName } from '../icons/Icon';
 import { t } from '../words/say';
 
-/** Everything that can be done, for the keyboard, the command list (Ctrl+K) and the help sheet; one list. */
+/** An action for the keyboard, the command list (Ctrl+K) and the help sheet. */
 export interface Command {
   readonly id: string;
   readonly label: string;
@@ -9,7 +9,7 @@ export interface Command {
   readonly group: string;
   /** As written on the help sheet: "Ctrl+K", "A". */
   readonly keys?: string;
-  /** A bare letter works only where nobody types. */
+  /** The key has no modifier, so it works only while the user is not typing. */
   readonly bare?: boolean;
   readonly run: () => void;
   readonly disabled?: boolean;
@@ -32,7 +32,7 @@ function keysOf(event: {
     .join('+');
 }
 
-/** Where bare letters and Del belong to what has the focus: where somebody types, and among the properties, whose buttons and rows are no steps. */
+/** True in text inputs and in the inspector. There, plain letters and Del belong to the focused control, not to the editor. */
 export const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement &&
   (target.closest('.inspector') !== null ||
@@ -41,7 +41,7 @@ export const isTyping = (target: EventTarget | null): boolean =>
     target instanceof HTMLSelectElement ||
     (target instanceof HTMLInputElement && !['checkbox', 'radio', 'button'].includes(target.type)));
 
-/** The command that a key press means; nothing while somebody types, but for what is held with Ctrl. */
+/** Finds the command for a key press. While the user is typing, it skips the `bare` commands. */
 export function commandFor(
   commands: readonly Command[],
   event: Parameters<typeof keysOf>[0],

@@ -19,7 +19,7 @@ export function useSurroundings(): Surroundings {
   return surroundings;
 }
 
-/** A part of the state; drawn again only when that part changes. */
+/** Selects a part of the state. The component renders again only when that part changes. */
 export function useSessionState<T>(select: (state: State) => T): T {
   const session = useSession();
   return useSyncExternalStore(session.subscribe, () => select(session.state()));

@@ -10,7 +10,7 @@ const subscribe = (listener: () => void): (() => void) => {
   return () => listeners.delete(listener);
 };
 
-/** English words are shown, and asked for where they are missing, as long as somebody wants them: one switch for the whole designer, kept on this machine. */
+/** Whether the designer shows English texts and asks for missing ones. The browser remembers this one switch for all pages. */
 export const useEnglish = (): boolean => useSyncExternalStore(subscribe, isShown);
 
 export function showEnglish(shown: boolean): void {

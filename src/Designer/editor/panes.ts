@@ -1,9 +1,9 @@
-/** The parts of the page between which the keyboard goes; there is one of each. */
+/** Finds a pane of the page. Each pane exists only once. */
 const part = (selector: string): HTMLElement | null => document.querySelector<HTMLElement>(`.designer ${selector}`);
 
 export const properties = (): HTMLElement | null => part('.inspector');
 
-/** Stands on the drawing: on a step (the chosen one) of the outline or of its phase, else on the canvas. */
+/** Puts the focus on the step in the outline or in its phase. In other views, the canvas gets the focus. */
 export function standOn(step: string | undefined): void {
   (
     part(`[role=tree] [data-row="${CSS.escape(step ?? '')}"]`) ??
@@ -14,14 +14,14 @@ export function standOn(step: string | undefined): void {
   )?.focus();
 }
 
-/** False where they are not shown. */
+/** Returns false if the problems are not shown. */
 export function standOnProblems(): boolean {
   if (part('.problems.open') === null) return false;
   (part('.problems-list :is(button, summary)') ?? part('.problems-bar'))?.focus();
   return true;
 }
 
-/** From the drawing to the properties, to what needs a look, and round again. */
+/** Moves the focus in a circle: drawing, properties, problems. */
 export function standOnPane(by: 1 | -1, step: string | undefined): void {
   const panes = [part('.stage'), properties(), part('.problems')].filter((pane) => pane !== null);
   const next =

@@ -1,12 +1,12 @@
 import type { Problem } from '../api/designer';
 
-/** What the checks found, by step: the cards, the outline and the inspector look here. */
+/** The problems, also grouped by step for the cards, the outline and the inspector. */
 export interface Found {
   readonly all: readonly Problem[];
   readonly of: ReadonlyMap<string | null, readonly Problem[]>;
   readonly errors: number;
   readonly warnings: number;
-  /** How many words have no English. They are many and harm nobody: they are among the others only while English is shown. */
+  /** The number of texts without English. They are many and harmless, so they are listed only while English is shown. */
   readonly untranslated: number;
   /** Uses of rule values that nobody has confirmed. No edit of the drawing settles them. */
   readonly assumed: readonly Problem[];
@@ -20,7 +20,7 @@ const rankOf = (problem: Problem): number => (problem.severity === 'error' ? 0 :
 const isAssumed = (problem: Problem): boolean => problem.check === 'assumed-rule';
 const keyOf = ({ check, node, text }: Problem): string => `${check} ${node} ${text.vi}`;
 
-/** What the draft itself has caused, the gravest first. `inUse`: the problems of the version in use. */
+/** Sorts out the problems that the draft itself has caused, errors first. `inUse` holds the problems of the version in use. */
 export function foundOf(problems: readonly Problem[], english = false, inUse: readonly Problem[] = []): Found {
   const known = new Set(inUse.map(keyOf));
   const isInherited = (problem: Problem): boolean =>

@@ -9,28 +9,27 @@ import type { Workflow } from '../model/workflow';
 import { activityOf, connectionsOf, lineId } from '../model/workflow';
 import type { SaveState } from './autosave';
 
-/** What one person at the designer has before him. */
+/** The state of one user's editor. */
 export interface State {
   readonly history: History<Workflow>;
-  /** Ids of chosen steps, in the order chosen; the inspector shows one alone. */
+  /** The ids of the chosen steps, in the order of choosing. The inspector shows a step only if it is chosen alone. */
   readonly chosen: readonly string[];
-  /** Grows with each other choice: a step that gets another id is still the same one. */
+  /** Counts the changes of the selection. Giving the chosen step a new id is not such a change. */
   readonly choice: number;
-  /** The chosen line. */
   readonly line: string | undefined;
-  /** A field to go to (from a problem): the inspector opens there. `turn` tells two clicks on the same one apart. */
+  /** The field of a clicked problem, where the inspector opens. `turn` tells two clicks on the same problem apart. */
   readonly focus: { readonly path: Path; readonly turn: number } | undefined;
   readonly save: SaveState;
   /** Spoken by screen readers. */
   readonly said: string;
-  /** Somebody else edits: look, do not touch. */
+  /** The name of another person who holds the lock. The drawing is then read-only. */
   readonly heldBy: string | undefined;
 }
 
 export interface Session {
   readonly state: () => State;
   readonly subscribe: (listener: () => void) => () => void;
-  /** One edit, one step of undo; edits of one `burst` (typing in a field) are one step. What was done is said aloud. */
+  /** Makes an edit as one step of undo. Edits of one `burst` (typing in a field) share a step. A screen reader announces `said`. */
   readonly edit: (edit: Edit, said?: string, burst?: string) => void;
   /** Completes the last edit, without a step of undo. */
   readonly amend: (workflow: Workflow) => void;
@@ -38,17 +37,20 @@ export interface Session {
   readonly redo: () => void;
   readonly pause: () => void;
   readonly choose: (ids: readonly string[], focus?: Path) => void;
-  /** Another id for a step: what speaks of it follows, and it stays chosen. */
+  /** Gives a step a new id and updates all references to it. The step stays chosen. */
   readonly rename: (from: string, to: string) => void;
   readonly chooseLine: (line: string | undefined) => void;
   readonly say: (said: string) => void;
   readonly tell: (save: SaveState) => void;
   readonly hold: (by: string | undefined) => void;
-  /** What the server made of the draft (id, version); not an edit. */
+  /** Takes over the id and version that the server gave the draft. This is not an edit. */
   readonly adopt: (from: Workflow) => void;
-  /** Another drawing altogether: a version restored, the other person's draft. Undo brings the old one back. */
+  /** Replaces the whole drawing, for example by a restored version or another person's draft. Undo brings the old one back. */
   readonly replace: (workflow: Workflow, said: string) => void;
-  /** What somebody else has drawn in the meantime comes into every step of undo, so that undo takes back only one's own work; then the drawings `after` it, one by one. Who works on a step goes on with it, by whatever id. */
+  /**
+   * Merges another person's changes into every step of undo, so undo takes back only our own work. Then it adds each drawing of `after` as
+   * a step. A chosen step stays chosen, even under a new id.
+   */
   readonly join: (
     theirs: (workflow: Workflow) => Workflow,
     after: readonly Workflow[],

@@ -28,7 +28,7 @@ export const sentenceOf = (reason: unknown): string => {
   );
 };
 
-/** Why a page shows nothing, in words, and what can be done. */
+/** Explains why a page could not load, and offers what the user can do. */
 export function Failed({ fault, again }: { readonly fault: unknown; readonly again: () => void }) {
   const failure = fault instanceof ApiFailure ? fault : new ApiFailure('broken', 'fault', []);
   const here = encodeURIComponent(location.pathname + location.search);

@@ -5,7 +5,7 @@ let waiting: (() => void)[] = [];
 
 function letGo() {
   pressed = false;
-  // after the click that belongs to it
+  // wait for the click that follows this release
   setTimeout(() => {
     if (pressed) return;
     const due = waiting;
@@ -23,7 +23,7 @@ addEventListener(
 );
 addEventListener('pointerup', letGo, { capture: true });
 addEventListener('pointercancel', letGo, { capture: true });
-// let go outside the window
+// the user released the button outside the window
 addEventListener(
   'pointermove',
   (event) => {
@@ -33,9 +33,9 @@ addEventListener(
 );
 
 /**
- * Runs what comes from elsewhere (an answer, a finding) and moves things on the page: at once, or while a button of the mouse is down as soon as it is up.
- * Otherwise what is pressed would slip away from under the mouse, and the click be lost.
- * The page is drawn in the same moment: React alone would draw it later, when the button may be down.
+ * Runs a change that moves things on the page, such as showing an answer of the host. While a mouse button is down, the change waits.
+ * Otherwise the pressed element could move away, and the click would be lost. The page is drawn at once, because React alone would draw
+ * it later, when a button may be down again.
  */
 export function whenStill(act: () => void): void {
   if (!pressed) flushSync(act);

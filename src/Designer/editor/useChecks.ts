@@ -9,7 +9,7 @@ import type { Found } from './problems';
 import { foundOf } from './problems';
 import { whenStill } from './still';
 
-/** What the checks say of the drawing: what the last stroke left open as soon as typing or dragging rests, everything else as soon as the host answers. What the host said stays until its next answer. */
+/** Runs the local checks when typing or dragging pauses, and asks the host for the rest. The host's problems stay until its next answer. */
 export function useChecks(id: string): { readonly found: Found; readonly known: boolean } {
   const workflow = useWorkflow();
   const { kinds } = useSurroundings();

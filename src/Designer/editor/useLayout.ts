@@ -30,7 +30,7 @@ export function useLayout(): void {
       laidOut.current = { graph: asked, checksum: checksumOf(arranged) };
       session.amend(arranged);
     };
-    // without the layout, as when the network is away, the cards stay where the edit put them
+    // if the layout fails, for example offline, the cards stay where the edit put them
     const timer = setTimeout(() => void update().catch(console.warn), Pause);
     return () => clearTimeout(timer);
   }, [workflow, isEdited, opened, session, surroundings]);

@@ -4,7 +4,7 @@ import { useSession } from './context';
 
 const Renewed = 30_000;
 
-/** Says to others that this procedure is being edited; learns when somebody else does. Without an answer one simply goes on: the draft's revision guards the save. */
+/** Holds the editing lock, and learns when somebody else has it. If the host does not answer, editing goes on: the revision guards the save. */
 export function useLock(id: string): { readonly takeOver: () => void } {
   const session = useSession();
   const ask = useCallback(

@@ -14,13 +14,13 @@ interface Asked {
 }
 
 /**
- * Elsa keeps what somebody has answered in a variable, and a script compares it later. Here an answer is an outcome of the step, and a condition looks at it:
- * where a script does no more than that, nobody has to decide anything anew.
+ * Elsa keeps a person's answer in a variable, and a script compares it later. Here the answer is an outcome of the step, and a condition
+ * reads it. A script that only compares an answer is converted automatically.
  */
 interface Answers {
-  /** The step with the outcomes that later steps ask for. */
+  /** Adds the outcomes that later steps ask for. */
   readonly given: (activity: JsonObject, nearest: Nearest) => Nearest;
-  /** The conditions that follow from answers, once the steps have their ids; none: scripts remain. */
+  /** Turns scripts into conditions, once the steps have their ids. Returns undefined if the scripts do more than compare answers. */
   readonly asked: (
     activity: JsonObject,
     nearest: Nearest,

@@ -1,7 +1,7 @@
 import type { Text } from '../model/text';
 import { text } from '../model/text';
 
-/** A length of time in seconds, and as people say it. */
+/** A length of time, in seconds and in words. */
 interface Length {
   readonly seconds: number;
   readonly words: Text;
@@ -21,7 +21,7 @@ export function span(written: string): Length | undefined {
   );
 }
 
-/** Whole days, a part of one counted as one; less than a day is none. */
+/** Rounds up to whole days. Less than one day gives 0. */
 export const daysOf = ({ seconds }: Length): number => (seconds < Day ? 0 : Math.ceil(seconds / Day));
 
 function said(seconds: number): Length {

@@ -28,7 +28,7 @@ export interface FromElsa {
 /** A drawing that this product has not made. */
 export const isForeign = (workflow: Workflow): boolean => !isObject(objectOf(workflow.customProperties)['procedure']);
 
-/** A file as it is taken in: a drawing of ours stays as it is, but for steps that an engineer has added with Elsa's tools and that do not run here. */
+/** Prepares a file for import. In a drawing of ours, it converts only the steps that were added with Elsa's tools and cannot run here. */
 export const taken = (file: Workflow, kinds: Kinds, at: string): FromElsa =>
   isForeign(file) ? fromElsa(file, kinds, at) : withSteps(file, kinds, at);
 
@@ -67,8 +67,8 @@ const pascal = (id: string): string =>
     .join('');
 
 /**
- * A procedure drawn with Elsa, as the nearest one here: every step becomes one that runs here, with a note of what it was and what is still to be decided, and keeps
- * what stood in the file. Scripts are decided anew; lines and places stay.
+ * Converts a procedure that was drawn with Elsa. Every step becomes a step that runs here. It keeps its original content, and gets a note
+ * on what it was and what is left to decide. A person must replace the scripts. Lines and positions stay.
  */
 function fromElsa(file: Workflow, kinds: Kinds, at: string): FromElsa {
   const today = asToday(file) as unknown as Workflow;
@@ -180,7 +180,7 @@ function fromElsa(file: Workflow, kinds: Kinds, at: string): FromElsa {
   };
 }
 
-/** Elsa's end stops everything: where nothing runs side by side that closes the case. */
+/** Elsa's End stops everything. In a drawing without parallel branches, it becomes a Finish, which closes the case. */
 function ended(root: Workflow['root']): Workflow['root'] {
   const ways = waysOf(root);
   const parallel =
@@ -205,7 +205,7 @@ const ofChain = (piece: Piece) => ({
   exits: piece.exits,
 });
 
-/** The steps with their places; a drawing without any gets them when it is saved. */
+/** Gives the steps their positions. A drawing without any positions gets them when it is saved. */
 function laidOut(root: Workflow['root'], pieces: ReadonlyMap<string, Piece>): readonly Activity[] {
   const of = new Map(objectsOf(root.activities).map((each) => [stringOf(each['id']), each as unknown as Activity]));
   const all = [...pieces];
@@ -235,7 +235,7 @@ const stood = (activity: Activity, position: Point): Activity => ({
 });
 const hasPlace = (activity: Activity): boolean => isObject(objectOf(activity.metadata)['designer']);
 
-/** The new drawing while steps are still put between its lines: what stands below makes room. */
+/** The new drawing while steps are inserted into it. Lower steps move down to make room. */
 class Sketch {
   constructor(
     public steps: Activity[],
@@ -264,7 +264,7 @@ class Sketch {
     this.lines = [...this.lines, ...exits.map((exit) => ({ ...exit, to: end.id }))];
   }
 
-  /** At a height of its own; whatever stood there or below goes down one row. */
+  /** Puts a step in a row of its own. Steps in that row or below it move down one row. */
   private put(activity: Activity, place: Point): void {
     if (!this.steps.some(hasPlace)) {
       this.steps.push(activity);
@@ -279,7 +279,7 @@ class Sketch {
     ];
   }
 
-  /** In the file, the beginning at the origin. */
+  /** Writes the drawing into the file, with the start at the origin. */
   on(file: Workflow): Workflow {
     const start = this.steps.find((each) => each.type === 'Elsa.Start');
     const from = start === undefined ? { x: 0, y: 0 } : positionOf(start);
@@ -322,7 +322,7 @@ class Sketch {
   }
 }
 
-/** The drawing without the steps that do nothing here; the ways before and after them are one. */
+/** Removes the steps that do nothing here, and joins the lines before and after them. */
 export const withoutIdle = (workflow: Workflow, became: readonly Became[]): Workflow =>
   became
     .filter((each) => each.how === 'idle')

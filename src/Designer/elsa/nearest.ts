@@ -11,15 +11,15 @@ export interface Nearest {
   readonly type: string;
   /** The properties of the new step beside its name and place. */
   readonly own: JsonObject;
-  /** The way on that stands for one of Elsa's. */
+  /** Gives our port for one of Elsa's ports. */
   readonly port: (port: string) => string;
-  /** What the file asked for; none: the step runs here as it is. */
+  /** What the original step did. It is absent if the step runs here unchanged. */
   readonly did?: Text;
   /** What somebody has to decide before the procedure can be published. */
   readonly open?: Text;
-  /** A machine did it for itself: here the case passes by. */
+  /** The original was a technical step. Here the case only passes through. */
   readonly idle?: true;
-  /** What to call the step where nobody has named it. */
+  /** The name for a step that has none. */
   readonly called?: Text;
 }
 
@@ -35,7 +35,7 @@ const brief = (words: string): string => {
 };
 const quoted = (words: string): string => (words === '' ? '' : ` “${brief(words)}”`);
 
-/** Words of a mail or message as people read them: without marks of HTML, and with a gap where a value was put in. */
+/** Turns a mail or message into plain text: it removes HTML tags, and leaves a gap for each inserted value. */
 export const plain = (words: string): string =>
   words
     .replace(/<\/(p|div|li|tr|h\d)>|<br\s*\/?>/gi, '\n')
@@ -51,7 +51,7 @@ export const plain = (words: string): string =>
     .replace(/ ?\n\s*/g, '\n')
     .trim();
 
-/** Somebody does it. Several ways on are several outcomes. */
+/** Makes a task for a person. Each port becomes an outcome. */
 function task(
   did: Text,
   ports: readonly string[],
@@ -88,7 +88,7 @@ function mail(did: Text, subject: string, body: string, rewrite: boolean): Neare
   };
 }
 
-/** A machine noted something for itself; here nothing happens, and the case goes on. */
+/** Replaces a technical step. Here nothing happens, and the case goes on. */
 const passing = (did: Text, called: Text): Nearest => ({
   type: 'Procedures.RegisterChange',
   own: { effects: [] },
@@ -183,7 +183,7 @@ const noted =
     );
   };
 
-/** By the kinds' short names. What is not here, somebody does. */
+/** The conversion for each kind, by its short name. Any other kind becomes a task for a person. */
 const table: Readonly<Record<string, Made>> = {
   SendEmail: (activity) => {
     const [subject, body, to] = [
@@ -192,7 +192,7 @@ const table: Readonly<Record<string, Made>> = {
       saidEach(activity, 'to').join(', '),
     ];
     const gaps = [subject, body].some((part) => part?.isScript === true);
-    // what was made by a script has no words to keep, but a text with gaps has
+    // a script has no text to keep, but a template with placeholders does
     const kept = (part: typeof subject): string =>
       part === undefined || (part.isScript && !/\{[{%]/.test(part.words)) ? '' : plain(part.words);
     return mail(
@@ -282,7 +282,7 @@ const table: Readonly<Record<string, Made>> = {
   },
 };
 
-/** Properties that say what a step is, not what it does; and those that hold steps drawn for themselves. */
+/** Properties that only identify a step, and properties that hold nested steps. */
 const apart = new Set([
   'id',
   'nodeId',
@@ -304,7 +304,7 @@ const apart = new Set([
   'connections',
 ]);
 
-/** What an activity becomes, by the ways on that the file draws from it. A kind that runs here stays; only scripts are taken out of it. */
+/** Converts an activity, given the ports that its lines use. A kind that runs here stays, and loses only its scripts. */
 export function nearestOf(activity: JsonObject, type: string, ports: readonly string[], kinds: Kinds): Nearest {
   const kind = kinds.get(type);
   if (kind === undefined) {
@@ -361,7 +361,7 @@ export function nearestOf(activity: JsonObject, type: string, ports: readonly st
 const triggers = new Set(['HttpEndpoint', 'Event', 'Timer', 'Cron', 'StartAt']);
 export const isTrigger = (activity: JsonObject): boolean => triggers.has(shortType(activity));
 
-/** Where the case begins: what set off a run in Elsa is somebody who opens a case here. */
+/** Converts Elsa's trigger to the start. Here a person opens the case instead. */
 export function beginningOf(activity: JsonObject): Nearest {
   const value = quoted(said(activity, 'path', 'eventName', 'interval', 'cronExpression', 'dateTime')?.words ?? '');
   const did = ((): Text => {
@@ -390,7 +390,7 @@ export function beginningOf(activity: JsonObject): Nearest {
 
 const inside = (vi: string, en: string): Text => text(`Trong tệp ${vi}`, `In the file ${en}`);
 
-/** A step around others: they are drawn for themselves, each way on its own. */
+/** Converts a step that contains other steps. These are drawn separately, each branch on its own. */
 export function aroundOf(activity: JsonObject, kinds: Kinds): Nearest {
   const bare = { type: '', ...(activity['condition'] === undefined ? {} : { condition: activity['condition'] }) };
   switch (shortType(activity)) {

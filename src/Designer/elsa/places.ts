@@ -1,7 +1,7 @@
 import { Base } from '../canvas/card';
 import type { Point } from '../model/workflow';
 
-/** Room that a card takes with the gap to the next. */
+/** The room for one card, including the gap to the next. */
 export const Across = Base + 72;
 export const Down = 190;
 const MostSpread = 4;
@@ -22,8 +22,8 @@ export function runsAcross(lines: readonly (readonly [Point, Point])[]): boolean
 }
 
 /**
- * Where the steps of Elsa's drawing stand here: beside and below one another as they stood there. A drawing that ran from left to right runs from top to bottom, since
- * lines leave a card below; where cards are larger than Elsa's boxes the whole is drawn apart, just as far as it takes.
+ * Computes positions that keep the arrangement of Elsa's drawing. A drawing that ran from left to right now runs from top to bottom,
+ * because lines leave a card at its bottom. Our cards are larger than Elsa's boxes, so the drawing is stretched as far as needed.
  */
 export function placed(spots: readonly Spot[], across: boolean): readonly Point[] {
   const turned = spots.map(({ at }) => (across ? { x: at.y, y: at.x } : at));
@@ -44,7 +44,7 @@ export function placed(spots: readonly Spot[], across: boolean): readonly Point[
       pairs.filter(({ x, y }) => x / Across <= y / Down).map(({ y }) => y),
     ),
   ];
-  // what was drawn out of a step takes the rows under it
+  // the steps that were nested in a step take the rows under it
   const below = (y: number): number =>
     spots.reduce((sum, spot, index) => ((turned[index]?.y ?? 0) < y ? sum + (spot.rows - 1) * Down : sum), 0);
   const taken: Point[] = [];

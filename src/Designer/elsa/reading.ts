@@ -1,10 +1,10 @@
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, listOf, objectOf, objectsOf, stringOf } from '../model/json';
 
-/** What may stand in an expression here; every other language is a script that nobody runs. */
+/** The expression types that work here. Every other type is a script, and scripts are never run. */
 const understood = new Set(['Literal', 'Object', 'Condition']);
 
-/** A drawing as Elsa's tools write it today: lists without `$values`, lines with their ends, names in camelCase. */
+/** Converts a file to Elsa's current format: lists without `$values`, lines with their ends, names in camelCase. */
 export function asToday(file: JsonObject): JsonObject {
   const named = file['root'] === undefined && isObject(file['Root']) ? (lowered(file) as JsonObject) : file;
   return unlisted(named) as JsonObject;
@@ -38,7 +38,7 @@ interface Way {
   readonly line: JsonObject;
 }
 
-/** The lines of a flowchart, also in Elsa's flat form of old. */
+/** The lines of a flowchart. It also reads Elsa's old flat format. */
 export const waysOf = (flowchart: JsonObject): readonly Way[] =>
   objectsOf(flowchart['connections']).flatMap((line) => {
     const flat = typeof line['source'] === 'string';
@@ -53,13 +53,13 @@ export const waysOf = (flowchart: JsonObject): readonly Way[] =>
 export const shortType = (activity: JsonObject): string =>
   (stringOf(activity['type']).split(/[,<`]/)[0] ?? '').split('.').at(-1) ?? '';
 
-/** The value of an input: plain words, or a script that would have made them. */
+/** The value of an input: plain text, or a script that computes the text. */
 interface Said {
   readonly words: string;
   readonly isScript: boolean;
 }
 
-/** The first of these inputs that says something. */
+/** The first of these inputs that has a value. */
 export function said(activity: JsonObject, ...names: readonly string[]): Said | undefined {
   for (const name of names) {
     const value = activity[name];
@@ -79,7 +79,7 @@ export function said(activity: JsonObject, ...names: readonly string[]): Said | 
               ? stringOf(inner['name'])
               : '';
     if (found === '') continue;
-    // a text without marks is what it says, in whatever language it was meant to be filled
+    // a Liquid template without placeholders is plain text
     return {
       words: found,
       isScript: type === 'Liquid' ? /\{[{%]/.test(found) : !understood.has(stringOf(type) || 'Literal'),
@@ -88,7 +88,7 @@ export function said(activity: JsonObject, ...names: readonly string[]): Said | 
   return undefined;
 }
 
-/** Several values of one input: a list, or one in words. */
+/** Reads the values of an input that holds a list, or a single text. */
 export function saidEach(activity: JsonObject, name: string): readonly string[] {
   const value = said(activity, name);
   if (value === undefined || value.isScript) return [];
@@ -101,7 +101,7 @@ export function saidEach(activity: JsonObject, name: string): readonly string[] 
   }
 }
 
-/** A step of ours without the scripts in it: what they stood in is left open. */
+/** Removes the scripts from a step of ours. The properties that held them stay empty. */
 export function withoutScripts(activity: JsonObject): {
   readonly activity: JsonObject;
   readonly scripts: readonly string[];

@@ -27,7 +27,7 @@ export const becameOf = (step: Activity, name: string, { type, did, open, idle }
   open,
 });
 
-/** A step of ours in the place of one of Elsa's: with a note of what it was, and with what stood in the file. */
+/** Makes our step for one of Elsa's. It keeps the original content, and gets a note on what it was. */
 export function stepFrom(
   activity: JsonObject,
   nearest: Nearest,
@@ -56,7 +56,7 @@ export function stepFrom(
   return note === '' ? step : withNotes(step, [{ text: note, author: t('Nhập từ Elsa', 'Import from Elsa'), at }]);
 }
 
-/** The name that somebody gave the step; else what it says; else what it does. Names like "WriteLine1" say nothing. */
+/** Takes the name that somebody gave the step, else its text, else what it does. Generated names like "WriteLine1" are ignored. */
 export function nameFor(activity: JsonObject, nearest: Nearest, kinds: Kinds): string {
   const shown =
     stringOf(objectOf(activity['metadata'])['displayText']) ||
@@ -74,6 +74,6 @@ export const isAutomatic = (activity: JsonObject): boolean => {
   return name === '' || (type !== '' && name.replace(/[\d_]+$/, '') === type);
 };
 
-/** Whether somebody has chosen an id in our form; programs make up base64, hexadecimal and numbers. */
+/** Whether a person seems to have chosen the id, in our format. Programs generate base64, hexadecimal and numbers. */
 export const isChosen = (id: string): boolean =>
   /^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(id) && !/^[0-9a-f]{8,}$/.test(id) && !/\d{3}/.test(id);

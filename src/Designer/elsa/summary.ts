@@ -2,7 +2,7 @@ import type { Kinds } from '../model/kinds';
 import { t, words } from '../words/say';
 import type { Became } from './steps';
 
-/** Steps that had the same lot, in one line. */
+/** Steps that were converted in the same way. They share one line of the summary. */
 interface Lot {
   readonly names: readonly string[];
   readonly now: string;
@@ -28,7 +28,7 @@ const titles: readonly (readonly [Became['how'], (count: number) => string])[] =
   ['same', (count) => t(`${count} bước giữ nguyên`, `${count} steps stay as they are`)],
 ];
 
-/** What became of the steps of a file, in a few lines: what has to be decided stands first. */
+/** Sums up what became of the steps of a file. The open decisions come first. */
 export const summaryOf = (became: readonly Became[], kinds: Kinds): readonly Part[] =>
   titles.flatMap(([how, title]) => {
     const own = became.filter((each) => each.how === how);

@@ -1,7 +1,7 @@
 import type { Activity } from '../model/workflow';
 import type { Line } from './unfold';
 
-/** Lines of a drawing, and the steps that had to come between them. */
+/** The lines of a drawing, and the forks and joins that were added between them. */
 interface Joined {
   readonly lines: readonly Line[];
   readonly added: readonly Added[];
@@ -14,8 +14,8 @@ export interface Added {
 type Between = (kind: 'fork' | 'join', at: string, ways: readonly string[]) => Activity;
 
 /**
- * In Elsa one way on may lead to several steps, which then run side by side, and what follows them waits for all. Here both is drawn: a fork, and a join where its
- * branches meet. `waits`: whether a step waits so; one that does not runs once for each branch.
+ * In Elsa, one port may lead to several steps. They run in parallel, and the following step waits for all of them. Here that needs a fork
+ * and a join, so this adds them. `waits` says whether a step waits for all branches. A step that does not wait runs once for each branch.
  */
 export function drawnOut(
   lines: readonly Line[],
@@ -62,7 +62,7 @@ export function drawnOut(
   return { lines: all, added };
 }
 
-/** Steps that a branch comes to before its fork or a join. */
+/** The steps that a branch reaches. The search stops at a join, and at the branch's own fork. */
 function reachable(
   from: string,
   fork: string,

@@ -14,21 +14,21 @@ export interface Leaving {
 export interface Line extends Leaving {
   readonly to: string;
 }
-/** A step and its cell beside the others that were drawn out of the same one of Elsa's. */
+/** A step, and its cell among the steps that were nested in the same step of Elsa. */
 export interface Placed {
   readonly activity: Activity;
   readonly column: number;
   readonly row: number;
 }
 
-/** What one step of the file has become: itself, or a small drawing of what stood inside it. */
+/** What one step of the file has become: one step, or a small drawing of its nested steps. */
 export interface Piece {
   readonly first: string | undefined;
   readonly steps: readonly Placed[];
   readonly lines: readonly Line[];
-  /** Ways on that still lead nowhere. */
+  /** The ports that have no line yet. */
   readonly exits: readonly Leaving[];
-  /** Where the way on leaves that Elsa calls so. */
+  /** Gives our ports for one of Elsa's port names. */
   readonly leave: (port: string) => readonly Leaving[];
   readonly columns: number;
   readonly rows: number;
@@ -85,7 +85,7 @@ export function unfolding(
     return leaf(activity, nearestOf(activity, stringOf(activity['type']), ports, kinds));
   };
 
-  /** One after the other. */
+  /** Connects the activities one after the other. */
   const chain = (activities: readonly JsonObject[], isRoot = false): Piece => {
     const pieces = activities
       .map((each, index) => piece(each, ['Done'], isRoot && index === 0))
@@ -112,7 +112,7 @@ export function unfolding(
     };
   };
 
-  /** A step with ways on, and what stands on each of them. */
+  /** Draws a step with branches, and the steps on each branch. */
   const around = (activity: JsonObject, type: string, cases: readonly JsonObject[]): Piece => {
     const forks = type === 'Fork' || type === 'Parallel';
     const loops = !forks && type !== 'If' && !type.endsWith('Switch');
@@ -225,7 +225,7 @@ export function unfolding(
   return { chart, chain };
 }
 
-/** A flowchart inside another step: its steps one below the other. */
+/** Draws a nested flowchart with its steps one below the other. */
 function stacked({ pieces, lines, first, exits }: Chart): Piece {
   let row = 0;
   const steps = [...pieces.values()].flatMap((each) => {
@@ -244,7 +244,7 @@ function stacked({ pieces, lines, first, exits }: Chart): Piece {
   };
 }
 
-/** Where Elsa begins: at what sets off a run, at the start that is named, at the first step that nothing leads to. */
+/** Finds where Elsa begins: at a trigger, else at the named start, else at the first step without an incoming line. */
 function entryOf(flowchart: JsonObject, activities: readonly JsonObject[], led: ReadonlySet<string>): string {
   const starts = (each: JsonObject): boolean =>
     each['canStartWorkflow'] === true || objectOf(each['customProperties'])['canStartWorkflow'] === true;

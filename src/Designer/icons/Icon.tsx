@@ -127,7 +127,7 @@ export const iconNamed = (name: string): IconName => {
   return own in drawings ? (own as IconName) : 'circleHelp';
 };
 
-/** Only what stands between the tags of the drawing: the frame is ours. */
+/** The content of each SVG file. `Icon` supplies the outer tag. */
 const inner = Object.fromEntries(
   Object.entries(drawings).map(([name, svg]) => [
     name,
@@ -135,7 +135,7 @@ const inner = Object.fromEntries(
   ]),
 ) as Record<IconName, string>;
 
-/** A drawing that says nothing by itself: words stand beside it, or name its button. */
+/** Screen readers skip the icon. Put text beside it, or give its button a name. */
 export const Icon = ({ name, size = 18 }: { readonly name: IconName; readonly size?: number }) => (
   <svg
     className="icon"

@@ -3,7 +3,7 @@ import type { Text } from '../model/text';
 import type { IconName } from './Icon';
 import { iconNamed } from './Icon';
 
-/** The palette's groups, in the order in which a procedure is thought of. */
+/** The groups of the palette. */
 type Group = 'people' | 'system' | 'ways' | 'bounds';
 export const groups: readonly { readonly id: Group; readonly label: Text }[] = [
   { id: 'people', label: { vi: 'Người làm', en: 'People' } },
@@ -20,5 +20,5 @@ export function groupOf(kind: StepKind): Group {
   return kind.type.startsWith('Elsa.') ? 'ways' : 'system';
 }
 
-/** Small cards: they say where the way goes, nobody works there. */
+/** Control steps only direct the case, and nobody works on them. They get small cards. */
 export const isControl = (type: string): boolean => type.startsWith('Elsa.');

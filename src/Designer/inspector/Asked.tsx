@@ -13,7 +13,7 @@ import type { Frame } from './frame';
 import { FrameContext, useFrame } from './frame';
 import { Loading } from './Loading';
 
-/** Where a property speaks of others than this case, what can be chosen is theirs first: who may be in a scope, or the case that was opened. */
+/** Some properties are about each unit or member in a scope, or about a sub-case. The editors inside then offer those paths first. */
 export function Asked({ of, children }: { readonly of: Whom; readonly children: ReactNode }) {
   const frame = useFrame();
   const activity = frame.step === undefined ? undefined : activityOf(frame.workflow, frame.step);
@@ -43,7 +43,7 @@ const ofScope = (paths: Paths): readonly KnownPath[] =>
     .filter((path) => /^(organisation|subject)\./.test(path.path))
     .map((path) => ({ ...path, group: inScope }));
 
-/** The steps of what is opened stand in place of this drawing's. */
+/** Offers the steps of the opened procedures instead of this drawing's steps. */
 function ofSubCase(frame: Frame, opened: readonly Workflow[]): Frame {
   const general = [...frame.paths.values()]
     .filter((path) => path.group === caseGroup)
@@ -60,7 +60,7 @@ function ofSubCase(frame: Frame, opened: readonly Workflow[]): Frame {
   return { ...frame, workflow, step: undefined, fields: [], paths: withOwn([...own, ...general], frame.paths) };
 }
 
-/** What only this case knows comes after it. */
+/** The paths that only this case has come last. */
 function withOwn(theirs: readonly KnownPath[], own: Paths): Paths {
   const paths = new Map(theirs.map((path) => [path.path, path]));
   for (const path of own.values())

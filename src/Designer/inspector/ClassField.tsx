@@ -8,7 +8,7 @@ import type { Edits } from './frame';
 import { useFrame } from './frame';
 import { StepField } from './picks';
 
-/** How secret a step is: as its case, stricter for good, or stricter until another step is done (`{is, until, then}`). */
+/** Edits how secret a step is: like its case, always stricter, or stricter until another step is done (`{is, until, then}`). */
 export function ClassField({
   label,
   help,

@@ -16,7 +16,7 @@ import { addAbove } from './reach';
 import { Term } from './TermEditor';
 import { Among, InRow } from './Within';
 
-/** The forms a condition has; rows joined by all or any, turned round, asked of the rows of a list. */
+/** A condition is one row, rows joined by all or any, a negation, or a question about the rows of a list. */
 type Form = 'all' | 'any' | 'not' | 'each' | 'some' | 'row';
 
 const formOf = (condition: Json | undefined): Form => {
@@ -26,7 +26,7 @@ const formOf = (condition: Json | undefined): Form => {
 
 export const freshRow: JsonObject = { field: '', op: 'is', value: '' };
 
-/** Conditions as rows: field, operator, value. Said in words under it. */
+/** Edits a condition as rows of field, operator and value. It shows the condition as a sentence below. */
 export function ConditionField({
   label,
   help,
@@ -217,7 +217,7 @@ function Condition({
   }
 }
 
-/** The fields of a row, as `{id, vi, type, options}`; found by the list's path where a condition asks of its rows. */
+/** Inside a question about a list, the first entry is `@` and the list's path. `Row` looks up the columns by it. */
 function rowFields(list: string, outer: Frame['fields'] | undefined): Frame['fields'] {
   return [{ id: list === '' ? '' : `@${list}` }, ...(outer ?? [])].filter((each) => each['id'] !== '');
 }

@@ -24,10 +24,10 @@ type Way = keyof typeof ways;
 const wayOf = (deadline: JsonObject): Way =>
   deadline['lasts'] !== undefined ? 'lasts' : deadline['due'] !== undefined ? 'due' : 'rule';
 
-/** With what every deadline begins. */
+/** The defaults of every new deadline. */
 const usual: JsonObject = { statutory: false, ladder: 'ladder.internal' };
 
-/** With what each way begins. */
+/** The first values for each way of setting a deadline. */
 const begun = (way: Way): JsonObject => {
   switch (way) {
     case 'lasts':
@@ -41,7 +41,7 @@ const begun = (way: Way): JsonObject => {
   }
 };
 
-/** How long a step may take, from when, and who is reminded; shown as real dates. */
+/** Edits how long a step may take, from when it is counted, and who is reminded. It shows real dates as an example. */
 export function DeadlineEditor({ edits }: { readonly edits: Edits }) {
   const { locked } = useFrame();
   const value = isObject(edits.value) ? edits.value : undefined;
@@ -57,7 +57,7 @@ export function DeadlineEditor({ edits }: { readonly edits: Edits }) {
   };
   return (
     <>
-      {/* the same field before and after a number has set the deadline: who types on loses no figure */}
+      {/* This field stays mounted when its first digit creates the deadline, so the user loses no digit. */}
       {(value === undefined || wayOf(value) === 'lasts') && (
         <LengthField label={t('Phải xong trong', 'Has to be done within')} edits={length} />
       )}
@@ -78,7 +78,7 @@ export function DeadlineEditor({ edits }: { readonly edits: Edits }) {
   );
 }
 
-/** A deadline that is there: how it is set, and everything beside its length. */
+/** Edits an existing deadline: how it is set, and everything except its length. */
 function Drawn({ edits, value }: { readonly edits: Edits; readonly value: JsonObject }) {
   const { locked, fields } = useFrame();
   const own: Edits<JsonObject> = { value, path: edits.path, change: edits.change };
@@ -149,7 +149,7 @@ function Drawn({ edits, value }: { readonly edits: Edits; readonly value: JsonOb
   );
 }
 
-/** From which day it is counted, also where that depends on the case. */
+/** Edits the day from which the deadline is counted. That day may depend on the case. */
 function Start({ own }: { readonly own: Edits<JsonObject> }) {
   const { paths, vocabulary } = useFrame();
   const value = own.value ?? {};
@@ -182,7 +182,7 @@ function Start({ own }: { readonly own: Edits<JsonObject> }) {
   );
 }
 
-/** By the ladder that a rule describes, or on days of the office's own. */
+/** Reminders follow the ladder of a rule, or days that the office chooses. */
 function Reminders({ own }: { readonly own: Edits<JsonObject> }) {
   const value = own.value ?? {};
   const { ladder: _ladder, remind: _remind, ...others } = value;

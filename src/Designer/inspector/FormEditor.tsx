@@ -122,7 +122,7 @@ function One({
   readonly field: JsonObject;
   readonly types: readonly { readonly id: string; readonly label: { readonly vi: string } }[];
   readonly taken: ReadonlySet<string>;
-  /** In a group: what its own row holds. */ readonly columns?: readonly JsonObject[];
+  /** For a column of a group: all columns of that group. */ readonly columns?: readonly JsonObject[];
 }) {
   const type = stringOf(field['type']);
   const traits = fieldType(type);
@@ -130,7 +130,7 @@ function One({
   const { workflow, paths, vocabulary } = frame;
   const options = fieldOptions(field, frame);
   const id = stringOf(field['id']);
-  // rows filled in at a step; and those of whichever step sent the case here
+  // the sources are the rows of a named step, or of the step that sent the case here
   const repeats = [...paths.values()].filter(
     (path) => !path.isUnlisted && path.type === 'repeat' && path.path.includes('.'),
   );
@@ -166,7 +166,7 @@ function One({
     path: `${edits.path}.example`,
     change: (count, burst) => at(edits, 'example').change(count === undefined ? undefined : { rows: count }, burst),
   };
-  // the id follows the name that is typed until somebody speaks of the field
+  // the id follows the typed name until something refers to the field
   const follows =
     (/^truong(-\d+)?$/.test(id) || id === free(camel(stringOf(field['vi'])), taken)) && !isSpokenOf(workflow, id);
   const named: Edits<JsonObject> = {
@@ -327,7 +327,7 @@ function NamesCase({ field, path }: { readonly field: JsonObject; readonly path:
   );
 }
 
-/** All choices in one go, a line each, while there are none yet. They are taken while one types: nothing moves under the mouse when the field is left. */
+/** Takes all choices at once, one in each line, while there are none. It applies them during typing, so nothing moves when the user clicks elsewhere. */
 function QuickOptions({ edits }: { readonly edits: Edits }) {
   const { locked } = useFrame();
   const [typed, setTyped] = useState<string>();
@@ -404,7 +404,7 @@ function Options({ edits }: { readonly edits: Edits }) {
   );
 }
 
-/** Dates that bound a date, numbers that bound a number. */
+/** Edits the lower or the upper bounds of a date or a number. */
 function Bounds({
   label,
   edits,

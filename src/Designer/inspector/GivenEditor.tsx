@@ -10,7 +10,7 @@ import { fieldOptions, optionOf } from './suggestions';
 import { TermField } from './TermEditor';
 import { InRow } from './Within';
 
-/** Fields of a form, each with a value of this case: the first form of the procedure that is named beside it; where none is, the step's own. */
+/** Fills fields with values of this case. They belong to the first form of the named procedure, or else to the step's own form. */
 export function GivenEditor({
   label,
   help,

@@ -39,7 +39,7 @@ import { WhoEditor, WhoOrNobody } from './WhoEditor';
 
 export const isWords = (input: Input): boolean => input.property === 'neutral' || input.property === 'question';
 
-/** What may be chosen, with the posts and bodies that the office has added. Who proposes and decides by the competence table is none of them. */
+/** The options, plus the posts and bodies that the office has added. The proposer and the decider of the competence table are left out. */
 const optionsOf = (input: Input, vocabulary: Vocabulary): readonly Option[] =>
   input.known === undefined
     ? input.options
@@ -109,7 +109,7 @@ function EditorOf({ input, kind, edits }: Edited) {
       return <BodyEditor edits={edits} label={label} others={input.options} />;
     case 'document':
       return <DocumentEditor edits={edits} />;
-    // until a day: which one that would be
+    // the term `until` also shows an example date
     case 'term':
       return (
         <>
@@ -210,7 +210,7 @@ function EditorOf({ input, kind, edits }: Edited) {
           extra={input.options.map((option) => ({ id: option.id, label: words(option.label) }))}
         />
       );
-    // steps of another procedure: several, or outcomes of them, may do
+    // for another procedure, the user may choose several steps or their outcomes
     case 'step':
       return input.asks === undefined ? (
         <StepField label={label} help={help} edits={edits} itself />

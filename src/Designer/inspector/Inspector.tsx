@@ -33,7 +33,7 @@ import { Section } from './Section';
 import { relatedPaths } from '../words/relatedPaths';
 import { useDrawn } from './drawn';
 
-/** What is chosen, with all its properties: a step, or the procedure itself. Escape leads one room outwards, and from the outermost back to the drawing. */
+/** Shows the properties of the chosen step, or of the procedure. Escape goes one level out, and finally back to the drawing. */
 export function Inspector({
   found,
   close,
@@ -147,7 +147,7 @@ export function Inspector({
   );
 }
 
-/** Opens what hides the field of a path and puts the focus into it. */
+/** Opens the sections that hide the field of a path, and focuses the field. */
 function goTo(panel: HTMLElement | null, path: Path): void {
   if (panel === null) return;
   const tryNow = (left: number): void => {
@@ -174,7 +174,7 @@ function goTo(panel: HTMLElement | null, path: Path): void {
       return;
     }
   };
-  // at once where it is drawn already: who types on after Enter loses no letter
+  // focus at once if the field is already there, so a user who types after Enter loses no letter
   if (panel.querySelector(`[data-path="${CSS.escape(written(path))}"]`) !== null) tryNow(path.length);
   else requestAnimationFrame(() => tryNow(path.length));
 }
@@ -423,7 +423,7 @@ function wrappedEdits(input: Input, edits: Edits): Edits {
   };
 }
 
-/** One line of what a property says, while its section is closed. */
+/** Sums up a property in one line, for its closed section. */
 function summaryOf(input: Input, activity: Activity, kind: StepKind | undefined, { vocabulary, paths }: Frame): string {
   const value = unwrapped(activity[input.property]);
   switch (input.editor) {

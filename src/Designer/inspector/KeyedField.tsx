@@ -18,7 +18,7 @@ interface KeyedFieldProps {
   readonly label: string;
   readonly help?: string | undefined;
   readonly edits: Edits;
-  /** What may get a value. Any other id may be typed. */
+  /** The keys that are offered. The user may also type any other id. */
   readonly keys: readonly Option[];
   readonly addLabel?: string;
   /** The value of a key that was just chosen. */

@@ -10,7 +10,7 @@ import type { Edits } from './frame';
 import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
 
-/** "15 ngày làm việc": a number and its unit. Emptied it keeps its unit, for the next number. */
+/** Edits a number and its unit, such as "15 ngày làm việc". If the number is deleted, the unit stays. */
 export function LengthField({
   label,
   help,
@@ -69,16 +69,16 @@ const isUsual = (length: JsonObject): boolean => length['when'] === undefined;
 const allOf = (lasts: Json | undefined): readonly JsonObject[] =>
   isList(lasts) ? objectsOf(lasts) : isObject(lasts) ? [lasts] : [];
 
-/** The usual length of several, and those that hold under a condition. */
+/** A deadline may have one usual length, and other lengths with a condition. */
 export const usualOf = (lasts: Json | undefined): JsonObject | undefined => allOf(lasts).find(isUsual);
 const othersOf = (lasts: Json | undefined): readonly JsonObject[] => allOf(lasts).filter((each) => !isUsual(each));
 
-/** What holds under a condition is asked first; the usual length alone stands alone. */
+/** Lengths with a condition come first, because they are tested first. A usual length without others is stored without a list. */
 const lastsOf = (usual: JsonObject | undefined, others: readonly JsonObject[]): Json =>
   others.length === 0 && usual !== undefined ? usual : [...others, ...(usual === undefined ? [] : [usual])];
 export const withUsual = (lasts: Json | undefined, usual: JsonObject): Json => lastsOf(usual, othersOf(lasts));
 
-/** Lengths that hold in place of the usual one. */
+/** Edits the lengths that replace the usual one under a condition. */
 export function OtherLengths({ edits }: { readonly edits: Edits }) {
   const { paths, vocabulary } = useFrame();
   const usual = usualOf(edits.value);
@@ -127,7 +127,7 @@ export function OtherLengths({ edits }: { readonly edits: Edits }) {
   );
 }
 
-/** The office's own days on which who handles the step is reminded. */
+/** Edits the days, chosen by the office, on which the handler gets a reminder. */
 export function RemindEditor({ edits }: { readonly edits: Edits }) {
   const days = listOf(edits.value).filter((day) => typeof day === 'number');
   const take = (next: readonly number[]) => edits.change([...new Set(next)].sort((a, b) => a - b));

@@ -11,7 +11,7 @@ import type { Edits } from './frame';
 import { useFrame } from './frame';
 import { addAbove } from './reach';
 
-/** A list of things that are edited one by one and whose order counts: dragged by the handle, or moved by its buttons and Alt+arrows. What happens to a row is said aloud, and the focus stays with it. */
+/** Edits an ordered list. The user moves a row by its handle, its buttons or Alt+arrows. A screen reader announces each change, and the focus stays on the row. */
 export function ListEditor({
   value,
   change,
@@ -35,7 +35,7 @@ export function ListEditor({
   readonly addLabel?: string;
   readonly empty?: string;
   readonly body: (edits: Edits<JsonObject>, item: JsonObject, index: number) => ReactNode;
-  /** Neither added, removed nor moved. */
+  /** The user cannot add, remove or move rows. */
   readonly fixed?: boolean;
 }) {
   const { locked, problems, paths, vocabulary } = useFrame();

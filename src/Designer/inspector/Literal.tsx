@@ -124,7 +124,7 @@ export function Literal({
   }
 }
 
-/** What was typed: a number when it is one. */
+/** Converts typed text to a number if it is one. */
 const literalOf = (typed: string): Json => (/^-?\d+([.,]\d+)?$/.test(typed) ? Number(typed.replace(',', '.')) : typed);
 
 export function Several({

@@ -76,7 +76,7 @@ export function MergeText({
   );
 }
 
-/** The rule values, as sentences say them: a number that the law may change is never typed. */
+/** Offers the rule values, so that nobody types a number that the law may change. */
 const ruleChoices = ({ vocabulary }: Frame): readonly Choice[] =>
   vocabulary.rules.map((rule) => ({
     id: `rule.${rule.id}`,
@@ -85,7 +85,7 @@ const ruleChoices = ({ vocabulary }: Frame): readonly Choice[] =>
     detail: ruleWords(vocabulary, rule.id),
   }));
 
-/** The text as it will read: merge fields stand in words. */
+/** Previews a text, with the names of its merge fields. */
 function Merged({ text, paths }: { readonly text: string; readonly paths: Paths }) {
   const { vocabulary } = useFrame();
   return (
@@ -103,7 +103,7 @@ function Merged({ text, paths }: { readonly text: string; readonly paths: Paths 
   );
 }
 
-/** Subject and text of a mail, with how it will read. */
+/** Edits the subject and text of a mail, with a preview. */
 export function MailEditor({
   edits,
   extra = [],

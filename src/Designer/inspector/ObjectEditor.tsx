@@ -11,10 +11,10 @@ import type { Edits } from './frame';
 import { asObject, at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
 
-/** How one property is edited; whoever draws the inputs of a step draws these the same. */
+/** Renders the editor of one property. The properties of an object use the same editors as the inputs of a step. */
 type Draw = (input: Input, edits: Edits) => ReactNode;
 
-/** These leave their name to the section they stand in. */
+/** These editors show no label, because their section shows it. */
 const unnamed: ReadonlySet<Input['editor']> = new Set([
   'who',
   'form',
@@ -29,7 +29,7 @@ const unnamed: ReadonlySet<Input['editor']> = new Set([
   'object',
 ]);
 
-/** One property of an object; inside a row no section says what a list or a further object is for. */
+/** Edits one property of an object. A nested list or object needs a label here, because a row has no sections. */
 function Part({ field, edits, draw }: { readonly field: Input; readonly edits: Edits; readonly draw: Draw }) {
   if (!unnamed.has(field.editor)) return <div>{draw(field, edits)}</div>;
   const help = field.editor === 'list' || field.editor === 'object' ? '' : helpOf(field);
@@ -42,7 +42,7 @@ function Part({ field, edits, draw }: { readonly field: Input; readonly edits: E
   );
 }
 
-/** An object that a kind describes property by property; without any it is taken away. */
+/** Edits an object whose properties the kind describes. An empty object is removed. */
 export function ObjectEditor({
   edits,
   input,
@@ -62,7 +62,7 @@ export function ObjectEditor({
   );
 }
 
-/** A list of such objects. Items that are named have an id, which follows their words until somebody speaks of it. */
+/** Edits a list of such objects. The id of a named item follows its name until something refers to it. */
 export function ObjectsEditor({
   edits,
   input,
@@ -128,7 +128,7 @@ export function ObjectsEditor({
   );
 }
 
-/** A row without a name is called by the first words that stand in it. */
+/** A row without a name is labelled with the first text in it. */
 const saidBy = (item: JsonObject, input: Input): string =>
   input.fields.map((field) => plain(item[field.property])).find((said) => said !== '') ?? '';
 

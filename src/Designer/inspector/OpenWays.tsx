@@ -6,7 +6,7 @@ import { activitiesOf, connectionsOf, labelOf, portOf } from '../model/workflow'
 import { t, words } from '../words/say';
 import { useFrame } from './frame';
 
-/** At an end of the procedure: ways that lead nowhere yet, to be led here at one press. What asks for papers comes back and ends nowhere. */
+/** At an end step, offers to connect each unconnected port to it. It leaves out requests for more papers, because those come back. */
 export function OpenWays({ id }: { readonly id: string }) {
   const session = useSession();
   const { workflow, kinds, locked } = useFrame();

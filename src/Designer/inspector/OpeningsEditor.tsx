@@ -42,7 +42,7 @@ function withScope(opening: JsonObject, scope: string): JsonObject {
 
 const everyOf = (opening: JsonObject): string => (isObject(opening['every']) ? rounds.id : stringOf(opening['every']));
 
-/** Cases that are opened by themselves, period by period, for everybody in scope. */
+/** Edits the openings: in each period, the system opens a case for everybody in scope. */
 export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
   const { workflow, paths, vocabulary } = useFrame();
   // records are narrowed by a condition on their subjects

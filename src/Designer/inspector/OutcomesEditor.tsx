@@ -20,7 +20,7 @@ import { SequelsEditor } from './SequelsEditor';
 import { TermField } from './TermEditor';
 import { fieldsOfType, papersOf } from './suggestions';
 
-/** How a step may end. The first is the straight way; each is a port of the card. */
+/** Edits the outcomes of a step. Each is a port of the card, and the first is the straight way. */
 export function OutcomesEditor({
   edits,
   name,
@@ -35,7 +35,7 @@ export function OutcomesEditor({
   const value = activity === undefined ? objectsOf(edits.value) : outcomesOf(activity, kind);
   const drawn = objectsOf(edits.value);
   const ids = new Set(value.map((outcome) => stringOf(outcome['id'])));
-  // of fixed outcomes only those are kept that say more than their kind does
+  // a fixed outcome is stored only if it adds something to what its kind defines
   const keep = (next: readonly JsonObject[]): readonly JsonObject[] =>
     kind.drawsOutcomes
       ? next
@@ -82,7 +82,7 @@ export function OutcomesEditor({
   );
 }
 
-/** Taken when the field is left: half-typed ids name nothing. */
+/** Applies the id when the user leaves the field, because a half-typed id means nothing. */
 function OutcomeId({ edits, others }: { readonly edits: Edits; readonly others: ReadonlySet<string> }) {
   const [typed, setTyped] = useState<string>();
   const wanted = kebab(typed ?? stringOf(edits.value));

@@ -38,7 +38,6 @@ const subjects = [
   { id: 'organisation', label: { vi: 'Tổ chức đảng', en: 'An organisation' } },
 ];
 
-/** What belongs to the procedure as a whole. */
 export function ProcedureInspector() {
   const session = useSession();
   const frame = useFrame();

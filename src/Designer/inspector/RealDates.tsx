@@ -10,7 +10,7 @@ import { pathWords } from '../words/paths';
 import { day, t, words } from '../words/say';
 import { useFrame } from './frame';
 
-/** What decides on which day it falls; where it is counted from one date of the case that date is what is tried. */
+/** The properties that decide the due day. If the deadline counts from one date of the case, the example date replaces it. */
 const asked = ({ rule, due, lasts, from, ladder, remind, statutory }: JsonObject): JsonObject => ({
   ...(stringOf(rule) === '' ? {} : { rule }),
   ...(due === undefined || due === null ? {} : { due }),
@@ -27,7 +27,7 @@ function hasGap(value: Json | undefined): boolean {
   return ('unit' in value && value['amount'] === undefined) || Object.values(value).some(hasGap);
 }
 
-/** The dates that a deadline would have, counted from days that are tried out: also where a formula finds them. */
+/** Shows the dates of a deadline for example days that the user chooses. This also works for a formula. */
 export function RealDates({ deadline }: { readonly deadline: JsonObject }) {
   const { vocabulary, paths } = useFrame();
   const [start, setStart] = useState(vocabulary.today);

@@ -21,7 +21,7 @@ const columns = [
   { id: 'review', label: { vi: 'Xem xét lại', en: 'Review' } },
 ];
 
-/** By what points are given, and the fields beside them that follow from it. */
+/** Edits how points are given, and which other fields depend on them. */
 export function ScoresEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
   const { fields, paths } = useFrame();
   const earlier = [...paths.values()]

@@ -5,7 +5,7 @@ import { Icon } from '../icons/Icon';
 import { t, words } from '../words/say';
 import { useFrame } from './frame';
 
-/** What the checks say of a property and of what stands in it. */
+/** The problems of a property and of its parts. */
 const problemsAt = (problems: readonly Problem[], property: string): readonly Problem[] =>
   problems.filter(
     (problem) =>
@@ -14,7 +14,7 @@ const problemsAt = (problems: readonly Problem[], property: string): readonly Pr
       problem.path?.startsWith(`${property}[`) === true,
   );
 
-/** A part of the properties that is folded away until it is asked for; folded it says in a line what it holds. */
+/** A section of the properties that can be folded. While folded, it shows a summary in one line. */
 export function Section({
   title,
   summary = '',
@@ -25,10 +25,10 @@ export function Section({
 }: {
   readonly title: string;
   readonly summary?: string;
-  /** Where its property stands; none: it holds several, named by `of`. */
+  /** The path of its property. A section with several properties names them in `of` instead. */
   readonly path?: string;
   readonly of?: readonly string[];
-  /** Drawn only while it is open: for what takes the browser long to set. */
+  /** Renders the content only while the section is open. Use it for content that is slow to render. */
   readonly whileOpen?: boolean;
   readonly children: ReactNode;
 }) {

@@ -15,7 +15,7 @@ import { formGroups, formOf, freshTerm, termForms } from './termForms';
 import { Alternatives, CasesTerm, FixedRows, MembersTerm, operand, RecordsTerm, RowsTerm } from './termParts';
 import { Among } from './Within';
 
-/** A value that is read, fixed or computed: a field of the case, a rule, a date moved on. */
+/** Edits a term: a field of the case, a fixed value, a rule value or a computation. */
 export function TermField({
   label,
   help,

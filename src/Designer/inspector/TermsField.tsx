@@ -15,7 +15,7 @@ interface TermsFieldProps {
   readonly pathsOnly?: boolean;
 }
 
-/** A list of terms. It goes with its last item. */
+/** Edits a list of terms. Removing the last item removes the list. */
 export function TermsField({ label, help, edits, pathsOnly = false }: TermsFieldProps) {
   const { locked } = useFrame();
   const terms = listOf(edits.value);

@@ -17,7 +17,7 @@ import { ListEditor } from './ListEditor';
 import { PathField } from './picks';
 import { organisationOptions } from './suggestions';
 
-/** Posts and places; under them who holds them today in a unit that is chosen once for the whole page. */
+/** Edits posts and places. It shows who holds them today in one unit, which is chosen once for the whole page. */
 export function WhoEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
   const { vocabulary } = useFrame();
   const [unit, setUnit] = useState<Unit>();
@@ -40,7 +40,7 @@ export function WhoEditor({ edits, name }: { readonly edits: Edits; readonly nam
   );
 }
 
-/** Of a step that may do without anybody: that is chosen, and does not come about by an empty list. */
+/** For a step that may run without a handler. The user must tick that choice; an empty list does not mean it. */
 export function WhoOrNobody({
   edits,
   name,

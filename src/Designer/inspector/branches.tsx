@@ -12,7 +12,7 @@ import { useFrame } from './frame';
 import { ListEditor } from './ListEditor';
 import { caseLabelOf } from '../model/kinds';
 
-/** The ways of a switch: each its condition, taken in this order. */
+/** Edits the cases of a switch. Their conditions are tested in this order. */
 export function CasesEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
   const { paths, vocabulary } = useFrame();
   const wayName = useWayNames();
@@ -75,7 +75,7 @@ function useWayNames(): (id: string) => string {
   return (id) => (activity === undefined ? id : words(caseLabelOf(activity, id)));
 }
 
-/** The name of a way: its id is what lines hold on to; its words stand on the card. */
+/** Edits the name of a port. Lines refer to its id, and the card shows its label. */
 function PortLabel({
   id,
   taken,
@@ -123,7 +123,7 @@ function PortLabel({
   );
 }
 
-/** Words of a port stand in the step's metadata, beside its place. */
+/** The labels of ports are stored in the step's metadata. */
 function useFramePorts(id: string) {
   const frame = useFrame();
   const activity = frame.step === undefined ? undefined : activityOf(frame.workflow, frame.step);

@@ -22,7 +22,7 @@ function drawn(procedure: string): Promise<Workflow | undefined> {
   return known;
 }
 
-/** Published procedures as they are drawn; those that cannot be read now are left out. */
+/** Loads the drawings of published procedures. It leaves out those that fail to load. */
 export function useDrawn(procedures: readonly string[]): {
   readonly found: readonly Workflow[];
   readonly isLoading: boolean;

@@ -10,7 +10,7 @@ import { t, words } from '../words/say';
 import type { Edits } from './frame';
 import { asObject, at, useFrame } from './frame';
 
-/** A label, its help, what the checks say of it, and the control. */
+/** Shows a control with its label, its help and its problems. */
 export function Field({
   label,
   help,
@@ -147,7 +147,7 @@ export function NumberField({ label, help, edits, min }: Control & { readonly mi
   );
 }
 
-/** Yes or no; a no is not kept. */
+/** A checkbox. "No" is stored by removing the property. */
 export function CheckField({ label, help, edits }: Control) {
   const { locked, problems } = useFrame();
   const id = useId();
@@ -175,7 +175,7 @@ export function CheckField({ label, help, edits }: Control) {
   );
 }
 
-/** One of a few. What is stored and not among them stays, and is named if it is a path. */
+/** A drop-down list. A stored value that is not among the options stays, and a path is shown by its name. */
 export function SelectField({
   label,
   help,
@@ -211,7 +211,7 @@ export function SelectField({
   );
 }
 
-/** Words in both languages, standing as `vi` and `en` beside other properties. English is asked for when it is shown. */
+/** Edits the properties `vi` and `en` of an object. The English field appears only while English is shown. */
 export function TextPair({
   label,
   help,
@@ -236,7 +236,7 @@ export function TextPair({
   );
 }
 
-/** Words as an object `{vi, en}` of their own; empty words take it away. */
+/** Edits a text that is an object `{vi, en}` of its own. An empty text removes the object. */
 export function TextObject({
   label,
   help,
@@ -251,7 +251,7 @@ export function TextObject({
   return <TextPair label={label} help={help} edits={asObject(edits)} long={long} path={edits.path} />;
 }
 
-/** Several of a few. */
+/** A group of checkboxes. */
 export function ManyField({
   label,
   help,

@@ -7,7 +7,7 @@ import type { Kinds, Option } from '../model/kinds';
 import type { Activity, Workflow } from '../model/workflow';
 import type { Paths } from '../words/paths';
 
-/** What every editor of the inspector sees: the step it edits (none: the procedure itself), its words, what the checks found in it. */
+/** The context of every editor in the inspector. `step` is undefined while the procedure itself is edited. */
 export interface Frame {
   readonly workflow: Workflow;
   readonly step: string | undefined;
@@ -16,14 +16,14 @@ export interface Frame {
   readonly paths: Paths;
   /** Fields that outcomes, checks and deadlines may name: the form of this step. */
   readonly fields: readonly JsonObject[];
-  /** The names of the fixed values that the term in hand may give. */
+  /** The names of the fixed values that the current term may give. */
   readonly options?: readonly Option[];
-  /** The path of the list about whose rows the editors in hand speak. */
+  /** The path of the list whose rows the current editors refer to. */
   readonly list?: string;
   readonly english: boolean;
   readonly locked: boolean;
   readonly problems: readonly Problem[];
-  /** An edit of the step beside the property that is edited. */
+  /** Changes other parts of the step than the edited property. */
   readonly changeStep: (change: (step: Activity) => Activity, burst: string) => void;
 }
 
@@ -35,15 +35,15 @@ export function useFrame(): Frame {
   return frame;
 }
 
-/** A value and what to do with another one. `burst` joins the letters typed into one field to one step of undo. */
+/** A value and the function that changes it. `burst` joins the letters typed into one field to one step of undo. */
 export interface Edits<T extends Json = Json> {
   readonly value: T | undefined;
   readonly change: (value: T | undefined, burst?: string) => void;
-  /** Where it stands, as the checks write it: `outcomes[1].returnsTo`. */
+  /** The path of the value, as the checks write it: `outcomes[1].returnsTo`. */
   readonly path: string;
 }
 
-/** The editor of a property of an object that is edited. */
+/** Narrows the edits of an object to one of its properties. */
 export const at = (edits: Edits<JsonObject>, property: string): Edits => ({
   value: edits.value?.[property],
   path: edits.path === '' ? property : `${edits.path}.${property}`,
@@ -54,14 +54,14 @@ export const at = (edits: Edits<JsonObject>, property: string): Edits => ({
     ),
 });
 
-/** Properties that say nothing are not kept: an empty text, a "no", an empty list. */
+/** `undefined` removes the property. Editors pass it for an empty text, a "no" or an empty list. */
 export function withProperty(owner: JsonObject, property: string, value: Json | undefined): JsonObject {
   if (value !== undefined) return { ...owner, [property]: value };
   const { [property]: _, ...rest } = owner;
   return rest;
 }
 
-/** A value that is edited as an object. It goes with its last property. */
+/** Edits a value as an object. Removing its last property removes the object. */
 export const asObject = (edits: Edits): Edits<JsonObject> => ({
   value: objectOf(edits.value),
   path: edits.path,

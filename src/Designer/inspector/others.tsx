@@ -100,7 +100,7 @@ export function StepDossierEditor({ edits, name }: { readonly edits: Edits; read
   );
 }
 
-/** Conditions that must hold before an outcome is taken; else the sentence stands at the field. */
+/** Edits the conditions that must hold before an outcome is taken. If one fails, the form shows its sentence at the field. */
 export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
   const frame = useFrame();
   const { fields, paths, vocabulary } = frame;
@@ -256,7 +256,7 @@ export function EffectsEditor({
   );
 }
 
-/** What is noted: the values that records of the kind have. */
+/** Edits the values of a record of this kind. */
 export function RecordValues({ record, edits }: { readonly record: string; readonly edits: Edits }) {
   const { vocabulary } = useFrame();
   const own: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change: edits.change };
@@ -481,7 +481,7 @@ export function Printed({ edits }: { readonly edits: Edits<JsonObject> }) {
   );
 }
 
-/** For what has no editor of its own: the value as it is written. It is taken when it can be read. */
+/** Edits raw JSON, for a property without an editor of its own. It applies the text only when that is valid. */
 export function JsonEditor({
   edits,
   label,
@@ -538,7 +538,7 @@ export function JsonEditor({
   );
 }
 
-/** Yes or no that is stored bare, and texts that may be a rule or a sentence. */
+/** Edits a legal basis, which is either a rule or a sentence. */
 export function BasisField({
   edits,
   label,

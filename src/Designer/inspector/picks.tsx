@@ -35,7 +35,7 @@ export const pathChoices = (
     .map((path) => ({ id: path.path, label: path.label, group: path.group, detail: '' })),
 ];
 
-/** What has the form of a path or an id. */
+/** Accepts typed text that has the form of a path or an id. */
 export const asTyped = (typed: string): Choice | undefined =>
   /^\p{L}[\p{L}\p{N}_.-]*$/u.test(typed)
     ? { id: typed, label: typed, detail: t('Dùng đúng như đã gõ', 'Take it as typed') }
@@ -137,7 +137,7 @@ const stateWords = {
   assumed: t('giả định', 'assumed'),
 } as const;
 
-/** Rule values to choose from: by their words, with what holds today, its source and how sure it is. */
+/** Offers rule values by name. Each shows today's value, its source and how certain it is. */
 const ruleChoices = (vocabulary: Vocabulary, rules: readonly Rule[]): readonly Choice[] =>
   rules.map((each) => {
     const now = inForce(each, vocabulary.today);
@@ -152,7 +152,7 @@ const ruleChoices = (vocabulary: Vocabulary, rules: readonly Rule[]): readonly C
     };
   });
 
-/** A rule value: chosen by its words; its value today, its source and how sure it is stand under it. */
+/** Chooses a rule value by name. Below, it shows today's value, its source and how certain it is. */
 export function RuleField({
   label,
   help,
@@ -229,7 +229,7 @@ export function RuleField({
   );
 }
 
-/** Several rule values, one after another out of a list that can be searched; each is shown with the document it comes from. */
+/** Chooses several rule values from a searchable list. It shows the source document of each. */
 export function RulesField({
   label,
   edits,
@@ -346,12 +346,12 @@ export function StepField({
   readonly help?: string | undefined;
   readonly edits: Edits;
   readonly many?: boolean;
-  /** Where a case may go back to: what people do, this step too. */ readonly back?: boolean;
+  /** Offers only the steps that a case can go back to: those that people handle, including this one. */ readonly back?: boolean;
   /** The step that is edited may be chosen too. */
   readonly itself?: boolean;
-  /** One outcome of a step may stand in its place. */ readonly outcomes?: boolean;
-  /** An id may be typed: the drawing it stands in may not be at hand. */ readonly typed?: boolean;
-  /** What may be chosen beside the steps. */ readonly interrupts?: readonly JsonObject[];
+  /** The user may choose one outcome of a step instead of the step. */ readonly outcomes?: boolean;
+  /** The user may type an id, because the drawing that has the step may not be available. */ readonly typed?: boolean;
+  /** These are offered in addition to the steps. */ readonly interrupts?: readonly JsonObject[];
 }) {
   const frame = useFrame();
   const [picking, setPicking] = useState(false);

@@ -21,7 +21,7 @@ import { enter } from './reach';
 import { Term, TermField } from './TermEditor';
 import { TermsField } from './TermsField';
 
-/** What stands in an interrupt speaks of its own form as a step does of its: reason and day come with every one. */
+/** The editors inside an interrupt refer to its form as a step refers to its own. Every interrupt also has a reason and a day. */
 export function Interrupt({ interrupt, children }: { readonly interrupt: JsonObject; readonly children: ReactNode }) {
   const frame = useFrame();
   const here = t('Sự việc này', 'This interrupt');

@@ -143,7 +143,7 @@ describe('the properties without a mouse', () => {
   it('leave the keys to the drawing once something else is shown', async () => {
     const session = show();
     go('Tên bước');
-    // pressed on the drawing: the next step is shown, and Delete means the step
+    // after a press on the drawing, the next step is shown, and Delete removes that step
     await act(async () => {
       fireEvent.pointerDown(document.body);
       (document.activeElement as HTMLElement).blur();

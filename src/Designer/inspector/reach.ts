@@ -1,6 +1,6 @@
 import { flushSync } from 'react-dom';
 
-/** How the keyboard gets about in the properties: every control has a name and a place; sections and rows of lists are rooms, and a room has a door. */
+/** Keyboard navigation in the properties. Each section or row of a list is a "room". The control that opens it is its "door". */
 
 const Controls = 'summary, input, select, textarea, button';
 const firstIn = (owner: Element | null | undefined): HTMLElement | null =>
@@ -14,7 +14,7 @@ export interface Place {
 
 const wordsOf = (element: Element | null | undefined): string => element?.textContent.trim().replace(/\s+/g, ' ') ?? '';
 
-/** What a control is called: its label, without the value that a button says beside it. */
+/** The label of a control, without the value that a button shows beside it. */
 function calledOf(control: HTMLElement): string {
   const label = 'labels' in control ? (control.labels as NodeListOf<HTMLElement> | null)?.[0] : undefined;
   return (
@@ -24,7 +24,7 @@ function calledOf(control: HTMLElement): string {
   );
 }
 
-/** The room around a control: what closes it and stands outside. */
+/** Finds the door of the section or row that contains a control. */
 function doorOf(control: Element, panel: Element): HTMLElement | undefined {
   for (
     let inner = control, room = control.parentElement;
@@ -54,7 +54,7 @@ function whereOf(control: HTMLElement, panel: Element): string {
   return names.join(' › ');
 }
 
-/** Everything that can be reached, those after where one stands first. */
+/** Lists every control that can be reached, beginning after the focused one. */
 export function placesOf(panel: Element, from: Element | null): readonly Place[] {
   const all = [...panel.querySelectorAll<HTMLElement>(Controls)].filter((each) => !each.matches(':disabled'));
   const next =
@@ -68,7 +68,7 @@ export function placesOf(panel: Element, from: Element | null): readonly Place[]
   }));
 }
 
-/** Goes there: what hides it opens, words in it are chosen, as Tab does. */
+/** Opens whatever hides the element and focuses it. Its text is selected, as with Tab. */
 export function enter(element: HTMLElement): void {
   for (let each: HTMLElement | null = element; each !== null; each = each.parentElement)
     if (each instanceof HTMLDetailsElement) each.open = true;
@@ -78,7 +78,7 @@ export function enter(element: HTMLElement): void {
     element.select();
 }
 
-/** One room outwards: closes it and stands at its door. False where there is no room around. */
+/** Closes the surrounding section or row, and focuses its door. Returns false if there is none. */
 export function outwards(control: Element, panel: Element): boolean {
   const door = doorOf(control, panel);
   if (door === undefined) return false;
@@ -88,7 +88,7 @@ export function outwards(control: Element, panel: Element): boolean {
   return true;
 }
 
-/** One more row in the list around a control; the row one stands in closes. False where no list is around. */
+/** Adds a row to the list around a control, and closes the current row. Returns false if there is no list. */
 export function addRow(control: Element, panel: Element): boolean {
   for (let each: Element | null = control; each !== null && each !== panel; each = each.parentElement) {
     const add: HTMLElement | null = each.querySelector<HTMLElement>(
@@ -115,7 +115,7 @@ export function neighbour(control: Element, panel: Element, by: 1 | -1): HTMLEle
   return all[all.indexOf(control as HTMLElement) + by];
 }
 
-/** Adds something and stands in it. It is drawn at once: who types on loses no letter. */
+/** Adds an item and focuses it. It renders at once, so a user who keeps typing loses no letter. */
 export function addAbove(button: HTMLElement, add: () => void): void {
   flushSync(add);
   const above = button.previousElementSibling;
@@ -124,9 +124,9 @@ export function addAbove(button: HTMLElement, add: () => void): void {
 }
 
 /**
- * What has the focus may go away by what is done with it: a row is removed, "set a condition" becomes the condition. Then the focus goes to what stands in its place,
- * or to what is nearest around it; it is never lost to the page. Where something else is shown altogether there is no such place: a key that was meant for the drawing must
- * not find a field of it, so the panel is left. Gives back how to stop.
+ * An action may remove the focused control: a row is deleted, or "set a condition" becomes the condition. The focus then goes to the
+ * control that takes its place, or to the nearest one. If the panel shows something else altogether, the focus leaves it, so that a key
+ * meant for the drawing does not reach a field. Returns a function that stops this.
  */
 export function keepFocus(panel: HTMLElement, leave: () => void): () => void {
   let last: { readonly element: Element; readonly around: readonly Element[] } | undefined;
@@ -148,7 +148,7 @@ export function keepFocus(panel: HTMLElement, leave: () => void): () => void {
   const left = (event: FocusEvent): void => {
     if (event.relatedTarget instanceof Element) last = undefined;
   };
-  // who presses somewhere else has left by himself
+  // a user who presses somewhere else has left the panel on purpose
   const pressed = (event: PointerEvent): void => {
     if (last !== undefined && !(event.target instanceof Node && last.element.contains(event.target))) last = undefined;
   };

@@ -11,7 +11,7 @@ import { words } from '../words/say';
 import { valuesOf } from '../words/values';
 import type { Frame } from './frame';
 
-/** What the fields that store an id offer by name. */
+/** Suggestions for the fields that store an id and show a name. */
 
 const stepOf = ({ workflow, step }: Frame): JsonObject => activityOf(workflow, step ?? '') ?? {};
 
@@ -31,7 +31,7 @@ export const columnOption = ({ path, label }: KnownPath): Option => ({ id: path,
 export const columnOptions = (paths: Paths, list: string): readonly Option[] =>
   columnsOf(paths, list).map(columnOption);
 
-/** Where the sentence of a check may stand: at a field, or at a column of the row that fails. */
+/** Where a form may show the sentence of a check: at a field, or at a column of the row that fails. */
 export const checkPlaces = ({ paths }: Frame): readonly Option[] =>
   [...paths.values()]
     .filter(({ group, path }) => group === stepGroup && path !== 'outcome')

@@ -3,7 +3,7 @@ import { isList, isObject, stringOf } from '../model/json';
 import { t } from '../words/say';
 import { isFixedRows } from '../words/sentences';
 
-/** The ways in which a value comes about, as the list offers them. Forms of one shape share their editor. */
+/** The forms of a term, as the list offers them. Forms of one shape share their editor. */
 export const formGroups = [
   {
     name: t('Thường dùng', 'Common'),
@@ -96,7 +96,7 @@ export function formOf(term: Json | undefined): TermForm | undefined {
 
 const freshLiterals = { value: '', yesNo: true, several: [] };
 
-/** What a term begins with. A path that was chosen before becomes its first part. */
+/** The first value of a new term. A path that was chosen before becomes its first part. */
 export function freshTerm({ id, shape }: TermForm, before: Json | undefined): Json {
   const path = stringOf(before);
   const date = path || 'today';

@@ -13,7 +13,7 @@ export interface Difference {
   readonly text: Text;
 }
 
-/** Where things stand on the canvas, and what programs keep for themselves, is no difference. */
+/** The comparison ignores positions on the canvas and technical properties. */
 const apart = new Set(['metadata', 'nodeId', 'customProperties', 'id', 'type', 'version', 'name', 'en']);
 const header: readonly (readonly [string, Text])[] = [
   ['name', { vi: 'tên', en: 'name' }],

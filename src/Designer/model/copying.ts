@@ -3,12 +3,12 @@ import { objectOf, stringOf, withValueAt } from './json';
 import type { Workflow } from './workflow';
 import { activitiesOf, matterOf, procedureOf } from './workflow';
 
-/** What a version was stamped with where it came from. */
+/** The properties that the original installation put on a version. */
 const stamps = new Set(['id', 'createdAt', 'publishedAt', 'isReadonly', 'isSystem', 'description']);
 
 /**
- * A new procedure that begins as another is drawn. What is pinned to steps for those who drew them stays there.
- * @param matters what the competence table knows: a drawing that names no matter is asked for by its own id, which the copy has no longer
+ * Copies a drawing as a new procedure, without the comments on its steps.
+ * @param matters the matters of the competence table. A drawing without a matter uses its own id as one, and the copy has a new id.
  */
 export function copyOf(
   from: Workflow,

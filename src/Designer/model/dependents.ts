@@ -9,7 +9,7 @@ import { activitiesOf, labelOf, procedureOf } from './workflow';
 
 /** The names of everything that refers to these steps or their fields. Lines do not count: they go with the step. */
 export function dependentsOf(workflow: Workflow, ids: readonly string[]): readonly Text[] {
-  // whatever a new id would change refers to the old one
+  // a value refers to the step if a new id of the step would change it
   const refers = (value: Json | undefined): boolean =>
     value !== undefined && ids.some((id) => !same(value, speakingOf(value, id, `${id}-renamed`)));
   const steps = activitiesOf(workflow).filter((step) => !ids.includes(step.id) && refers(step));

@@ -51,7 +51,7 @@ export const withActivity =
 export const withProperty = (id: string, path: Path, value: Json | undefined): Edit =>
   withActivity(id, (activity) => withValueAt(activity, path, value));
 
-/** A step put at a place. Its id comes from its name; names on disk never change later. */
+/** Makes a step at a position. Its id comes from its name, and does not change by itself later. */
 export function stepOf(workflow: Workflow, kind: StepKind, at: Point, label: Text = kind.name): Activity {
   const activities = activitiesOf(workflow);
   const id = free(kebab(label.vi), new Set(activities.map((each) => each.id)));
@@ -74,7 +74,7 @@ const pascal = (id: string): string =>
     .map((word) => word.charAt(0).toUpperCase() + word.slice(1))
     .join('');
 
-/** What a new step of a kind needs in order to be readable at all. */
+/** The least content that a new step of a kind needs to be readable. */
 function contentOf(kind: StepKind): JsonObject {
   switch (kind.type) {
     case 'Elsa.FlowDecision':
@@ -101,7 +101,7 @@ export const add =
   (workflow) =>
     withActivities(workflow, [...activitiesOf(workflow), activity]);
 
-/** From a port to a step. A port has one line: the old one gives way. A step never leads to itself twice. */
+/** Draws a line from a port to a step. A port has only one line, so this replaces the old one. */
 export const connect =
   (from: string, port: string, to: string): Edit =>
   (workflow) => {
@@ -121,7 +121,7 @@ export const disconnect =
       connectionsOf(workflow).filter((line) => !lines.has(lineId(line))),
     );
 
-/** The step goes between both ends of the line; what was below makes room. */
+/** Inserts a step into a line. The steps below move down. */
 export const insertOn =
   (line: Connection, activity: Activity, kinds: Kinds): Edit =>
   (workflow) => {
@@ -151,7 +151,7 @@ export const insertOn =
     return withConnections(withActivities(roomier, [...activitiesOf(roomier), placed]), lines);
   };
 
-/** After a step: on its first free port that wants a line, else on its straight way, else beside it without a line. */
+/** Adds a step on the first free port that needs a line, else on the straight way, else beside the step without a line. */
 export const addAfter =
   (id: string, activity: Activity, kinds: Kinds): Edit =>
   (workflow) => {
@@ -179,7 +179,7 @@ export function clear(workflow: Workflow, at: Point): Point {
   return { x, y: at.y };
 }
 
-/** Steps go with their lines; where one step alone is taken out of a straight way, its ends are joined. */
+/** Removes steps with their lines. If a single step is removed from a straight way, its neighbours are connected. */
 export const remove =
   (ids: ReadonlySet<string>): Edit =>
   (workflow) => {
@@ -245,7 +245,7 @@ export const moveByHand =
     return moved === workflow ? workflow : placedByHand(moved);
   };
 
-/** The bends of a line go with both its ends, and are forgotten when one of them goes alone. */
+/** The bends of a line move if both its ends move. They are dropped if only one end moves. */
 function bent(line: Connection, places: ReadonlyMap<string, Point>, workflow: Workflow): Connection {
   const by = (id: string): Point | undefined => {
     const place = places.get(id);
@@ -324,7 +324,7 @@ export function readClip(words: string): Clip | undefined {
   }
 }
 
-/** Steps of a clip get ids of their own, and speak of one another by them. Says which they became. */
+/** Pastes a clip. Its steps get new ids, and their references to each other follow. Returns the new ids too. */
 export function paste(
   workflow: Workflow,
   clip: Clip,
@@ -377,13 +377,13 @@ const stepProperties = new Set([
   'until',
   'without',
 ]);
-/** Properties whose value is words of people or a rule: never a path. */
+/** Properties that hold a text, a rule or an id, and never a path. */
 const wordProperties = new Set(['vi', 'en', 'rule', 'type', 'id', 'displayText', 'name']);
 
-/** The same value, speaking of a step by another id: in references, in paths, in merge fields. */
+/** Replaces the id of a step in a value: in references, paths and merge fields. */
 export function speakingOf(value: Json, from: string, to: string, property = '', listed = false): Json {
   if (typeof value === 'string') {
-    // `of` is a place where it stands alone, and steps where it is a list
+    // a single `of` is a place, but a list in `of` holds steps
     if ((stepProperties.has(property) || (listed && property === 'of')) && value === from) return to;
     const at = from.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
     const merged = value.replace(new RegExp(`\\{(${at})(?=\\.)`, 'g'), `{${to}`);
@@ -403,7 +403,7 @@ export function speakingOf(value: Json, from: string, to: string, property = '',
   return value;
 }
 
-/** Another id for a step, wherever it is spoken of. Its Elsa name follows while it is the id's own. */
+/** Gives a step a new id, and updates every reference. Its Elsa name follows if it was derived from the old id. */
 export const renameStep =
   (from: string, to: string): Edit =>
   (workflow) => {
@@ -429,7 +429,7 @@ export const renameStep =
     };
   };
 
-/** Lines hold on to ports: when an outcome, case or branch gets another id its line and its words go with it, when it is gone so is its line. */
+/** When an outcome, case or branch gets a new id, its line and its label follow. When it is removed, its line is removed too. */
 export const portsFollow =
   (id: string, kinds: Kinds, edit: Edit): Edit =>
   (workflow) => {
@@ -467,7 +467,7 @@ export const portsFollow =
     );
   };
 
-/** The outcomes of a procedure, as Elsa calls them, are the results of its ends: they follow them. Others that stand there stay. */
+/** Keeps Elsa's list of outcomes in line with the results of the end steps. Other entries of that list stay. */
 export const resultsFollow =
   (edit: Edit): Edit =>
   (workflow) => {
@@ -491,7 +491,7 @@ const resultsOf = (workflow: Workflow): readonly string[] => [
   ),
 ];
 
-/** How a case is taken back; a new drawing has it unless it is taken out. */
+/** The interrupt that withdraws a case. Every new drawing starts with it. */
 const withdrawal: JsonObject = {
   id: 'withdrawn',
   command: 'withdraw',
@@ -504,7 +504,7 @@ const withdrawal: JsonObject = {
   },
 };
 
-/** An empty procedure: where it begins, and that a case can be withdrawn. */
+/** A new procedure has only a start and the interrupt for withdrawal. */
 export function emptyWorkflow(definitionId: string, name: string, prefix: string, subject = 'member'): Workflow {
   return {
     id: '',
@@ -555,7 +555,6 @@ export function emptyWorkflow(definitionId: string, name: string, prefix: string
   };
 }
 
-/** Steps by the words of their name. */
 export const describeStep = (workflow: Workflow, id: string): Text => {
   const activity = activityOf(workflow, id);
   return activity === undefined ? { vi: id } : labelOf(activity);

@@ -5,7 +5,7 @@ import { objectOf, objectsOf, same, stringOf, withValueAt } from './json';
 import type { Activity, Workflow } from './workflow';
 import { activitiesOf, activityOf, connectionsOf, procedureOf, withProcedure } from './workflow';
 
-/** Never published: what nobody has said yet still follows from what is drawn. */
+/** In a draft that was never published, some settings still follow the drawing automatically. */
 const isFirstDraft = (workflow: Workflow): boolean => workflow.version === 1 && workflow.isPublished !== true;
 
 /** The first step that somebody handles. */
@@ -23,7 +23,7 @@ function firstStepOf(workflow: Workflow): Activity | undefined {
   return undefined;
 }
 
-/** Who opens a case of a new procedure is who handles its first step, until somebody says otherwise. */
+/** The handler of the first step may also open a case, until the author sets another starter. */
 const starterFollows = (before: Workflow, after: Workflow): Workflow => {
   const posts = (workflow: Workflow) =>
     objectsOf(firstStepOf(workflow)?.['who']).filter((who) => who['role'] !== undefined);
@@ -38,7 +38,10 @@ const starterFollows = (before: Workflow, after: Workflow): Workflow => {
 export const mayName = (field: JsonObject): boolean =>
   fieldType(field['type']).mayNameCase && field['private'] !== true && field['identity'] !== true;
 
-/** Cases about organisations all bear their names: the first field with words names them, until somebody says otherwise. A field that gets another id is still the one. */
+/**
+ * Cases about one organisation would all have its name. So the first suitable field names them, until the author chooses another. The
+ * title follows a field that gets a new id.
+ */
 const titleFollows = (before: Workflow, after: Workflow): Workflow => {
   const procedure = procedureOf(after);
   const name = (step: string, field: JsonObject | undefined): Workflow =>
@@ -71,7 +74,7 @@ const titleFollows = (before: Workflow, after: Workflow): Workflow => {
   return first === undefined || words === undefined ? after : name(first.id, words);
 };
 
-/** What the procedure says of itself goes with what is drawn. */
+/** After an edit, updates the settings of the procedure that follow the drawing. */
 export const procedureFollows =
   (edit: Edit): Edit =>
   (workflow) => {
@@ -80,7 +83,7 @@ export const procedureFollows =
     return titleFollows(workflow, isFirstDraft(after) ? starterFollows(workflow, after) : after);
   };
 
-/** Whom the cases are about. An organisation has several at once, of whatever it asks or reports; a person has one. */
+/** Sets whom the cases are about. An organisation may have several open cases at once; a person has one. */
 export const withSubject =
   (subject: string): Edit =>
   (workflow) => {

@@ -1,9 +1,9 @@
-/** Whole values: to undo is to take the one before. */
+/** The history keeps whole values, so undo takes the previous one. */
 export interface History<T> {
   readonly past: readonly T[];
   readonly present: T;
   readonly future: readonly T[];
-  /** What the last edit wrote in; the next edit of the same place within the same burst of typing joins it. */
+  /** The field of the last edit. The next edit of the same burst joins that step of undo. */
   readonly burst: string | undefined;
 }
 
@@ -42,11 +42,11 @@ export function redone<T>(history: History<T>): History<T> {
     : { past: [...history.past, history.present], present: next, future, burst: undefined };
 }
 
-/** The field was left: what is typed next is a step of its own. */
+/** The user has left the field, so the next edit is a new step of undo. */
 export const paused = <T>(history: History<T>): History<T> =>
   history.burst === undefined ? history : { ...history, burst: undefined };
 
-/** The same place in history, with what the server made of it (ids, versions); undo does not see it. */
+/** Applies the server's ids and versions to the history, without a step of undo. */
 export const replaced = <T>(history: History<T>, change: (value: T) => T): History<T> => ({
   ...history,
   past: history.past.map(change),

@@ -1,4 +1,4 @@
-/** JSON as it came. Types below name the properties we know; the others stand in the index and survive every edit. */
+/** Parsed JSON. Our types name the properties that we know. The others are covered by the index, and survive every edit. */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 export interface JsonObject {
   readonly [property: string]: Json | undefined;
@@ -47,7 +47,7 @@ function put(value: Json | undefined, path: Path, to: Json | undefined): Json | 
   return others;
 }
 
-/** `deadline.rule`, `outcomes[1].returnsTo` and back. */
+/** Parses a path such as `deadline.rule` or `outcomes[1].returnsTo`. `written` does the reverse. */
 export const pathOf = (written: string): Path =>
   [...written.matchAll(/([^.[\]]+)|\[(\d+)\]/g)].map((match) =>
     match[2] === undefined ? (match[1] ?? '') : Number(match[2]),
@@ -56,7 +56,7 @@ export const pathOf = (written: string): Path =>
 export const written = (path: Path): string =>
   path.map((part, index) => (typeof part === 'number' ? `[${part}]` : index === 0 ? part : `.${part}`)).join('');
 
-/** Same content; properties in any order. */
+/** Compares the content. The order of properties does not matter. */
 export function same(a: Json | undefined, b: Json | undefined): boolean {
   if (a === b) return true;
   if (isList(a) && isList(b)) return a.length === b.length && a.every((item, index) => same(item, b[index]));
@@ -70,7 +70,7 @@ export function same(a: Json | undefined, b: Json | undefined): boolean {
   return false;
 }
 
-/** The second value, made of the parts of the first wherever both say the same: whoever compares them again is done at once. */
+/** Returns the second value, but reuses the parts of the first that are equal. A later comparison of the two is then fast. */
 export function sharing(first: Json | undefined, second: Json | undefined): Json | undefined {
   if (isList(first) && isList(second)) {
     const items = second.map((item, index) => sharing(first[index], item) as Json);

@@ -51,11 +51,11 @@ export interface Option {
 interface KindOutcome extends Option {
   /** Where no line is drawn the case comes back to the step. */
   readonly returnsToItself: boolean;
-  /** Need not be drawn while another such outcome is. */
+  /** The outcome needs no line while another optional outcome has one. */
   readonly optional: boolean;
-  /** Where neither a line nor a step is drawn the case goes back to whoever had it before. */
+  /** Without a line or a return step, the case goes back to its previous handler. */
   readonly goesBack: boolean;
-  /** What it says as long as nobody has drawn another. */
+  /** The default properties of the outcome. */
   readonly content: JsonObject;
 }
 
@@ -71,38 +71,38 @@ export interface Input {
   readonly isWrapped: boolean;
   readonly syntax: string;
   readonly defaultValue: Json | undefined;
-  /** Of a list of objects, and of one object: the properties of an item. */
+  /** For an object or a list of objects: the properties of each object. */
   readonly fields: readonly Input[];
-  /** The list of the vocabulary that has what an office has added to the options. */
+  /** The list in the vocabulary that holds the options that an office has added. */
   readonly known: 'roles' | 'bodies' | 'connections' | undefined;
   /** Items have an id and words of their own. */
   readonly isNamed: boolean;
-  /** Of whom it is asked before this case: of each one for whom a case may be opened, or of the case that was. */
+  /** Set if the property is not about this case, but about each subject in a scope, or about a sub-case. */
   readonly asks: Asked | undefined;
 }
 
 const asked = ['eachInScope', 'subCase'] as const;
 export type Asked = (typeof asked)[number];
 
-/** Something that a step of a kind finds, read as `step.path`. */
+/** A value that a step of a kind produces. Terms read it as `step.path`. */
 export interface Found {
   readonly path: string;
   readonly type: string;
   readonly label: Text;
-  /** There is one for each item of this list of the step, whose id and words stand for `{id}` and `{name}`. */
+  /** Names a list of the step. The value exists once for each item, whose id and name replace `{id}` and `{name}`. */
   readonly eachOf: string;
-  /** Of rows: what each of them holds. */
+  /** Only a list of rows has columns. */
   readonly columns: readonly Found[];
 }
 
-/** A kind of step, as the descriptors tell it. */
+/** A kind of step, as the host's descriptors define it. */
 export interface StepKind {
   readonly type: string;
   readonly name: Text;
   readonly description: Text;
   readonly icon: string;
   readonly isHuman: boolean;
-  /** What it does where nobody is named who handles it; else somebody has to be. */
+  /** What the step does without a handler. If this is undefined, the step needs a handler. */
   readonly unattended: Text | undefined;
   readonly isStart: boolean;
   readonly isTerminal: boolean;
@@ -112,7 +112,7 @@ export interface StepKind {
   readonly outcomes: readonly KindOutcome[];
   readonly ports: readonly Option[];
   readonly inputs: readonly Input[];
-  /** What may be looked at of every such step beside the fields that are drawn. */
+  /** The values that terms may read from every such step, in addition to its drawn fields. */
   readonly paths: readonly Found[];
   /** What a new step of the kind starts with. */
   readonly fresh: JsonObject;
@@ -190,7 +190,7 @@ function inputOf(input: JsonObject): Input {
   };
 }
 
-/** What we say of a property ourselves: that is all there is of one inside a list or an object. */
+/** Reads our own description of a property. A property inside a list or an object has no other description. */
 const editedOf = (ours: JsonObject, property: string): Input => ({
   property,
   typeName: '',
@@ -207,7 +207,7 @@ const editedOf = (ours: JsonObject, property: string): Input => ({
   asks: asked.find((each) => each === ours['asks']),
 });
 
-/** What a step finds as it is drawn: also of each of its motions, results … */
+/** The values that a drawn step produces, including those for each of its motions, results and so on. */
 export const foundBy = (activity: Activity, kind: StepKind | undefined): readonly Found[] =>
   (kind?.paths ?? []).flatMap((found) =>
     found.eachOf === ''
@@ -224,7 +224,7 @@ export const foundBy = (activity: Activity, kind: StepKind | undefined): readonl
         }),
   );
 
-/** The procedures that a step names, wherever among its properties. */
+/** The procedures that any property of a step names. */
 export const proceduresOf = (owner: JsonObject, inputs: readonly Input[]): readonly string[] => [
   ...new Set(
     inputs.flatMap((input) => {
@@ -291,7 +291,7 @@ export function caseLabelOf(activity: Activity, label: string): Text {
   return named === undefined ? { vi: label } : textOf(named);
 }
 
-/** The outcomes of a step: what is drawn; what its kind has when nothing is, or when they are fixed. Drawn properties stay. */
+/** The drawn outcomes of a step. If none are drawn, or the kind fixes them, the kind's outcomes with any drawn properties. */
 export function outcomesOf(activity: Activity, kind: StepKind): readonly JsonObject[] {
   const drawn = objectsOf(activity['outcomes']);
   if (kind.drawsOutcomes && drawn.length > 0) return drawn;
@@ -308,7 +308,7 @@ export function outcomesOf(activity: Activity, kind: StepKind): readonly JsonObj
 export const returnsToItself = (kind: StepKind | undefined, outcome: string): boolean =>
   kind?.outcomes.some((each) => each.id === outcome && each.returnsToItself) === true;
 
-/** The step may end without a line for it: another outcome stands for it. */
+/** The outcome needs no line, because another outcome can replace it. */
 export const isOptional = (kind: StepKind | undefined, outcome: string): boolean =>
   kind?.outcomes.some((each) => each.id === outcome && each.optional) === true;
 

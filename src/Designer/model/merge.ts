@@ -8,7 +8,7 @@ import { free } from './text';
 import type { Activity, Workflow } from './workflow';
 import { activitiesOf, activityOf, connectionsOf } from './workflow';
 
-/** A place that both have changed, each in another way. `undefined`: it is not there any more. */
+/** A place that both people have changed in different ways. `undefined` means that this side has removed it. */
 export interface Question {
   readonly key: string;
   /** From the procedure down: `['name']`, `['steps', 'review', 'fields', 'day', 'vi']`, `['ways', 'review', 'done']`. */
@@ -20,11 +20,11 @@ export interface Question {
 interface Merged {
   readonly workflow: Workflow;
   readonly questions: readonly Question[];
-  /** Ids that new steps of ours had to give away, and what they are called now. */
+  /** Our new steps that had to change their id: the old id, and the new one. */
   readonly renamed: ReadonlyMap<string, string>;
 }
 
-/** One thing in the four drawings: as it was on either side, and as it is. */
+/** One value in the four drawings: the base on each side, and the current value on each side. */
 interface Four {
   readonly sent: Json | undefined;
   readonly stored: Json | undefined;
@@ -32,7 +32,7 @@ interface Four {
   readonly theirs: Json | undefined;
 }
 
-/** Objects that hold several things side by side. Any other (a condition, a term, who handles a step) says one thing and is taken whole. */
+/** These objects are merged property by property. Any other object, such as a condition, a term or a handler, is taken whole. */
 const holders = new Set([
   'metadata',
   'ports',
@@ -46,7 +46,7 @@ const holders = new Set([
   'procedure',
   'customProperties',
 ]);
-/** Where things stand, and what programs keep for themselves: nobody is asked about it. */
+/** The merge never asks about positions or technical properties. */
 const isUnasked = ([where, , property, inside]: readonly string[]): boolean =>
   where === 'root' ||
   (where === 'steps' &&
@@ -63,8 +63,8 @@ const ofTheVersion = new Set([
 ]);
 
 /**
- * Both drafts in one: what only one of them has changed is so, and where both changed the same thing the answer says whose it is (ours until somebody has answered).
- * Without a common beginning everything that differs is asked.
+ * Merges two drafts. A change that only one side has made is taken. If both sides changed the same thing, `answer` decides, and ours wins
+ * by default. Without a common base, every difference becomes a question.
  */
 export function merged(
   seen: Seen | undefined,
@@ -134,7 +134,7 @@ export function merged(
       return found === undefined ? [] : [found];
     });
 
-  // steps: who removes one that the other has worked on in the meantime is asked
+  // steps: ask if one side has removed a step that the other has changed
   const settled = new Map<string, Side>();
   const wired = { mine: newlyWired(seen?.sent, mine), theirs: newlyWired(seen?.stored, theirs) };
   const step = (id: string): Activity | undefined => {
@@ -187,7 +187,7 @@ export function merged(
   return { workflow: resultsFollow(() => whole)(theirs), questions, renamed };
 }
 
-/** A step without the place where it stands: whoever only moved it has not worked on it. */
+/** A step without its position. Moving a step does not count as changing it. */
 const still = (step: Activity): Json =>
   withValueAt(withValueAt(step as JsonObject, ['metadata', 'designer'], undefined), ['nodeId'], undefined);
 const bare = (workflow: Workflow | undefined): JsonObject => {
@@ -195,7 +195,7 @@ const bare = (workflow: Workflow | undefined): JsonObject => {
   return others;
 };
 
-/** Two new steps that happen to have one id (both drew a “Thực hiện”) are two: ours gets another. */
+/** Both sides may add a step with the same id, such as “Thực hiện”. These are two steps, so ours gets a new id. */
 function doubled(seen: Seen, mine: Workflow, theirs: Workflow): ReadonlyMap<string, string> {
   const taken = new Set([...activitiesOf(mine), ...activitiesOf(theirs)].map((each) => each.id));
   const renamed = new Map<string, string>();
@@ -215,7 +215,7 @@ function doubled(seen: Seen, mine: Workflow, theirs: Workflow): ReadonlyMap<stri
   return renamed;
 }
 
-/** Steps to or from which somebody has drawn a line since. */
+/** The steps that have a new line to or from them. */
 function newlyWired(was: Workflow | undefined, is: Workflow): ReadonlySet<string> {
   const key = (line: ReturnType<typeof connectionsOf>[number]): string =>
     `${line.source.activity}:${line.source.port ?? ''}>${line.target.activity}`;
@@ -227,7 +227,7 @@ function newlyWired(was: Workflow | undefined, is: Workflow): ReadonlySet<string
   );
 }
 
-/** Comments are only ever added and removed: everybody's stay. */
+/** Comments are only added and removed, so the merge keeps those of both sides. */
 function comments({ stored, mine, theirs }: Four): readonly Json[] {
   const has = (list: Json | undefined, one: Json): boolean => objectsOf(list).some((each) => same(each, one));
   return [
@@ -236,7 +236,7 @@ function comments({ stored, mine, theirs }: Four): readonly Json[] {
   ];
 }
 
-/** An item of a list is known by its id or code; a list in which one is missing or doubled is one thing. */
+/** Identifies an item by its id or code. A list with a missing or repeated key is merged as one value. */
 const keyOf = (item: Json): string =>
   isObject(item) ? stringOf(item['id']) || stringOf(item['code']) || stringOf(item['label']) : '';
 const isItem = (item: JsonObject): boolean => keyOf(item) !== '';
@@ -249,7 +249,7 @@ function keysOf(list: Json | undefined): readonly string[] | undefined {
 const itemOf = (list: Json | undefined, key: string): Json | undefined =>
   isList(list) ? list.find((item) => keyOf(item) === key) : undefined;
 
-/** Everything that either has, in the order of whoever changed the order; what only the other has stands behind what it stood behind there. */
+/** Lists the items of both sides, in the order of the side that reordered them. An item of the other side stays behind its predecessor. */
 function inOrder(was: readonly string[], mine: readonly string[], theirs: readonly string[]): readonly string[] {
   const untouched = same(
     mine.filter((id) => was.includes(id)),

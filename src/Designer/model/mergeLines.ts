@@ -3,7 +3,7 @@ import { same } from './json';
 import type { Connection, Workflow } from './workflow';
 import { connectionsOf, portOf } from './workflow';
 
-/** The draft that two people began from: as this page sent it, and as the server has kept it, with what it adds by itself. */
+/** The common base of two drafts: as this page sent it, and as the server stored it with its own additions. */
 export interface Seen {
   readonly sent: Workflow;
   readonly stored: Workflow;
@@ -13,7 +13,7 @@ export type Side = 'mine' | 'theirs';
 
 type Ways = ReadonlyMap<string, readonly Connection[]>;
 
-/** The lines of a drawing by the way on that they leave. */
+/** Groups the lines of a drawing by the port that they leave. */
 function waysOf(workflow: Workflow | undefined): Ways {
   const ways = new Map<string, readonly Connection[]>();
   for (const line of workflow === undefined ? [] : connectionsOf(workflow)) {
@@ -27,8 +27,8 @@ const targets = (lines: readonly Connection[] | undefined): readonly string[] =>
   [...new Set((lines ?? []).map((line) => line.target.activity))].sort();
 
 /**
- * Where each way on leads: as whoever has changed it drew it. Ways at a step that one removed and the other worked on follow the answer about the step.
- * Lines of steps that are gone go with them.
+ * Merges the lines: each port gets the line of the side that changed it. If one side removed a step that the other changed, its lines
+ * follow the answer about that step. The lines of removed steps are dropped.
  */
 export function mergedLines(
   seen: Seen | undefined,
@@ -51,7 +51,7 @@ export function mergedLines(
       if (same(a, b)) return same(sent.get(way) ?? [], here) ? there : here;
       if (same(targets(stored.get(way)), b)) return here;
       if (same(targets(sent.get(way)), a)) return there;
-      // a way to a step that is gone is no opinion
+      // a line to a removed step does not count as a conflict
       const [alive, living] = [a.filter((step) => steps.has(step)), b.filter((step) => steps.has(step))];
       if (alive.length === 0 || living.length === 0) return alive.length === 0 ? there : here;
       return ask(['ways', from, port], a, b) === 'mine' ? here : there;

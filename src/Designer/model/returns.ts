@@ -4,7 +4,7 @@ import { Overdue, goesBack, outcomesOf } from './kinds';
 import type { Activity, Workflow } from './workflow';
 import { activityOf, connectionsOf, portOf, unwrapped } from './workflow';
 
-/** Who had the case last on each way to a step. Behind a join that is several at once: none of them. */
+/** The last human step on each way to a step. The search stops at a join, because several people had the case there. */
 export function stepsBefore(workflow: Workflow, step: string, kinds: Kinds): readonly string[] {
   const before: string[] = [];
   const seen = new Set([step]);
@@ -27,7 +27,7 @@ export function stepsBefore(workflow: Workflow, step: string, kinds: Kinds): rea
   return before;
 }
 
-/** Steps that a step leads to beside its lines: where it may go back to. */
+/** The steps to which a step may send the case back, without a line. */
 export function returnsOf(
   workflow: Workflow,
   activity: Activity,

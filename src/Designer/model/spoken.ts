@@ -2,16 +2,16 @@ import { perDrawing } from './perDrawing';
 import type { Workflow } from './workflow';
 import { procedureOf } from './workflow';
 
-/** A long form asks for each of its fields. */
+/** Cached, because a long form asks once for each of its fields. */
 const written = perDrawing((workflow) =>
   JSON.stringify([
     workflow.root.activities,
-    // what the cases are called by goes with the field (see follow.ts)
+    // the title follows its field (see follow.ts), so it does not count as a reference
     { ...workflow.customProperties, procedure: { ...procedureOf(workflow), title: undefined } },
   ]),
 );
 
-/** Whether anything in the drawing speaks of an id beside the place where it is given: then it no longer follows its name. */
+/** Whether anything in the drawing refers to an id. Such an id no longer follows its name. */
 export function isSpokenOf(workflow: Workflow, id: string): boolean {
   const all = written(workflow);
   const inPaths = [`.${id}"`, `.${id}.`, `.${id}}`, `{${id}}`].some((part) => all.includes(part));

@@ -1,7 +1,7 @@
 import type { JsonObject } from './json';
 import { objectOf, stringOf, withValueAt } from './json';
 
-/** Words in both languages. Vietnamese stands first; what is missing in English falls back to it. */
+/** A text in both languages. Without English, the Vietnamese text is used. */
 export interface Text {
   readonly vi: string;
   readonly en?: string | undefined;
@@ -12,19 +12,19 @@ export const text = (vi: string, en?: string): Text => (en === undefined ? { vi 
 export const say = (words: Text, language: Language): string =>
   language === 'en' && words.en ? words.en : words.vi || words.en || '';
 
-/** Words that stand as `{vi, en}` or as `vi`, `en` beside other properties. */
+/** Reads the properties `vi` and `en` of an object. */
 export const textOf = (value: unknown): Text => {
   const { vi, en } = objectOf(value as JsonObject);
   return { vi: stringOf(vi), en: stringOf(en) || undefined };
 };
 
-/** Words of an activity whose Vietnamese stands in Elsa's own field and whose English in `en`, an object of the same shape. */
+/** Reads a text of an activity. The Vietnamese is in Elsa's own field, and the English under the same name in `en`. */
 export const textIn = (owner: JsonObject, property: string): Text => ({
   vi: stringOf(property === 'displayText' ? objectOf(owner['metadata'])['displayText'] : owner[property]),
   en: stringOf(objectOf(owner['en'])[property]) || undefined,
 });
 
-/** Empty words take the property away. */
+/** An empty text removes the property. */
 export function withTextIn<T extends JsonObject>(owner: T, property: string, language: Language, to: string): T {
   if (language === 'en') {
     const changed = withValueAt(owner, ['en', property], to || undefined);
@@ -45,7 +45,7 @@ export const kebab = (words: string): string =>
     .slice(0, 40)
     .replace(/-+$/, '');
 
-/** camelCase for ids that are written into paths; what is typed in it already stays. */
+/** Makes a camelCase id for use in paths. Text that is already camelCase stays as it is. */
 export const camel = (words: string): string =>
   /^[a-z][A-Za-z0-9]*$/.test(words)
     ? words

@@ -62,7 +62,7 @@ export const withProcedure = (workflow: Workflow, procedure: JsonObject): Workfl
   customProperties: { ...objectOf(workflow.customProperties), procedure },
 });
 
-/** What the competence table is asked for; a drawing that names no matter is asked for by its own id. */
+/** The matter to look up in the competence table. A drawing that names no matter uses its own id. */
 export const matterOf = (workflow: Workflow): string =>
   stringOf(procedureOf(workflow)['matter']) || workflow.definitionId;
 export const nameOf = (workflow: Workflow): Text => ({
@@ -85,13 +85,13 @@ export function positionOf(activity: Activity): Point {
 export const verticesOf = (line: Connection): readonly Point[] =>
   objectsOf(line['vertices']).flatMap(({ x, y }) => (typeof x === 'number' && typeof y === 'number' ? [{ x, y }] : []));
 
-/** The way on that is taken when a line names no port. */
+/** The port of a line that names none. */
 export const DefaultPort = 'Done';
 export const portOf = (connection: Connection): string => connection.source.port ?? DefaultPort;
 export const lineId = (connection: Connection): string =>
   `${connection.source.activity}:${portOf(connection)}>${connection.target.activity}`;
 
-/** Expressions: Elsa wraps a value as `{typeName, expression: {type, value}}`; ours may stand bare. */
+/** Elsa wraps a value as `{typeName, expression: {type, value}}`. Our own values may have no wrapper. */
 export function unwrapped(value: Json | undefined): Json | undefined {
   const expression = objectOf(value)['expression'];
   if (expression === undefined) return value;

@@ -16,13 +16,13 @@ interface Focus {
 
 interface OutlineProps {
   readonly found: Found;
-  /** Goes into the inspector, to the name. */
+  /** Moves the focus to the name in the inspector. */
   readonly open: (id: string) => void;
   /** Asks where a way leads to. */
   readonly connect: (from: string, port: string) => void;
 }
 
-/** The same procedure as an indented list, equal to the canvas: everything can be done here with the keyboard, and a screen reader reads it in the order of the work. */
+/** Shows the procedure as an indented list. It can do everything that the canvas can, by keyboard. A screen reader reads it in the order of the work. */
 export function Outline({ found, open, connect }: OutlineProps) {
   const session = useSession();
   const { kinds } = useSurroundings();

@@ -5,7 +5,7 @@ import { mainWayOf } from '../model/phases';
 import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, portOf, unwrapped } from '../model/workflow';
 
-/** A line of the outline: a step under the way that leads to it, or a way that leads to a step that stands elsewhere. */
+/** A row of the outline is a step, or a way. A way may lead to a step that is listed elsewhere. */
 export type Row =
   | {
       readonly kind: 'step';
@@ -16,7 +16,7 @@ export type Row =
       readonly number: string;
       /** The step that follows on the same way. */
       readonly next: string | undefined;
-      /** Of a lettered step: the line by which its branch leaves the main way. */
+      /** For a lettered step: the line by which its branch leaves the main way. */
       readonly branch: { readonly from: string; readonly to: string } | undefined;
       readonly hasChildren: boolean;
     }
@@ -59,8 +59,9 @@ export function parentOf(rows: readonly Row[], row: Row): Row | undefined {
 }
 
 /**
- * The procedure as an indented list. The straight way stays on one level, read from top to bottom; every other way is a line of its own with what follows one level deeper.
- * The straight way is numbered, and the steps beside it get letters. A step stands once, where it is met first; later ways name it. Steps that nothing leads to come last.
+ * Lists the procedure from top to bottom. The straight way stays on one level. Every other way gets a row, and its steps stand one level
+ * deeper. The steps of the straight way get numbers, and the others get letters. Each step is listed once, and later ways refer to it.
+ * Steps that nothing leads to come last.
  */
 export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
   const rows: Row[] = [];
@@ -83,7 +84,7 @@ export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
     );
   const splits = (activity: Activity): boolean =>
     activity.type === 'Elsa.FlowFork' || activity.type === 'Elsa.FlowSwitch' || activity.type === 'Elsa.FlowDecision';
-  // where the straight way goes on: the first port; where the way splits, what every branch comes to
+  // the straight way follows the first port; after a split, it goes on where all branches meet
   const onwards = (activity: Activity): string | undefined => {
     const ports = waysOf(activity);
     const first = ports[0] === undefined ? undefined : target(activity, ports[0]);

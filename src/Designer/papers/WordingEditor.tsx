@@ -101,7 +101,7 @@ function usePaperFields(): readonly PaperField[] {
   const [fields, setFields] = useState<readonly PaperField[]>([]);
   const isFirst = fields.length === 0;
   useEffect(() => {
-    // while the host is away, the last list serves
+    // if the host does not answer, the last list stays
     const timer = setTimeout(() => void paperFields(workflow, step).then(setFields, console.warn), isFirst ? 0 : Pause);
     return () => clearTimeout(timer);
   }, [workflow, step, isFirst]);

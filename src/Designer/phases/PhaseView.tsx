@@ -15,7 +15,7 @@ import { StepBox } from './StepBox';
 /** A procedure with more steps opens folded. */
 const FewSteps = 12;
 
-/** The procedure by phase, or by who does what. What is folded is the reader's own affair and is never saved. */
+/** Shows the procedure by phase or by handler. Which parts are folded is never saved. */
 export function PhaseView(acts: PhaseActs) {
   const session = useSession();
   const { kinds } = useSurroundings();

@@ -12,7 +12,7 @@ import { phasesOf, titleOf } from './order';
 const discipline = shipped('member-discipline');
 const titles = (workflow: Workflow) => phasesOf(workflow, shippedKinds).map(titleOf);
 
-/** The host is held to the same file (FlowchartTests). After a wanted change: npx vitest run order -u. */
+/** FlowchartTests compares the host with the same file. After an intended change, run: npx vitest run order -u. */
 it('numbers the shipped drawings as the host does', async () => {
   const lines = shippedIds.flatMap((id) =>
     phasesOf(shipped(id), shippedKinds).map(

@@ -24,7 +24,7 @@ const Whole = text('Các bước', 'The steps');
 const Opening = text('Mở đầu', 'Opening');
 const Other = text('Trường hợp khác', 'Other cases');
 
-/** The steps by phase, without the start. The host reads a drawing alike; both are held to tests/Examples/drawings/phases.txt. */
+/** Groups the steps by phase, without the start. The host does the same. Tests compare both with tests/Examples/drawings/phases.txt. */
 export function phasesOf(workflow: Workflow, kinds: Kinds): readonly Phase[] {
   const phases: (Phase & { readonly steps: NumberedStep[] })[] = [];
   let previous: StepRow | undefined;

@@ -4,7 +4,7 @@ import type { Workflow } from '../model/workflow';
 import type { Mark } from './svg';
 import { svgOf } from './svg';
 
-/** The flowchart to be looked at, with marks at its steps; scrolled to the first of `show`. What the marks say stands beside it in words. */
+/** A read-only flowchart with marks at its steps, scrolled to the first step of `show`. The page explains the marks in text. */
 export function Drawing({
   workflow,
   surroundings,

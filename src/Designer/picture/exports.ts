@@ -38,7 +38,7 @@ export async function exportBpmn(workflow: Workflow, surroundings: Surroundings)
 export const exportSvg = (workflow: Workflow, surroundings: Surroundings): void =>
   save(new Blob([svgOf(workflow, surroundings).svg], { type: 'image/svg+xml' }), fileName(workflow, 'svg'));
 
-/** Twice as many points as on screen, fewer when a browser could not hold so large a picture. */
+/** Exports twice as many pixels as on screen, or fewer if a browser could not hold so large a picture. */
 export async function exportPng(workflow: Workflow, surroundings: Surroundings): Promise<void> {
   const { svg, width, height } = svgOf(workflow, surroundings);
   const image = new Image();

@@ -16,7 +16,7 @@ const escape = (value: string): string =>
     (letter) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' })[letter] ?? letter,
   );
 
-/** What is shown at a step beside itself: a border, and a short word in its corner. */
+/** A mark on a step: a border, and a short word in its corner. */
 export interface Mark {
   readonly tone: 'now' | 'passed' | 'changed' | 'added' | 'gone' | 'missed';
   readonly note?: string;
@@ -30,7 +30,7 @@ const tones = {
   missed: ['#8a5a00', '#fff'],
 } as const;
 
-/** The flowchart as a picture of its own: for print, papers and comparisons; ink on white. */
+/** Draws the flowchart as a standalone picture on white, for print, papers and comparisons. */
 export function svgOf(
   workflow: Workflow,
   { kinds, vocabulary }: Surroundings,

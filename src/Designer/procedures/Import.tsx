@@ -12,7 +12,7 @@ import { number, t, words } from '../words/say';
 import { BundleChoice, isHarmless } from './BundleChoice';
 import type { Importing } from './importing';
 
-/** Before a file is taken in: what it is, what it would write over, what becomes of its steps. After it: the same once more, with the way to the drawing. */
+/** Before an import, shows the file, what it would overwrite and what becomes of its steps. Afterwards it shows the result, with a link to the drawing. */
 export function Import({
   importing,
   kinds,

@@ -44,7 +44,7 @@ export function NewProcedure({
   const [busy, setBusy] = useState(false);
   useEffect(() => {
     let gone = false;
-    // one may begin without them
+    // the dialog also works if the patterns fail to load
     patterns().then(
       (found) => {
         if (!gone) setModels(found);

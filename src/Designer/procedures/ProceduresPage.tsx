@@ -24,7 +24,7 @@ interface Listed extends Summary {
   /** It was in use once and is no more. */ readonly retired: boolean;
 }
 
-/** Every procedure with its state; from here one is opened, made, taken in or given out. */
+/** Lists every procedure with its state. The user opens, creates, imports and exports procedures here. */
 export function ProceduresPage() {
   const [items, setItems] = useState<readonly Listed[]>();
   const [kinds, setKinds] = useState<Kinds>(new Map());

@@ -4,7 +4,7 @@ import { Dialog } from '../editor/Dialog';
 import { ErrorLine, sentenceOf } from '../editor/states';
 import { number, t } from '../words/say';
 
-/** Asks once before nobody can begin by a procedure any more, and says what becomes of the cases that run. */
+/** Asks for confirmation before a procedure is retired, and says what happens to its running cases. */
 export function Retire({
   id,
   name,

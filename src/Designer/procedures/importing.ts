@@ -19,7 +19,7 @@ import { t } from '../words/say';
 const MostBytes = 5 * 1024 * 1024;
 const MostSteps = 1_000;
 
-/** Reads a file that is meant to be a procedure; what is wrong with it as a sentence. The server looks again. */
+/** Reads a procedure file. A string says why the file is refused. The server checks it again. */
 export async function readImport(file: File, house: House): Promise<Importing | string> {
   if (file.size > MostBytes)
     return t(
@@ -105,7 +105,7 @@ export function workflowIn(content: string): Workflow | string {
   return file as unknown as Workflow;
 }
 
-/** A file on its way in: what it becomes here, and the draft that it would write over. */
+/** A file that is being imported: the drawing that it becomes, and the draft that it would overwrite. */
 export interface Importing extends FromElsa {
   readonly file: string;
   readonly over: Workflow | undefined;
@@ -121,7 +121,7 @@ export interface House {
   readonly now: string;
 }
 
-/** Reads a drawing as one of this house. One that came before, under whatever id Elsa gave it, is the same procedure. */
+/** Converts a drawing and chooses its id. A drawing that was imported before is recognised, whatever id Elsa gave it. */
 export async function lookedAt(file: Workflow, name: string, { ids, kinds, open, now }: House): Promise<Importing> {
   const made = taken(file, kinds, now);
   const over = await found(file, ids, open);

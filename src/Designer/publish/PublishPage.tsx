@@ -40,7 +40,7 @@ async function open(id: string): Promise<Opened> {
   return { draft, revision, before, surroundings, versions, last };
 }
 
-/** Publishes the draft in plain words: what changed, which running cases stay and which move, why; undoable until the first case has acted. */
+/** Shows what changed, and asks which running cases move and why. A publication can be undone until somebody acts in one of its cases. */
 export function PublishPage({ id }: { readonly id: string }) {
   const { opened, fault, again } = useOpened(id, open, 'clear');
   if (fault !== undefined) return <Failed fault={fault} again={again} />;
@@ -63,7 +63,7 @@ function Publishing({
   again,
 }: Opened & { readonly id: string; readonly again: () => void }) {
   const field = useId();
-  // what is in use is no draft: there is nothing to publish, perhaps something to undo
+  // the latest version is not a draft, so there is nothing to publish, but there may be something to undo
   const nothing = versions.some((each) => each.id === draft.id && each.state !== 'draft');
   const [preview, setPreview] = useState<Preview>();
   const [mapping, setMapping] = useState<Readonly<Record<string, string>>>({});

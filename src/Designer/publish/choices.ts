@@ -24,7 +24,7 @@ export function chosenMoves(
   };
 }
 
-/** Errors block; so do a missing reason, a group without a place to go, and not having said yes. */
+/** Publishing needs a drawing without errors, a reason, a step for every moved group, and the user's confirmation. */
 export const mayPublish = ({
   errors,
   reason,

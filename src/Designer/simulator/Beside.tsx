@@ -6,7 +6,7 @@ import { day, t } from '../words/say';
 
 type Tab = 'drawing' | 'mails' | 'papers' | 'deadlines' | 'history';
 
-/** What the case has brought about so far: where it went, mails and papers as they would go out, deadlines, history. */
+/** Shows the results of the case so far: its path, mails, papers, deadlines and history. */
 export function Beside({ told, drawing }: { readonly told: Told; readonly drawing: ReactNode }) {
   const [tab, setTab] = useState<Tab>('drawing');
   const tabs: readonly (readonly [Tab, string, number | undefined])[] = [

@@ -7,13 +7,13 @@ import { listOf, objectOf } from '../model/json';
 import { t } from '../words/say';
 import { rowsIn } from './story';
 
-/** More rows than these, as of a roll, are folded. */
+/** A list with more rows, such as a roll, is folded. */
 const MostOpen = 5;
 const MostRadios = 5;
 
 type Values = Readonly<Record<string, Json | undefined>>;
 
-/** The form as the official will have it. Errors stand at their fields, by path. */
+/** Shows the form as an official will see it. Each error appears at its field. */
 export function Form({
   fields,
   values,

@@ -7,7 +7,7 @@ import type { Json } from '../model/json';
 import { t } from '../words/say';
 import { Form } from './Form';
 
-/** Something comes in between: the case is withdrawn, moves, or a named event is recorded. */
+/** Simulates an interrupt: the case is withdrawn or moved, or a named event is recorded. */
 export function Interrupt({
   one,
   real,

@@ -77,7 +77,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
   const [interrupt, setInterrupt] = useState<Told['interrupts'][number]>();
   const [until, setUntil] = useState('');
 
-  /** A step that is refused is not kept: what was typed stays, with the sentence. */
+  /** A refused step is not added to the story. The typed values stay, and the form shows the reason. */
   const take = useCallback(
     (next: Story, answer: Told, adding: boolean) => {
       setTold(answer);
@@ -98,7 +98,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
       )
       .finally(() => setBusy(false));
   };
-  // the story of the last visit is told once; later ones are told when something is done
+  // replay the story of the last visit once; after that, each action replays the story
   const [first] = useState(story);
   useEffect(() => {
     let gone = false;
@@ -456,7 +456,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
   );
 }
 
-/** A member of the register in a real cell; in the sample a probationary member with his day. */
+/** Chooses the subject. In a real cell, it is a member of the register. In the sample, the user gives the day on which a probationary member joined. */
 function SubjectMember({
   real,
   story,

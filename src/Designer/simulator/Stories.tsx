@@ -7,7 +7,7 @@ import { Icon } from '../icons/Icon';
 import { moment, t } from '../words/say';
 import { kept, storyIn } from './story';
 
-/** Saved stories: opened, told all at once with what they cover, and one story under two versions. */
+/** Opens saved stories, runs them all to show their coverage, and compares one story under two versions. */
 export function Stories({
   id,
   version,

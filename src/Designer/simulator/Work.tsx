@@ -9,7 +9,7 @@ import { changedIn, filledIn } from './story';
 
 type Refused = Told['refused'];
 
-/** A step's page as its official will see it; from here one acts as him. */
+/** Shows a step as its official will see it. The user acts as that official. */
 export function Work({
   item,
   refused,

@@ -8,7 +8,7 @@ import { text } from '../model/text';
 export const beginning = (clock: string): Story => ({ given: { clock }, steps: [{ do: 'open' }] });
 
 export const withStep = (story: Story, step: StoryStep): Story => ({ ...story, steps: [...story.steps, step] });
-/** Going back is telling fewer steps. */
+/** Goes back by dropping the last steps of the story. */
 export const rewound = (story: Story, steps: number): Story => ({ ...story, steps: story.steps.slice(0, steps) });
 
 /** The first variant of a saved scenario. */
@@ -19,7 +19,7 @@ export function storyIn(scenario: JsonObject): Story | undefined {
   return { given: { ...given, clock: given['clock'] }, steps: objectsOf(first['steps']) };
 }
 
-/** A saved story ends with what was so: told again later it must be so again. */
+/** Ends a story with its present state as an expectation. A later run must reach the same state. */
 export function kept(story: Story, told: Told): Story {
   if (told.case === null) return story;
   const faulty = new Map(told.tokens.filter((token) => token.fault !== null).map((token) => [token.node, token.fault]));
@@ -30,7 +30,7 @@ export function kept(story: Story, told: Told): Story {
   return withStep(story, { expect });
 }
 
-/** What is sent of a form: what differs from what stood there. Empty values are taken away. */
+/** The values that the user has changed. An emptied value is sent as null. */
 export function changedIn(
   fields: readonly FormField[],
   values: Readonly<Record<string, Json | undefined>>,
@@ -45,7 +45,7 @@ export function changedIn(
   );
 }
 
-/** Everything that stands in the form. */
+/** All values that the form has now. */
 export function filledIn(fields: readonly FormField[], values: Readonly<Record<string, Json | undefined>>): JsonObject {
   return Object.fromEntries(
     fields
@@ -57,7 +57,6 @@ export function filledIn(fields: readonly FormField[], values: Readonly<Record<s
   );
 }
 
-/** A step of a story in words. */
 export function wordsOf(
   step: StoryStep,
   nameOf: (step: string) => string,
@@ -117,7 +116,7 @@ export function wordsOf(
 const waited = (step: StoryStep): number => (typeof step['workingDays'] === 'number' ? step['workingDays'] : 1);
 const shown = (iso: string): string => iso.split('-').reverse().join('/');
 
-/** Branches that stories went, among those that are drawn: "id:port". */
+/** Compares the drawn branches ("id:port") with those that the stories have taken. */
 export function branchesOf(
   ports: readonly string[],
   covered: Readonly<Record<string, number>>,
@@ -126,5 +125,5 @@ export function branchesOf(
   return { all: ports.length, covered: ports.length - missing.length, missing };
 }
 
-/** A repeat's rows; anything else is none. */
+/** The rows of a repeat. Any other value gives no rows. */
 export const rowsIn = (value: Json | undefined): readonly JsonObject[] => (isList(value) ? value.filter(isObject) : []);

@@ -1,7 +1,7 @@
 import { afterEach } from 'vitest';
 import { cleanup } from '@testing-library/react';
 
-// jsdom draws nothing: dialogs of the platform only open and close
+// jsdom does not render, so these stubs only open and close a dialog
 const missing = (prototype: object, name: string, value: (this: HTMLDialogElement) => void): void => {
   if (!(name in prototype)) Object.defineProperty(prototype, name, { value });
 };

@@ -3,7 +3,7 @@ import type { JsonObject } from '../model/json';
 import type { Editor } from '../model/kinds';
 import { kindsOf } from '../model/kinds';
 
-/** Step kinds and words as the host tells them, as far as the tests of the designer need them. */
+/** The step kinds and vocabulary of the host, as far as the designer's tests need them. */
 const input = (name: string, editor: Editor, isWrapped = false): JsonObject => ({
   name,
   typeName: 'Object',

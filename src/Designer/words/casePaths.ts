@@ -9,11 +9,11 @@ import { knownPath } from './paths';
 import { t, words } from './say';
 import { relatedName } from './unlistedPaths';
 
-/** What comes about in a case beside its forms: its papers and their numbers, its dossier, other cases that it asks about. */
+/** The paths of a case outside its forms: its issued papers, its dossier and related cases. */
 
 const nameOf = (one: JsonObject): string => words(textOf(one)) || stringOf(one['code']) || stringOf(one['id']);
 
-/** The papers that steps issue: each has its number and day from then on. */
+/** Each issued paper has a number and a date. */
 export const issuedPaths = (workflow: Workflow): readonly KnownPath[] => {
   const issued = activitiesOf(workflow)
     .map((each) => objectOf(unwrapped(each['document'])))
@@ -27,7 +27,6 @@ export const issuedPaths = (workflow: Workflow): readonly KnownPath[] => {
   );
 };
 
-/** The lines of the dossier. */
 export const dossierPaths = (workflow: Workflow): readonly KnownPath[] => {
   const group = t('Giấy tờ', 'Papers');
   return objectsOf(procedureOf(workflow)['dossier']).flatMap((line) => {
@@ -64,7 +63,7 @@ export const besidePaths = (workflow: Workflow, vocabulary: Vocabulary): readonl
   ];
 };
 
-/** What every move that may come at any time is told with. */
+/** The paths that every interrupt has. */
 export const interruptPaths = (interrupt: JsonObject): readonly KnownPath[] => {
   const [id, group] = [stringOf(interrupt['id']), words(textOf(interrupt))];
   return [
@@ -76,7 +75,7 @@ export const interruptPaths = (interrupt: JsonObject): readonly KnownPath[] => {
   ];
 };
 
-/** Who did a step. */
+/** The organisation that handled a step. */
 export const handlerPath = (step: Activity): KnownPath =>
   knownPath(
     `${step.id}.handler`,

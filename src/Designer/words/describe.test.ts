@@ -37,7 +37,7 @@ describe('the list of merge fields', () => {
   const drawings = readdirSync(shipped, { withFileTypes: true })
     .filter((folder) => folder.isDirectory() && readdirSync(join(shipped, folder.name)).includes('workflow.json'))
     .map((folder) => folder.name);
-  // said by the host for every drawing
+  // the host provides these for every drawing
   const ofHost = /^(subject|case|organisation|period|place|competence|roll|register|move|records)\.|^today$/;
 
   it('has the numbers and days of the papers that the procedure issues, by their names', () => {

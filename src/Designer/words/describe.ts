@@ -8,7 +8,7 @@ import type { Workflow } from '../model/workflow';
 import { activityOf, labelOf } from '../model/workflow';
 import { t, words } from './say';
 
-/** Help of a property. What is for who types ids and JSON in Elsa Studio says nothing to who chooses from a list. */
+/** The help of a property. It leaves out the hints on ids and JSON, which only users of Elsa Studio need. */
 export function helpOf(input: Input): string {
   const help = words(input.help);
   if (help.includes('{"')) return '';
@@ -33,7 +33,7 @@ export function ruleWords(vocabulary: Vocabulary, id: string): string {
   return value === undefined ? words(rule.label) : words(value.short ?? value.words);
 }
 
-/** "Bí thư · chi bộ", "Văn thư · cấp quyết định"; several: "… hoặc …". */
+/** Names the handlers, such as "Bí thư · chi bộ" or "Văn thư · cấp quyết định". It joins several with "hoặc". */
 export function whoWords(value: Json | undefined, vocabulary: Vocabulary): string {
   return objectsOf(value)
     .map((who) => oneWho(who, vocabulary))
@@ -57,7 +57,6 @@ export function oneWho(who: JsonObject, vocabulary: Vocabulary): string {
   return `${post} · ${everywhere}${place}`;
 }
 
-/** Units of a time limit. */
 export const unitWords: Readonly<Record<string, Text>> = {
   'working-days': { vi: 'ngày làm việc', en: 'working days' },
   days: { vi: 'ngày', en: 'days' },
@@ -65,7 +64,7 @@ export const unitWords: Readonly<Record<string, Text>> = {
   years: { vi: 'năm', en: 'years' },
 };
 
-/** "15 ngày làm việc"; of several lengths the usual one. */
+/** Gives a length such as "15 ngày làm việc". Of several lengths, it gives the usual one. */
 export function lengthWords(value: Json | undefined): string {
   const length = isList(value)
     ? (objectsOf(value).find((each) => each['when'] === undefined) ?? objectsOf(value)[0])
@@ -99,7 +98,7 @@ export const effectWords = (effect: JsonObject, vocabulary: Vocabulary): string 
   return known === undefined ? stringOf(effect['kind']) : words(known.label);
 };
 
-/** Steps that a value names. */
+/** Joins the names of the steps in a list of ids. */
 export const stepsWords = (workflow: Workflow, value: Json | undefined): string =>
   stringsOf(value)
     .map((id) => {

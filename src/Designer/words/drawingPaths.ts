@@ -17,7 +17,7 @@ import { builtInPaths, unlistedPaths } from './unlistedPaths';
 
 const pathsByStep = perDrawing(() => new Map<string, Paths>());
 
-/** Everything that a condition or a term of a step may look at; of the procedure when no step is named. */
+/** Every path that a condition or a term of a step may read. Without a step, the paths of the procedure. */
 export function pathsFor(workflow: Workflow, vocabulary: Vocabulary, kinds: Kinds, step: string | undefined): Paths {
   const cache = pathsByStep(workflow);
   const known = cache.get(step ?? '');
@@ -33,7 +33,7 @@ export function pathsFor(workflow: Workflow, vocabulary: Vocabulary, kinds: Kind
   }
   for (const each of activitiesOf(workflow).flatMap((other) => leftPaths(other, paths))) paths.set(each.path, each);
   for (const column of termColumnPaths(procedureOf(workflow), { paths, vocabulary })) paths.set(column.path, column);
-  // a step that goes through rows one by one may speak of the row that it is at
+  // a step that goes through rows one by one may refer to the current row
   const each = stringOf(own?.['each']);
   for (const field of rowFieldsOf(paths, each))
     paths.set(
@@ -49,7 +49,7 @@ export function pathsFor(workflow: Workflow, vocabulary: Vocabulary, kinds: Kind
   return paths;
 }
 
-/** What follows from points. */
+/** The values that are computed from a field of scores. */
 const scored = [
   { id: 'sum', type: 'number', label: { vi: 'tổng điểm', en: 'sum' } },
   { id: 'band', type: 'text', label: { vi: 'mức theo điểm', en: 'grade by points' } },
@@ -57,7 +57,7 @@ const scored = [
   { id: 'differs', type: 'yesNo', label: { vi: 'khác cột trước', en: 'differs from the column before' } },
 ] as const;
 
-/** The fields of a form, and the columns of its groups, as paths that begin so. */
+/** The paths of a form's fields and of the columns of its groups. Each begins with `prefix`. */
 export function formPaths(prefix: string, fields: Json | undefined, group: string): readonly KnownPath[] {
   return objectsOf(fields).flatMap((field) => {
     const id = stringOf(field['id']);
@@ -103,7 +103,7 @@ const answerPaths = (workflow: Workflow): readonly KnownPath[] =>
     .flatMap((step) => formPaths(`${step.id}.answers.`, step['fields'], words(labelOf(step))))
     .map((each) => ({ ...each, isUnlisted: true }));
 
-/** What a step finds, and the columns of its rows. */
+/** The paths of a value that a step produces, and of its columns. */
 const foundPaths = (prefix: string, found: Found, group: string): readonly KnownPath[] => [
   knownPath(`${prefix}${found.path}`, words(found.label), group, found.type),
   ...found.columns.map((column) =>

@@ -1,6 +1,6 @@
 import { t } from './say';
 
-/** How somebody comes by the work of a post that he does not hold himself; nothing of its holder, and of who is named in the case. */
+/** Says why somebody does the work of a post that they do not hold. It is undefined for the holder, and for a person named in the case. */
 export function standsIn(how: string): string | undefined {
   switch (how) {
     case 'substitute':

@@ -2,7 +2,7 @@ import type { KnownPath, Names, Paths } from './paths';
 import { knownAt, pathWords } from './paths';
 import { t, words } from './say';
 
-/** By path: how each merge field stands in a text that is edited, "[Số hồ sơ]". No two are alike. */
+/** The mark of each merge field in an edited text, such as "[Số hồ sơ]", by path. No two marks are equal. */
 export type Marks = ReadonlyMap<string, string>;
 
 const MergeField = /\{([^{}\s]+)\}/g;

@@ -12,7 +12,7 @@ export interface KnownPath {
   readonly group: string;
   readonly type: string;
   readonly options: readonly Option[];
-  /** Of a field whose options are not drawn. */
+  /** The source of the options, for a field that does not list them. */
   readonly optionsFrom?: string;
   /** It has a name, but no list offers it. */
   readonly isUnlisted?: boolean;
@@ -42,11 +42,11 @@ export const unlisted = (path: string, label: string, group = '', options: reado
   isUnlisted: true,
 });
 
-/** Of what every case has. */
+/** The group of the paths that every case has. */
 export const caseGroup = t('Hồ sơ', 'The case');
 export const stepGroup = t('Bước này', 'This step');
 
-/** The fields of a row of such a list, to choose from. */
+/** The columns of a list, in the shape of form fields. */
 export const rowFieldsOf = (paths: Paths, list: string): readonly JsonObject[] =>
   list === ''
     ? []
@@ -58,7 +58,7 @@ export const rowFieldsOf = (paths: Paths, list: string): readonly JsonObject[] =
           type: each.type,
         }));
 
-/** Rows to ask of one by one: a group of a form, or what a step finds. */
+/** Whether the type is a list of rows: a group of a form, or rows that a step produces. */
 export const isRows = (type: string): boolean => type === 'repeat' || type === 'rows';
 
 export function knownAt(path: string, paths: Paths): KnownPath | undefined {

@@ -13,7 +13,7 @@ import { pathsFor } from './drawingPaths';
 import { conditionWords, literalWords, termWords } from './sentences';
 import { t, words } from './say';
 
-/** A place that two people changed, in words: what it is, and what each of them has there. */
+/** Describes a merge conflict: its place, and the value on each side. */
 interface Told {
   readonly what: string;
   readonly mine: string;
@@ -134,7 +134,7 @@ const parts: Readonly<Record<string, readonly [string, string]>> = {
   message: ['câu báo', 'message'],
 };
 
-/** The way into a list or object: the words of its items, and of what they hold. */
+/** The labels of the items and properties along a path. */
 function inside(value: Json | undefined, path: readonly string[]): readonly string[] {
   const [key, ...rest] = path;
   if (key === undefined || key === 'displayText') return [];
@@ -150,7 +150,7 @@ function inside(value: Json | undefined, path: readonly string[]): readonly stri
   return [...(name === '' ? [] : [name]), ...inside(next, rest)];
 }
 
-/** A value as people say it. */
+/** Puts a value into words. */
 function said(
   value: Json | undefined,
   editor: Editor | undefined,

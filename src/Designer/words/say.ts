@@ -1,7 +1,7 @@
 import type { Language, Text } from '../model/text';
 import { say } from '../model/text';
 
-/** The portal's language: the page says it. Vietnamese first. */
+/** The portal sets the language of the page. Vietnamese is the default. */
 const language: Language = document.documentElement.lang === 'en' ? 'en' : 'vi';
 export const t = (vi: string, en: string): string => (language === 'en' ? en : vi);
 export const words = (text: Text): string => say(text, language);

@@ -8,7 +8,7 @@ import type { KnownPath } from './paths';
 import { unlisted } from './paths';
 import { t, words } from './say';
 
-/** Paths that few drawings use. They have a name where they stand, and the lists to choose from leave them out. */
+/** Paths that few drawings use. The designer shows their names, but does not offer them in lists. */
 
 /** The fields that the kind of a step adds to its form. */
 export const builtInPaths = (
