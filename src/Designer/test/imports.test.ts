@@ -32,7 +32,7 @@ it('no files import each other in a circle, except the editors of terms and cond
 
 it.each([
   ['model', ['model']],
-  ['api', ['model', 'api']],
+  ['api', ['model', 'api', 'node_modules/.generated']],
   ['words', ['model', 'api', 'words']],
 ])('the folder %s imports only from %j', (folder, allowed) => {
   const imported = [...graph].flatMap(([module, targets]) => (dirname(module) === folder ? targets : []));
