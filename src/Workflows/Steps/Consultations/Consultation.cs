@@ -329,39 +329,11 @@ internal static class ConsultationKind
                 "Who is asked",
                 "Chọn đúng một cách",
                 "Choose exactly one",
-                StepInput.Json(
-                    "Organisations",
-                    InputEditor.Condition,
-                    "Các tổ chức",
-                    "Organisations",
-                    "Điều kiện của từng tổ chức",
-                    "A condition over each organisation"
-                ),
-                StepInput.Json(
-                    "Members",
-                    InputEditor.Condition,
-                    "Các đảng viên",
-                    "Members",
-                    "Điều kiện của từng đảng viên",
-                    "A condition over each member"
-                ),
-                StepInput.Text(
-                    "Rows",
-                    InputEditor.Path,
-                    "Danh sách của hồ sơ này",
-                    "Rows of this case",
-                    "Mục lặp có đảng viên hoặc tổ chức",
-                    "A repeat that names members or organisations"
-                )
+                ScopeInputs.Organisations,
+                ScopeInputs.Members,
+                ScopeInputs.Rows
             ),
-            StepInput.Text(
-                "Under",
-                InputEditor.Place,
-                "Trong",
-                "Below",
-                "Để trống: tổ chức của hồ sơ này và cấp dưới",
-                "Empty: this case's organisation and below"
-            ),
+            ScopeInputs.Under,
             StepInput.Json(
                 "AnswerBy",
                 InputEditor.Who,

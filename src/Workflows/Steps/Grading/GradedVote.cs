@@ -378,26 +378,9 @@ internal static class GradedVoteKind
                 "Mã quy định, hoặc đường dẫn tới một trường chấm điểm",
                 "A rule id, or the path of a field of points"
             ),
-            StepInput.Text(
-                "Threshold",
-                InputEditor.Rule,
-                "Tỷ lệ cần đạt",
-                "Threshold",
-                "Mã quy định, hoặc competence: theo bảng thẩm quyền",
-                "A rule id, or competence: by the competence table"
-            ) with
-            {
-                Options = [new(VotingBody.OfCompetence, new("Theo bảng thẩm quyền", "By the competence table"))],
-            },
-            StepInput.Text("Quorum", InputEditor.Rule, "Số dự họp tối thiểu", "Quorum", "Mã quy định", "A rule id"),
-            StepInput.Text(
-                "Minimum",
-                InputEditor.Rule,
-                "Số đảng viên tối thiểu",
-                "Smallest base",
-                "Mã quy định; ít hơn thì không họp được",
-                "A rule id; fewer cannot meet"
-            ),
+            VoteInputs.Threshold,
+            VoteInputs.Quorum,
+            VoteInputs.Minimum,
             StepInput.Object(
                 "Question",
                 "Biểu quyết trước khi bỏ phiếu",
@@ -424,21 +407,8 @@ internal static class GradedVoteKind
                 "A path, as appraisal.proposed"
             ),
             Quota.Input,
-            StepInput.Text(
-                "Reroute",
-                InputEditor.Step,
-                "Chuyển khi đổi thẩm quyền",
-                "Reroute",
-                "Bước tiếp theo khi ngày họp thuộc thẩm quyền tập thể khác",
-                "The step to go to when another body is competent on the day of the meeting"
-            ),
-            StepInput.YesNo(
-                "SharesMeeting",
-                "Chung phiên họp",
-                "Shares the meeting",
-                "Lấy sẵn ngày, chủ trì, thư ký từ hồ sơ trước của cùng phiên họp",
-                "Day, chair and minutes taker are taken from the last case of the same meeting"
-            ),
+            VoteInputs.Reroute,
+            VoteInputs.SharesMeeting,
             .. StepKind.Human.Where(input => input.Name != "Question"),
             StepKind.DrawnOutcomes,
         ],

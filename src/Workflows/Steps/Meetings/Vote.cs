@@ -296,34 +296,10 @@ internal static class VoteKind
                 "{\"kind\": \"cell-meeting\", \"of\": \"cell\"}, hoặc \"proposer\", \"decider\" theo bảng thẩm quyền",
                 "A body at a place, or by the competence table"
             ),
-            StepInput.Text(
-                "Threshold",
-                InputEditor.Rule,
-                "Tỷ lệ cần đạt",
-                "Threshold",
-                "Mã quy định, hoặc competence: theo bảng thẩm quyền",
-                "A rule id, or competence: by the competence table"
-            ) with
-            {
-                Options = [new(VotingBody.OfCompetence, new("Theo bảng thẩm quyền", "By the competence table"))],
-            },
-            StepInput.Text("Quorum", InputEditor.Rule, "Số dự họp tối thiểu", "Quorum", "Mã quy định", "A rule id"),
-            StepInput.Text(
-                "Minimum",
-                InputEditor.Rule,
-                "Số đảng viên tối thiểu",
-                "Smallest base",
-                "Mã quy định; ít hơn thì không họp được",
-                "A rule id; fewer cannot meet"
-            ),
-            StepInput.Text(
-                "Reroute",
-                InputEditor.Step,
-                "Chuyển khi đổi thẩm quyền",
-                "Reroute",
-                "Bước tiếp theo khi ngày họp thuộc thẩm quyền tập thể khác",
-                "The step to go to when another body is competent on the day of the meeting"
-            ),
+            VoteInputs.Threshold,
+            VoteInputs.Quorum,
+            VoteInputs.Minimum,
+            VoteInputs.Reroute,
             StepInput.Choice(
                 "Forms",
                 "Chỉ biểu quyết bằng",
@@ -333,13 +309,7 @@ internal static class VoteKind
                 (VoteSheetFields.SecretBallot, new("Bỏ phiếu kín", "Secret ballot")),
                 (VoteSheetFields.MemberCard, new("Giơ tay, giơ thẻ", "Show of hands or cards"))
             ),
-            StepInput.YesNo(
-                "SharesMeeting",
-                "Chung phiên họp",
-                "Shares the meeting",
-                "Lấy sẵn ngày, chủ trì, thư ký từ hồ sơ trước của cùng phiên họp",
-                "Day, chair and minutes taker are taken from the last case of the same meeting"
-            ),
+            VoteInputs.SharesMeeting,
             .. StepKind.Human,
             StepKind.DrawnOutcomes,
         ],

@@ -1,0 +1,50 @@
+using Procedures.Definitions;
+
+namespace Procedures.Steps;
+
+/// <summary>The inputs that a vote and a graded ballot share.</summary>
+internal static class VoteInputs
+{
+    public static readonly StepInput Threshold = StepInput.Text(
+        "Threshold",
+        InputEditor.Rule,
+        "Tỷ lệ cần đạt",
+        "Threshold",
+        "Mã quy định, hoặc competence: theo bảng thẩm quyền",
+        "A rule id, or competence: by the competence table"
+    ) with
+    {
+        Options = [new(VotingBody.OfCompetence, new("Theo bảng thẩm quyền", "By the competence table"))],
+    };
+    public static readonly StepInput Quorum = StepInput.Text(
+        "Quorum",
+        InputEditor.Rule,
+        "Số dự họp tối thiểu",
+        "Quorum",
+        "Mã quy định",
+        "A rule id"
+    );
+    public static readonly StepInput Minimum = StepInput.Text(
+        "Minimum",
+        InputEditor.Rule,
+        "Số đảng viên tối thiểu",
+        "Smallest base",
+        "Mã quy định; ít hơn thì không họp được",
+        "A rule id; fewer cannot meet"
+    );
+    public static readonly StepInput Reroute = StepInput.Text(
+        "Reroute",
+        InputEditor.Step,
+        "Chuyển khi đổi thẩm quyền",
+        "Reroute",
+        "Bước tiếp theo khi ngày họp thuộc thẩm quyền tập thể khác",
+        "The step to go to when another body is competent on the day of the meeting"
+    );
+    public static readonly StepInput SharesMeeting = StepInput.YesNo(
+        "SharesMeeting",
+        "Chung phiên họp",
+        "Shares the meeting",
+        "Lấy sẵn ngày, chủ trì, thư ký từ hồ sơ trước của cùng phiên họp",
+        "Day, chair and minutes taker are taken from the last case of the same meeting"
+    );
+}
