@@ -36,6 +36,6 @@ internal sealed class NotAPerson : DefinitionCheck
                 fields.FirstOrDefault(field => field.Id == name),
                 fields.FirstOrDefault(field => field.Id == name)?.Fields ?? []
             );
-        return found is null ? null : FormReading.NameOf(found.Type);
+        return found is null ? null : FieldKind.IdOf(found.Type);
     }
 }

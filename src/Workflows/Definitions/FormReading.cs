@@ -123,17 +123,11 @@ internal static class FormReading
     private static FieldType Type(Source source)
     {
         var text = source.RequiredText("type");
-        if (
-            Enum.GetValues<FieldType>().Cast<FieldType?>().FirstOrDefault(type => NameOf(type!.Value) == text) is
-            { } found
-        )
-            return found;
+        foreach (var type in Enum.GetValues<FieldType>())
+            if (FieldKind.IdOf(type) == text)
+                return type;
         if (text.Length > 0)
             source.Error($"Không có loại trường “{text}”.", $"There is no type of field “{text}”.");
         return FieldType.Text;
     }
-
-    /// <summary>The name of a field type in JSON: longText, yesNo.</summary>
-    public static string NameOf(FieldType type) =>
-        type.ToString() is var name ? char.ToLowerInvariant(name[0]) + name[1..] : "";
 }

@@ -129,7 +129,10 @@ public sealed record Vocabulary(
                 .. rules.OfficeKinds(today).Select(kind => RecordView(kind.Rule.AsKind(kind.Id), kind.Rule)),
             ],
             SystemPaths.With(known.Roles),
-            [.. Enum.GetValues<FieldType>().Select(type => new WordView(FieldViews.TypeName(type), NameOf(type)))],
+            [
+                .. Enum.GetValues<FieldType>()
+                    .Select(type => new WordView(FieldKind.IdOf(type), FieldKind.Of(type).Name)),
+            ],
             Comparisons,
             [.. templates],
             today
@@ -201,23 +204,6 @@ public sealed record Vocabulary(
             CriteriaRule => "criteria",
             RecordRule => "record",
             _ => throw new InvalidOperationException($"{content.GetType().Name} has no word."),
-        };
-
-    private static Text NameOf(FieldType type) =>
-        type switch
-        {
-            FieldType.Text => new("Chữ (một dòng)", "Text"),
-            FieldType.LongText => new("Đoạn văn", "Long text"),
-            FieldType.Number => new("Số", "Number"),
-            FieldType.Date => new("Ngày", "Date"),
-            FieldType.Choice => new("Chọn một", "One of several"),
-            FieldType.MultiChoice => new("Chọn nhiều", "Several of several"),
-            FieldType.YesNo => new("Có hoặc không", "Yes or no"),
-            FieldType.Member => new("Đảng viên", "Member"),
-            FieldType.Organisation => new("Tổ chức", "Organisation"),
-            FieldType.File => new("Tệp đính kèm", "File"),
-            FieldType.Repeat => new("Nhóm lặp lại", "Repeated group"),
-            FieldType.Scores => new("Chấm điểm", "Points"),
         };
 
     private static readonly ImmutableArray<WordView> Comparisons =

@@ -98,7 +98,7 @@ internal static class FieldViews
         return new FieldView
         {
             Id = field.Id,
-            Type = TypeName(field.Type),
+            Type = FieldKind.IdOf(field.Type),
             Label = context.Say(field.Label),
             Required = field.Required || field.RequiredWhen is not null && sources.Demanded(field),
             MayBeDemanded = field.RequiredWhen is not null || sources.MayBeDemanded(sources.Path + field.Id),
@@ -124,8 +124,6 @@ internal static class FieldViews
             Example = At(sources.Examples, field.Id),
         };
     }
-
-    public static string TypeName(FieldType type) => JsonNamingPolicy.CamelCase.ConvertName(type.ToString());
 
     private static IReadOnlyList<OptionView>? Options(Field field, FormSources sources, ViewContext context) =>
         field switch
@@ -172,73 +170,36 @@ internal static class FieldViews
         IReadOnlyList<OptionView>? options,
         FormSources sources,
         ViewContext context
-    ) =>
-        field.Type switch
-        {
-            FieldType.Date => Value.From(value).Day is { } day ? context.Day(day) : Plain(value),
-            FieldType.Number => FormReader.NumberOf(value) is { } number
-                ? number.ToString(
-                    IsYear(field) ? "0" : "#,0.##",
-                    context.English ? CultureInfo.InvariantCulture : Vietnamese.Culture
-                )
-                : Plain(value),
-            FieldType.YesNo => value.ValueKind == JsonValueKind.True
-                ? context.Say("Có", "Yes")
-                : context.Say("Không", "No"),
-            FieldType.Choice => Label(Plain(value), options),
-            FieldType.MultiChoice => value.ValueKind == JsonValueKind.Array
-                ? string.Join(", ", value.EnumerateArray().Select(each => Label(Plain(each), options)))
-                : Label(Plain(value), options),
-            FieldType.Member => Value.From(value).Number is { } id ? Person((int)id, options, context) : Plain(value),
-            FieldType.Organisation => Value.From(value).Number is { } id
-                ? context.Organisations.NameOf(new OrganisationId((int)id), context.English)
-                : Plain(value),
-            FieldType.File => value.ValueKind == JsonValueKind.Array
-                ? context.Say($"{value.GetArrayLength()} tệp", $"{value.GetArrayLength()} files")
-                : Plain(value),
-            FieldType.Repeat => value.ValueKind == JsonValueKind.Array ? Rows(field, value, sources, context) : "",
-            FieldType.Scores => Value.At(value, Scores.Sum).Number is { } sum
-                ? sum.ToString("#,0.##", context.English ? CultureInfo.InvariantCulture : Vietnamese.Culture)
-                : "",
-            FieldType.Text or FieldType.LongText => Plain(value),
-        };
-
-    /// <summary>A number that can only be a year is written without a thousands separator.</summary>
-    private static bool IsYear(Field field) => field is { Min: >= 1000, Max: < 10000 };
-
-    private static string Rows(Field field, JsonElement rows, FormSources sources, ViewContext context) =>
-        string.Join(
-            "; ",
-            rows.EnumerateArray()
-                .Select(row =>
-                    string.Join(
-                        ", ",
-                        Of(
-                                field.Fields,
-                                sources with
-                                {
-                                    Values = row,
-                                    Given = null,
-                                    Examples = null,
-                                    Path = field.Id + ".",
-                                },
-                                context
-                            )
-                            .Select(inside => inside.ValueWords)
-                            .Where(words => !string.IsNullOrEmpty(words))
-                    )
-                )
-        );
-
-    private static string Person(int id, IReadOnlyList<OptionView>? options, ViewContext context)
-    {
-        var text = id.ToString(CultureInfo.InvariantCulture);
-        return options?.FirstOrDefault(option => option.Id == text)?.Label ?? context.NameOf(new PersonId(id));
-    }
-
-    private static string Label(string id, IReadOnlyList<OptionView>? options) =>
-        options?.FirstOrDefault(option => option.Id == id)?.Label ?? id;
+    ) => FieldKind.Of(field.Type).Print(field, value, new Names(field, options, sources, context));
 
     private static string Plain(JsonElement value) =>
         value.ValueKind == JsonValueKind.String ? value.GetString() ?? "" : value.ToString();
+
+    private sealed class Names(
+        Field repeat,
+        IReadOnlyList<OptionView>? options,
+        FormSources sources,
+        ViewContext context
+    ) : IFieldNames
+    {
+        public bool English => context.English;
+
+        public string Day(DateOnly day) => context.Day(day);
+
+        public string Option(string id) => LabelOf(id) ?? id;
+
+        public string Member(PersonId member) =>
+            LabelOf(member.Value.ToString(CultureInfo.InvariantCulture)) ?? context.NameOf(member);
+
+        public string Organisation(OrganisationId organisation) => context.Organisations.NameOf(organisation, English);
+
+        public string Row(JsonElement row)
+        {
+            var inRow = sources with { Values = row, Given = null, Examples = null, Path = repeat.Id + "." };
+            var words = Of(repeat.Fields, inRow, context).Select(column => column.ValueWords);
+            return string.Join(", ", words.Where(word => !string.IsNullOrEmpty(word)));
+        }
+
+        private string? LabelOf(string id) => options?.FirstOrDefault(option => option.Id == id)?.Label;
+    }
 }

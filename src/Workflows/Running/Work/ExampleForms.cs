@@ -28,7 +28,7 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
         {
             var values = Values(asked, JsonSerializer.SerializeToElement(data), outcome);
             if (!ofKind.TryGetPropertyValue(field.Id, out var example) && NeedsExample(field, values))
-                example = FormExamples.Of(field, values, Today, directory);
+                example = FormExamples.Of(field, new(values, Today, directory));
             if (example is not null)
                 data[field.Id] = example.DeepClone();
         }

@@ -220,10 +220,10 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
                         asked
                             .Fields.Select(inner => new RecordPath(
                                 $"{asked.Id}.{inner.Id}",
-                                FormReading.NameOf(inner.Type),
+                                FieldKind.IdOf(inner.Type),
                                 inner.Label
                             ))
-                            .Prepend(new(asked.Id, FormReading.NameOf(asked.Type), asked.Label))
+                            .Prepend(new(asked.Id, FieldKind.IdOf(asked.Type), asked.Label))
                     ),
                 ],
             },

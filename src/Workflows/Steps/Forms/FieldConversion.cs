@@ -12,8 +12,7 @@ namespace Procedures.Steps;
 internal static partial class FieldConversion
 {
     public const int TextLength = 500,
-        LongTextLength = 10_000,
-        MaxRows = FormReader.MostRows;
+        LongTextLength = 10_000;
 
     /// <summary>Larger than anything that an office counts, and small enough that sums do not overflow.</summary>
     internal const decimal MostNumber = 1_000_000_000_000_000;
@@ -43,94 +42,14 @@ internal static partial class FieldConversion
         JsonElement sent,
         string path,
         ImmutableArray<FieldError>.Builder errors
-    )
-    {
-        if (IsNothing(sent))
-            return null;
-        JsonNode? Refuse(string vi, string en)
-        {
-            errors.Add(new FieldError(path, new Text($"{field.Label.Vi}: {vi}", $"{field.Label.En}: {en}")));
-            return null;
-        }
-
-        switch (field.Type)
-        {
-            case FieldType.Text or FieldType.LongText:
-                var limit = field.Type == FieldType.Text ? TextLength : LongTextLength;
-                if (Clean(sent, field.Type == FieldType.LongText) is not { } text)
-                    return Refuse("cần một đoạn chữ.", "a text is needed.");
-                if (text.Length > limit)
-                    return Refuse(
-                        $"dài quá {limit.ToString("#,0", Vietnamese.Culture)} ký tự.",
-                        $"longer than {limit} characters."
-                    );
-                return text.Length == 0 ? null : JsonValue.Create(text);
-            case FieldType.Number:
-                if (NumberOf(sent) is not { } number)
-                    return Refuse("cần một số.", "a number is needed.");
-                if (Math.Abs(number) > (field.Whole ? int.MaxValue : MostNumber))
-                    return Refuse("số này lớn quá, đề nghị kiểm tra lại.", "this number is too large, check it.");
-                if (!field.Whole)
-                    return JsonValue.Create(number);
-                return number == decimal.Truncate(number)
-                    ? JsonValue.Create(decimal.Truncate(number))
-                    : Refuse("cần một số nguyên, ví dụ 14.", "a whole number is needed, e.g. 14.");
-            case FieldType.Date:
-                var typed = sent.ValueKind == JsonValueKind.String ? Raw(sent) : null;
-                return TypedDay.Read(typed) is { } day
-                        ? JsonValue.Create(day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture))
-                    : TypedDay.Wrong(typed) is var wrong ? Refuse(wrong.Vi, wrong.En)
-                    : null;
-            case FieldType.YesNo:
-                return YesNoOf(sent) is { } yes
-                    ? JsonValue.Create(yes)
-                    : Refuse("cần trả lời có hoặc không.", "yes or no is needed.");
-            case FieldType.Choice:
-                return Clean(sent, false) is { } choice
-                    ? JsonValue.Create(choice)
-                    : Refuse("cần chọn một mục.", "one option is needed.");
-            case FieldType.MultiChoice or FieldType.File:
-                var items = (sent.ValueKind == JsonValueKind.Array ? sent.EnumerateArray() : Enumerable.Repeat(sent, 1))
-                    .Where(item => !IsNothing(item))
-                    .Select(item => Clean(item, false))
-                    .ToList();
-                if (items.Any(item => item is null))
-                    return Refuse("cần một danh sách.", "a list is needed.");
-                return items.Count == 0
-                    ? null
-                    : new JsonArray([.. items.Distinct().Select(item => JsonValue.Create(item))]);
-            case FieldType.Member or FieldType.Organisation:
-                return NumberOf(sent) is { } id && id == decimal.Truncate(id) && id is > 0 and <= int.MaxValue
-                        ? JsonValue.Create((int)id)
-                    : field.Type == FieldType.Member ? Refuse("cần chọn một đảng viên.", "a member is needed.")
-                    : Refuse("cần chọn một tổ chức đảng.", "an organisation is needed.");
-            case FieldType.Scores:
-                return TypedScores.Read(field, sent, path, errors);
-            default:
-                if (
-                    sent.ValueKind != JsonValueKind.Array
-                    || sent.EnumerateArray()
-                        .Any(row => row.ValueKind is not (JsonValueKind.Object or JsonValueKind.Null))
-                )
-                    return Refuse("cần một danh sách các dòng.", "a list of rows is needed.");
-                if (sent.GetArrayLength() > MaxRows)
-                    return Refuse($"nhiều quá {MaxRows} dòng.", $"more than {MaxRows} rows.");
-                // Empty rows at the end are dropped. The other rows keep their indexes, so that errors appear where the values were typed.
-                var rows = sent.EnumerateArray()
-                    .Select((row, i) => Group(field.Fields, row, $"{path}[{i}].", errors))
-                    .ToList();
-                while (rows.Count > 0 && rows[^1].Count == 0)
-                    rows.RemoveAt(rows.Count - 1);
-                return rows.Count == 0 ? null : new JsonArray([.. rows]);
-        }
-    }
+    ) => IsNothing(sent) ? null : FieldKind.Of(field.Type).Convert(new SentValue(field, sent, path, errors));
 
     internal static bool IsNothing(JsonElement sent) =>
         sent.ValueKind is JsonValueKind.Null or JsonValueKind.Undefined
         || sent.ValueKind == JsonValueKind.String && Raw(sent) is { } text && string.IsNullOrWhiteSpace(text);
 
     /// <summary>Trimmed, NFC, line feeds only, without control characters (databases refuse some of them); null when it is no text or broken Unicode.</summary>
-    private static string? Clean(JsonElement sent, bool lines)
+    internal static string? Clean(JsonElement sent, bool lines)
     {
         var text = sent.ValueKind switch
         {
@@ -158,7 +77,7 @@ internal static partial class FieldConversion
         }
     }
 
-    private static string? Raw(JsonElement sent)
+    internal static string? Raw(JsonElement sent)
     {
         try
         {
@@ -189,21 +108,35 @@ internal static partial class FieldConversion
             : null;
     }
 
-    private static bool? YesNoOf(JsonElement sent) =>
-        sent.ValueKind switch
-        {
-            JsonValueKind.True => true,
-            JsonValueKind.False => false,
-            JsonValueKind.String => Raw(sent)?.Trim() switch
-            {
-                "true" or "True" or "on" or "yes" => true,
-                "false" or "False" or "no" => false,
-                _ => null,
-            },
-            _ => null,
-        };
-
     /// <summary>1.950 as Vietnamese writes it, with or without decimals after a comma.</summary>
     [GeneratedRegex(@"^-?\d{1,3}(\.\d{3})+(,\d+)?$", RegexOptions.CultureInvariant)]
     private static partial Regex VietnameseNumber();
+}
+
+/// <summary>What was sent for one field. It is never null or blank.</summary>
+internal readonly record struct SentValue(
+    Field Field,
+    JsonElement Json,
+    string Path,
+    ImmutableArray<FieldError>.Builder Errors
+)
+{
+    /// <summary>Adds an error after the field's label, and returns no value.</summary>
+    public JsonNode? Refuse(string vi, string en)
+    {
+        Errors.Add(new FieldError(Path, new Text($"{Field.Label.Vi}: {vi}", $"{Field.Label.En}: {en}")));
+        return null;
+    }
+
+    /// <summary>Reads a list of distinct texts. A single text is a list of one.</summary>
+    public JsonNode? AsList()
+    {
+        var sent = Json.ValueKind == JsonValueKind.Array ? Json.EnumerateArray() : Enumerable.Repeat(Json, 1);
+        var items = sent.Where(item => !FieldConversion.IsNothing(item))
+            .Select(item => FieldConversion.Clean(item, lines: false))
+            .ToList();
+        if (items.Contains(null))
+            return Refuse("cần một danh sách.", "a list is needed.");
+        return items.Count == 0 ? null : new JsonArray([.. items.Distinct().Select(item => JsonValue.Create(item))]);
+    }
 }

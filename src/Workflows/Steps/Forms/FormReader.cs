@@ -103,7 +103,7 @@ public static class FormReader
         foreach (var field in step.Fields)
             if (
                 (field.ShownWhen is not { } shown || shown.Holds(form) || shown.Holds(chosen))
-                && FormExamples.Of(field, form, today, directory) is { } example
+                && FormExamples.Of(field, new(form, today, directory)) is { } example
             )
                 form.Data[field.Id] = example;
         return JsonSerializer.SerializeToElement(form.Data);

@@ -21,7 +21,7 @@ internal static class TypedScores
         if (sent.ValueKind != JsonValueKind.Object)
             Take(Scores.Total, sent);
         else
-            foreach (var line in Lines(field.Scores!.By, sent).EnumerateObject().Take(FieldConversion.MaxRows))
+            foreach (var line in Lines(field.Scores!.By, sent).EnumerateObject().Take(FormReader.MostRows))
                 Take(line.Name, line.Value);
         return given.Count == 0 ? null : new JsonObject { [Scores.Given] = given };
 

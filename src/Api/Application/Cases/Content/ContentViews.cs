@@ -197,7 +197,7 @@ internal sealed class ContentViews(
     private ContentFieldView? Describe(Field field, RecordedStep step)
     {
         var (last, earlier) = (step.Last, step.Rounds.Reverse().Skip(1));
-        var type = FieldViews.TypeName(field.Type);
+        var type = FieldKind.IdOf(field.Type);
         var label = context.Say(context.Worded(field, @case, last.Drawn).Label);
         if (field.Type != FieldType.Repeat)
         {

@@ -1,0 +1,24 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+
+namespace Procedures.Steps;
+
+internal sealed class ChoiceFieldKind : FieldKind
+{
+    public override Text Name => new("Chọn một", "One of several");
+
+    public override string Print(Field field, JsonElement value, IFieldNames names) => names.Option(Plain(value));
+
+    internal override JsonNode? Convert(SentValue sent) =>
+        FieldConversion.Clean(sent.Json, lines: false) ?? sent.Refuse("cần chọn một mục.", "one option is needed.");
+
+    internal override void Check(JsonNode value, CheckedField at) => at.CheckOptions([value.GetValue<string>()]);
+
+    internal override Text Missing(Text label) => NotChosen(label);
+
+    internal override JsonNode? Invent(Field field, ExampleSources sources) =>
+        sources.OptionsOf(field).FirstOrDefault()?.Id;
+
+    internal override JsonNode? Fit(Value value, IFormDirectory directory) => AsText(value);
+}

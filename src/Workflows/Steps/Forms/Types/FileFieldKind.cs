@@ -1,0 +1,30 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+
+namespace Procedures.Steps;
+
+internal sealed class FileFieldKind : FieldKind
+{
+    public override Text Name => new("Tệp đính kèm", "File");
+
+    public override string Print(Field field, JsonElement value, IFieldNames names) =>
+        value.ValueKind == JsonValueKind.Array
+            ? $"{value.GetArrayLength()} {(names.English ? "files" : "tệp")}"
+            : Plain(value);
+
+    internal override JsonNode? Convert(SentValue sent) => sent.AsList();
+
+    internal override void Check(JsonNode value, CheckedField at)
+    {
+        if (!value.AsArray().GetValues<string>().All(at.Form.Directory.IsFile))
+            at.Refuse("không có tệp này; đề nghị tải lại.", "there is no such file; please upload it again.");
+        at.CheckCount(value.AsArray().Count, new("tệp", "files"));
+    }
+
+    internal override Text Missing(Text label) => new($"Đề nghị đính kèm: {label.Vi}.", $"Please attach: {label.En}.");
+
+    internal override JsonNode? Invent(Field field, ExampleSources sources) => null;
+
+    internal override JsonNode? Fit(Value value, IFormDirectory directory) => Value.Of(value.Items).ToJson();
+}

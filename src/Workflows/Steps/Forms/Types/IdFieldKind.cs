@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+
+namespace Procedures.Steps;
+
+/// <summary>A field that stores the id of a member or an organisation.</summary>
+/// <param name="everything">the source of options for a field that names none</param>
+/// <param name="needed">the error for a value that is no id</param>
+internal abstract class IdFieldKind(string everything, Text needed) : FieldKind
+{
+    internal static JsonValue? FirstId(ImmutableArray<FieldOption> options) =>
+        options.IsEmpty || !int.TryParse(options[0].Id, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
+            ? null
+            : JsonValue.Create(id);
+
+    internal override JsonNode? Convert(SentValue sent) =>
+        FieldConversion.NumberOf(sent.Json) is { } id and > 0 and <= int.MaxValue && id == decimal.Truncate(id)
+            ? (int)id
+            : sent.Refuse(needed.Vi, needed.En);
+
+    internal override Text Missing(Text label) => NotChosen(label);
+
+    internal override JsonNode? Invent(Field field, ExampleSources sources) =>
+        FirstId(field.OptionsFrom is null ? sources.Directory.Options(everything) : sources.OptionsOf(field));
+
+    /// <summary>A literal such as "cell-officials" names a source of options, not a person.</summary>
+    internal override JsonNode? Fit(Value value, IFormDirectory directory) =>
+        value.Number is { } id ? (int)id : FirstId(directory.Options(value.Print()));
+
+    protected static bool IsOffered(int id, CheckedField at) =>
+        at.Field.OptionsFrom is null
+        || at.Options.Any(option => option.Id == id.ToString(CultureInfo.InvariantCulture));
+}
+
+internal sealed class MemberFieldKind() : IdFieldKind("members", new("cần chọn một đảng viên.", "a member is needed."))
+{
+    public override Text Name => new("Đảng viên", "Member");
+
+    public override string Print(Field field, JsonElement value, IFieldNames names) =>
+        Value.From(value).Number is { } id ? names.Member(new PersonId((int)id)) : Plain(value);
+
+    internal override void Check(JsonNode value, CheckedField at)
+    {
+        var id = value.GetValue<int>();
+        if (!at.Form.Directory.IsMember(new PersonId(id)))
+            at.Refuse("không có đảng viên này.", "there is no such member.");
+        else if (!IsOffered(id, at))
+            at.Refuse("không thuộc danh sách được chọn.", "is not among those who may be chosen.");
+    }
+}
+
+internal sealed class OrganisationFieldKind()
+    : IdFieldKind("organisations", new("cần chọn một tổ chức đảng.", "an organisation is needed."))
+{
+    public override Text Name => new("Tổ chức", "Organisation");
+
+    public override string Print(Field field, JsonElement value, IFieldNames names) =>
+        Value.From(value).Number is { } id ? names.Organisation(new OrganisationId((int)id)) : Plain(value);
+
+    internal override void Check(JsonNode value, CheckedField at)
+    {
+        var id = value.GetValue<int>();
+        if (!at.Form.Directory.IsOrganisation(new OrganisationId(id)))
+            at.Refuse("không có tổ chức đảng này.", "there is no such organisation.");
+        else if (!IsOffered(id, at))
+            at.Refuse("không thuộc danh sách được chọn.", "is not among those that may be chosen.");
+    }
+}

@@ -1,0 +1,56 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+
+namespace Procedures.Steps;
+
+internal sealed class NumberFieldKind : FieldKind
+{
+    public override Text Name => new("Số", "Number");
+
+    public override string Print(Field field, JsonElement value, IFieldNames names)
+    {
+        // a year has no thousands separator
+        var isYear = field is { Min: >= 1000, Max: < 10000 };
+        return FieldConversion.NumberOf(value)?.ToString(isYear ? "0" : "#,0.##", names.Numbers) ?? Plain(value);
+    }
+
+    internal override JsonNode? Convert(SentValue sent)
+    {
+        if (FieldConversion.NumberOf(sent.Json) is not { } number)
+            return sent.Refuse("cần một số.", "a number is needed.");
+        if (Math.Abs(number) > (sent.Field.Whole ? int.MaxValue : FieldConversion.MostNumber))
+            return sent.Refuse("số này lớn quá, đề nghị kiểm tra lại.", "this number is too large, check it.");
+        if (!sent.Field.Whole)
+            return number;
+        return number == decimal.Truncate(number)
+            ? decimal.Truncate(number)
+            : sent.Refuse("cần một số nguyên, ví dụ 14.", "a whole number is needed, e.g. 14.");
+    }
+
+    internal override void Check(JsonNode value, CheckedField at)
+    {
+        var number = value.GetValue<decimal>();
+        if (at.Field.Min is { } min && number < min)
+            at.Refuse($"không được nhỏ hơn {Print(min)}.", $"must not be less than {Print(min)}.");
+        if (at.Field.Max is { } max && number > max)
+            at.Refuse($"không được lớn hơn {Print(max)}.", $"must not be more than {Print(max)}.");
+        foreach (var term in at.Field.NotBefore)
+            if (term.Of(at.Values).Number is { } least && number < least)
+                at.RefuseAsSubject(
+                    $"({Print(number)}) không được ít hơn {at.NameOf(term).Vi} ({Print(least)}).",
+                    $"({Print(number)}) must not be less than {at.NameOf(term).En} ({Print(least)})."
+                );
+        foreach (var term in at.Field.NotAfter)
+            if (term.Of(at.Values).Number is { } most && number > most)
+                at.RefuseAsSubject(
+                    $"({Print(number)}) không được nhiều hơn {at.NameOf(term).Vi} ({Print(most)}).",
+                    $"({Print(number)}) must not be more than {at.NameOf(term).En} ({Print(most)})."
+                );
+    }
+
+    internal override JsonNode Invent(Field field, ExampleSources sources) =>
+        Math.Min(Math.Max(1, field.Min ?? 1), field.Max ?? decimal.MaxValue);
+
+    private static string Print(decimal number) => Value.Of(number).Print();
+}

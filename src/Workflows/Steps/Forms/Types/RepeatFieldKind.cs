@@ -1,0 +1,61 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+
+namespace Procedures.Steps;
+
+internal sealed class RepeatFieldKind : FieldKind
+{
+    public override Text Name => new("Nhóm lặp lại", "Repeated group");
+
+    public override string Print(Field field, JsonElement value, IFieldNames names) =>
+        value.ValueKind == JsonValueKind.Array ? string.Join("; ", value.EnumerateArray().Select(names.Row)) : "";
+
+    internal override JsonNode? Convert(SentValue sent)
+    {
+        var list = sent.Json;
+        if (list.ValueKind != JsonValueKind.Array || !list.EnumerateArray().All(IsRow))
+            return sent.Refuse("cần một danh sách các dòng.", "a list of rows is needed.");
+        if (list.GetArrayLength() > FormReader.MostRows)
+            return sent.Refuse($"nhiều quá {FormReader.MostRows} dòng.", $"more than {FormReader.MostRows} rows.");
+        var rows = list.EnumerateArray()
+            .Select((row, i) => FieldConversion.Group(sent.Field.Fields, row, $"{sent.Path}[{i}].", sent.Errors))
+            .ToList();
+        // Only the empty rows at the end are dropped, so that errors appear where the values were typed.
+        while (rows.Count > 0 && rows[^1].Count == 0)
+            rows.RemoveAt(rows.Count - 1);
+        return rows.Count == 0 ? null : new JsonArray([.. rows]);
+    }
+
+    internal override void Check(JsonNode value, CheckedField at)
+    {
+        var rows = value.AsArray();
+        foreach (var (index, row) in rows.Index())
+            at.Form.Row(at.Field.Fields, row!.AsObject(), at.Values, $"{at.Path}[{index}].");
+        foreach (var column in at.Field.Fields.Where(column => column.Unique))
+            CheckUnique(column, rows, at);
+        at.CheckCount(rows.Count, new("dòng", "rows"));
+    }
+
+    internal override Text Missing(Text label) =>
+        new($"Đề nghị thêm ít nhất một dòng: {label.Vi}.", $"Please add at least one row: {label.En}.");
+
+    internal override JsonNode Invent(Field field, ExampleSources sources) => FormExamples.Rows(field, sources);
+
+    internal override JsonNode? Fit(Value value, IFormDirectory directory) => Value.Of(value.Items).ToJson();
+
+    private static bool IsRow(JsonElement row) => row.ValueKind is JsonValueKind.Object or JsonValueKind.Null;
+
+    private static void CheckUnique(Field column, JsonArray rows, CheckedField at)
+    {
+        var firstRows = new Dictionary<string, int>();
+        foreach (var (index, row) in rows.Index())
+        {
+            var key = RowKeys.Of(row![column.Id]?.ToString());
+            if (key.Length == 0 || firstRows.TryAdd(key, index + 1))
+                continue;
+            var cell = at with { Field = column, Path = $"{at.Path}[{index}].{column.Id}" };
+            cell.Refuse($"trùng với dòng {firstRows[key]}.", $"the same as in row {firstRows[key]}.");
+        }
+    }
+}

@@ -1,0 +1,30 @@
+using System.Text.Json.Nodes;
+using Procedures.Definitions;
+
+namespace Procedures.Steps;
+
+internal class TextFieldKind(int longest = FieldConversion.TextLength, bool hasLines = false) : FieldKind
+{
+    public override Text Name => new("Chữ (một dòng)", "Text");
+
+    internal override JsonNode? Convert(SentValue sent)
+    {
+        if (FieldConversion.Clean(sent.Json, hasLines) is not { } text)
+            return sent.Refuse("cần một đoạn chữ.", "a text is needed.");
+        if (text.Length > longest)
+            return sent.Refuse(
+                $"dài quá {longest.ToString("#,0", Vietnamese.Culture)} ký tự.",
+                $"longer than {longest} characters."
+            );
+        return text.Length == 0 ? null : text;
+    }
+
+    internal override JsonNode Invent(Field field, ExampleSources sources) => "Mẫu";
+
+    internal override JsonNode? Fit(Value value, IFormDirectory directory) => AsText(value);
+}
+
+internal sealed class LongTextFieldKind() : TextFieldKind(FieldConversion.LongTextLength, hasLines: true)
+{
+    public override Text Name => new("Đoạn văn", "Long text");
+}

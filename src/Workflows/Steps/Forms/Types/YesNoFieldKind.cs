@@ -1,0 +1,36 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace Procedures.Steps;
+
+internal sealed class YesNoFieldKind : FieldKind
+{
+    public override Text Name => new("Có hoặc không", "Yes or no");
+
+    public override string Print(Field field, JsonElement value, IFieldNames names)
+    {
+        var answer = value.ValueKind == JsonValueKind.True ? new Text("Có", "Yes") : new Text("Không", "No");
+        return names.English ? answer.En : answer.Vi;
+    }
+
+    internal override JsonNode? Convert(SentValue sent) =>
+        AnswerOf(sent.Json) ?? sent.Refuse("cần trả lời có hoặc không.", "yes or no is needed.");
+
+    internal override Text Missing(Text label) => NotChosen(label);
+
+    internal override JsonNode Invent(Field field, ExampleSources sources) => true;
+
+    private static bool? AnswerOf(JsonElement sent) =>
+        sent.ValueKind switch
+        {
+            JsonValueKind.True => true,
+            JsonValueKind.False => false,
+            JsonValueKind.String => FieldConversion.Raw(sent)?.Trim() switch
+            {
+                "true" or "True" or "on" or "yes" => true,
+                "false" or "False" or "no" => false,
+                _ => null,
+            },
+            _ => null,
+        };
+}
