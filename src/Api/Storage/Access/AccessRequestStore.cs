@@ -42,36 +42,18 @@ public sealed class AccessRequestStore(IDatabase database)
     private const string Select =
         "select number, at, asked_by, asked_by_name, summary, state, answered_at, answered_by_name, reason from access_requests";
 
-    private static readonly Statement ReadOne = new($"{Select} where number = $1", Int);
-    private static readonly Statement ReadRecent = new(
-        $"{Select} where answered_at is null or answered_at >= $1",
-        Long
-    );
-    private static readonly Statement ReadAct = new("select act from access_requests where number = $1", Int);
+    private static readonly Statement ReadOne = new($"{Select} where number = $1:int");
+    private static readonly Statement ReadRecent = new($"{Select} where answered_at is null or answered_at >= $1:long");
+    private static readonly Statement ReadAct = new("select act from access_requests where number = $1:int");
     private static readonly Statement ReadAny = new("select 1 from access_requests limit 1");
     private static readonly Statement ReadSame = new(
-        "select number from access_requests where answered_at is null and asked_by = $1 and act = $2 and summary = $3",
-        Int,
-        Str,
-        Str
+        "select number from access_requests where answered_at is null and asked_by = $1:int and act = $2:text and summary = $3:text"
     );
     private static readonly Statement Insert = new(
-        "insert into access_requests (number, at, asked_by, asked_by_name, act, summary, state) values ($1, $2, $3, $4, $5, $6, $7)",
-        Int,
-        Long,
-        Int,
-        Str,
-        Str,
-        Str,
-        Str
+        "insert into access_requests (number, at, asked_by, asked_by_name, act, summary, state) values ($1:int, $2:long, $3:int, $4:text, $5:text, $6:text, $7:text)"
     );
     private static readonly Statement Answer = new(
-        "update access_requests set state = $2, answered_at = $3, answered_by_name = $4, reason = $5 where number = $1 and answered_at is null",
-        Int,
-        Str,
-        Long,
-        Str,
-        Str
+        "update access_requests set state = $2:text, answered_at = $3:long, answered_by_name = $4:text, reason = $5:text where number = $1:int and answered_at is null"
     );
 
     // ended posts count too: the two-person rule stays in force after they end

@@ -47,55 +47,36 @@ public sealed class AccountStore(IDatabase database)
     private const string Columns =
         "a.user_name, a.password_hash, a.person, a.enabled, coalesce(p.name, a.user_name), a.issuer, a.sub, p.email, a.place, a.stamp, a.one_time, a.one_time_until, a.totp_secret, a.totp_step, a.recovery_hashes from accounts a left join persons p on p.id = a.person";
 
-    private static readonly Statement ByName = new($"select {Columns} where a.user_name = $1", Str);
-    private static readonly Statement BySubject = new($"select {Columns} where a.issuer = $1 and a.sub = $2", Str, Str);
+    private static readonly Statement ByName = new($"select {Columns} where a.user_name = $1:text");
+    private static readonly Statement BySubject = new($"select {Columns} where a.issuer = $1:text and a.sub = $2:text");
     private static readonly Statement ByPerson = new(
-        $"select {Columns} where a.person = $1 order by a.enabled desc, a.user_name",
-        Int
+        $"select {Columns} where a.person = $1:int order by a.enabled desc, a.user_name"
     );
     private static readonly ManyStatement ByPersons = new(
-        $"select {Columns} where a.person in ($keys) order by a.enabled desc, a.user_name",
-        Int
+        $"select {Columns} where a.person in ($keys:int) order by a.enabled desc, a.user_name"
     );
     private static readonly Statement All = new($"select {Columns} order by a.enabled desc, a.user_name");
     private static readonly Statement ReadVersion = new(
         "select (select coalesce(max(number), 0) from administration_acts), (select count(*) from accounts where one_time)"
     );
     private static readonly Statement InOrder = new(
-        $"select {Columns} where a.place > 0 order by a.place limit $1",
-        Int
+        $"select {Columns} where a.place > 0 order by a.place limit $1:int"
     );
     private static readonly Statement Put = new(
         """
         insert into accounts (user_name, password_hash, person, enabled, issuer, sub, place, stamp, one_time, one_time_until, totp_secret, totp_step, recovery_hashes)
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+        values ($1:text, $2:text, $3:int, $4:flag, $5:text, $6:text, $7:int, $8:text, $9:flag, $10:long, $11:text, $12:long, $13:text)
         on conflict (user_name) do update set password_hash = $2, person = $3, enabled = $4, issuer = $5, sub = $6, place = $7, stamp = $8, one_time = $9, one_time_until = $10,
         totp_secret = $11, totp_step = $12, recovery_hashes = $13
-        """,
-        Str,
-        Str,
-        Int,
-        Flag,
-        Str,
-        Str,
-        Int,
-        Str,
-        Flag,
-        Long,
-        Str,
-        Long,
-        Str
+        """
     );
     private static readonly Statement PutHash = new(
-        "update accounts set password_hash = $3 where user_name = $1 and password_hash = $2",
-        Str,
-        Str,
-        Str
+        "update accounts set password_hash = $3:text where user_name = $1:text and password_hash = $2:text"
     );
     private static readonly Statement ReadAddresses = new(
         "select p.id, p.name, p.cell, p.email from accounts a join persons p on p.id = a.person where p.email is not null order by p.id"
     );
-    private static readonly Statement PutEmail = new("update persons set email = $2 where id = $1", Int, Str);
+    private static readonly Statement PutEmail = new("update persons set email = $2:text where id = $1:int");
 
     public async Task<Account?> FindAsync(string userName, CancellationToken cancel = default) =>
         await OneAsync(ByName.With(Key(userName)), cancel);
@@ -131,12 +112,8 @@ public sealed class AccountStore(IDatabase database)
     }
 
     /// <summary>The accounts of the demo, in the order in which a visitor wants them.</summary>
-    public async Task<ImmutableArray<Account>> DemoAsync(int limit = 200, CancellationToken cancel = default)
-    {
-        var accounts = ImmutableArray.CreateBuilder<Account>();
-        await database.ReadAsync(cancel, new Query(InOrder.With(limit), row => accounts.Add(Read(row))));
-        return accounts.ToImmutable();
-    }
+    public async Task<ImmutableArray<Account>> DemoAsync(int limit = 200, CancellationToken cancel = default) =>
+        [.. await database.ListAsync(InOrder.With(limit), Read, cancel)];
 
     /// <summary>Returns the sign-in names of these persons. A person without one is left out.</summary>
     public async Task<IReadOnlyDictionary<PersonId, string>> UserNamesAsync(

@@ -53,10 +53,7 @@ public static class AuditLog
         ("people", Int)
     );
     private static readonly Statement ReadKey = new(
-        "select body_hash, person, organisation from administration_acts where acted_by = $1 and route = $2 and key = $3",
-        Int,
-        Str,
-        Str
+        "select body_hash, person, organisation from administration_acts where acted_by = $1:int and route = $2:text and key = $3:text"
     );
 
     /// <summary>Takes the next entry's number, which makes other acts wait. Use it only in a transaction that runs alone.</summary>

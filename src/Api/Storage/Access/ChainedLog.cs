@@ -15,10 +15,9 @@ internal sealed class ChainedLog
     private const int Block = 2_000;
 
     private static readonly Statement ReadCounter = new(
-        "select last from case_numbers where prefix = $1 and year = 0",
-        Str
+        "select last from case_numbers where prefix = $1:text and year = 0"
     );
-    private static readonly Statement DropSetting = new("delete from settings where name = $1", Str);
+    private static readonly Statement DropSetting = new("delete from settings where name = $1:text");
 
     private readonly string counter;
     private readonly Column[] types;
@@ -45,9 +44,9 @@ internal sealed class ChainedLog
             $"insert into {table} ({names}, hash) values ({values}, sha256({previous} || ${columns.Length + 2}))",
             [.. types, Bytes, Bytes]
         );
-        readBlock = new($"select {names}, hash from {table} where number > $1 order by number limit {Block}", Int);
-        readHash = new($"select hash from {table} where number = $1", Int);
-        setHash = new($"update {table} set hash = $2 where number = $1", Int, Bytes);
+        readBlock = new($"select {names}, hash from {table} where number > $1:int order by number limit {Block}");
+        readHash = new($"select hash from {table} where number = $1:int");
+        setHash = new($"update {table} set hash = $2:bytes where number = $1:int");
     }
 
     /// <summary>Returns the first of the numbers. Other writers wait until this transaction ends.</summary>

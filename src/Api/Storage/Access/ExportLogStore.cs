@@ -7,8 +7,7 @@ namespace Procedures.Api.Storage.Access;
 public sealed class ExportLogStore(IDatabase database)
 {
     private static readonly Statement Since = new(
-        "select acted_by, acted_by_name, at, people from administration_acts where people is not null and at >= $1 order by at",
-        Long
+        "select acted_by, acted_by_name, at, people from administration_acts where people is not null and at >= $1:long order by at"
     );
 
     /// <summary>The oldest first.</summary>

@@ -10,33 +10,20 @@ public sealed class SessionStore(IDatabase database)
     private const string Columns =
         "id, user_name, stamp, kind, began_at, seen_at, ends_at, device, address, audit_entry";
 
-    private static readonly Statement ById = new($"select {Columns} from sessions where id = $1", Str);
+    private static readonly Statement ById = new($"select {Columns} from sessions where id = $1:text");
     private static readonly Statement ByAccount = new(
-        $"select {Columns} from sessions where user_name = $1 and stamp = (select stamp from accounts where user_name = $1) order by audit_entry desc",
-        Str
+        $"select {Columns} from sessions where user_name = $1:text and stamp = (select stamp from accounts where user_name = $1) order by audit_entry desc"
     );
     private static readonly Statement ReadIdToken = new(
-        "select id_token from sessions where id = $1 and id_token is not null",
-        Str
+        "select id_token from sessions where id = $1:text and id_token is not null"
     );
     private static readonly Statement Add = new(
-        $"insert into sessions ({Columns}, id_token) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)",
-        Str,
-        Str,
-        Str,
-        Int,
-        Long,
-        Long,
-        Long,
-        Str,
-        Str,
-        Int,
-        Str
+        $"insert into sessions ({Columns}, id_token) values ($1:text, $2:text, $3:text, $4:int, $5:long, $6:long, $7:long, $8:text, $9:text, $10:int, $11:text)"
     );
-    private static readonly Statement PutSeen = new("update sessions set seen_at = $2 where id = $1", Str, Long);
-    private static readonly Statement PutStamp = new("update sessions set stamp = $2 where id = $1", Str, Str);
-    private static readonly Statement Drop = new("delete from sessions where id = $1 and user_name = $2", Str, Str);
-    private static readonly Statement DropExpired = new("delete from sessions where ends_at <= $1", Long);
+    private static readonly Statement PutSeen = new("update sessions set seen_at = $2:long where id = $1:text");
+    private static readonly Statement PutStamp = new("update sessions set stamp = $2:text where id = $1:text");
+    private static readonly Statement Drop = new("delete from sessions where id = $1:text and user_name = $2:text");
+    private static readonly Statement DropExpired = new("delete from sessions where ends_at <= $1:long");
 
     /// <summary>The sessions that have the account's present stamp, the newest first.</summary>
     public Task<List<Session>> OfAccountAsync(string userName) => database.ListAsync(ByAccount.With(userName), Read);

@@ -14,11 +14,7 @@ public static class SignInKeys
     private static readonly Statement DropCookieKeys = new("delete from data_protection_keys");
     private static readonly Statement DropSessions = new("delete from sessions");
     private static readonly Statement RevokeServiceTokens = new("update service_accounts set token_hash = null");
-    private static readonly Statement PutStamp = new(
-        "update accounts set stamp = $2 where user_name = $1",
-        Column.Str,
-        Column.Str
-    );
+    private static readonly Statement PutStamp = new("update accounts set stamp = $2:text where user_name = $1:text");
 
     /// <summary>Ends every session and token, in one transaction. The next host that starts makes new keys.</summary>
     public static async Task ReplaceAsync(IDatabase database, CancellationToken cancel = default)

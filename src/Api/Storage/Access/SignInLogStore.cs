@@ -12,9 +12,7 @@ public sealed class SignInLogStore(IDatabase database)
     private const string Count = "select count(*) from administration_acts where person = $1 and act = $2";
 
     private static readonly Statement Latest = new(
-        $"select at, other_name, detail from {SignIns} and person = $1 and number <> $2 order by number desc limit 1",
-        Int,
-        Int
+        $"select at, other_name, detail from {SignIns} and person = $1:int and number <> $2:int order by number desc limit 1"
     );
     private static readonly Statement CountSinceOwn = new(
         $"{Count} and number > coalesce((select max(number) from {SignIns} and person = $1), 0)",

@@ -10,9 +10,7 @@ internal sealed class StoredKeys(IDatabase database) : IXmlRepository
 {
     private static readonly Statement Read = new("select xml from data_protection_keys order by name");
     private static readonly Statement Add = new(
-        "insert into data_protection_keys (name, xml) values ($1, $2) on conflict (name) do nothing",
-        Str,
-        Str
+        "insert into data_protection_keys (name, xml) values ($1:text, $2:text) on conflict (name) do nothing"
     );
 
     public IReadOnlyCollection<XElement> GetAllElements()

@@ -49,48 +49,34 @@ public sealed class AnchorStore(IDatabase database)
         "select until, entries, cases, hash, audit_log_end, access_log_end from anchors order by until"
     );
     private static readonly Statement ReadPage = new(
-        "select until, entries, cases, hash, audit_log_end, access_log_end from anchors where until < $1 order by until desc limit $2",
-        Long,
-        Int
+        "select until, entries, cases, hash, audit_log_end, access_log_end from anchors where until < $1:long order by until desc limit $2:int"
     );
     private static readonly Statement ReadStretch = new(
-        "select case_id, number, hash from case_events where at >= $1 and at < $2 order by case_id, number",
-        Long,
-        Long
+        "select case_id, number, hash from case_events where at >= $1:long and at < $2:long order by case_id, number"
     )
     {
         IsLong = true,
     };
     private static readonly Statement ReadSealed = new(
-        "select case_id, number, hash, at from case_events where at < $1 order by case_id, number",
-        Long
+        "select case_id, number, hash, at from case_events where at < $1:long order by case_id, number"
     )
     {
         IsLong = true,
     };
 
     private static readonly Statement ReadPapers = new(
-        "select seal, at from frozen_papers where at >= $1 and at < $2 order by seal",
-        Long,
-        Long
+        "select seal, at from frozen_papers where at >= $1:long and at < $2:long order by seal"
     );
 
     // no "on conflict": if two hosts race, the second must get an error
     private static readonly Statement Insert = new(
-        "insert into anchors (until, entries, cases, hash, audit_log_end, access_log_end) values ($1, $2, $3, $4, $5, $6)",
-        Long,
-        Int,
-        Int,
-        Bytes,
-        Int,
-        Int
+        "insert into anchors (until, entries, cases, hash, audit_log_end, access_log_end) values ($1:long, $2:int, $3:int, $4:bytes, $5:int, $6:int)"
     );
 
     /// <summary>Seals what was written before <paramref name="until"/> and is not sealed yet; null when that was done already, by this host or another.</summary>
     public async Task<Anchor?> TakeAsync(Instant until, CancellationToken cancel = default)
     {
-        Anchor? last = null;
-        await database.ReadAsync(cancel, new Query(ReadLast.With(), row => last = ReadAnchor(row)));
+        var last = await database.OneAsync<Anchor?>(ReadLast.With(), ReadAnchor, cancel);
         if (last is not null && last.Until >= until)
             return null;
         using var seal = new Seal(last, until);
@@ -133,8 +119,7 @@ public sealed class AnchorStore(IDatabase database)
     /// <summary>Recomputes every seal and compares it with the stored one. Reads every entry once.</summary>
     public async Task<AnchorReport> CheckAsync(CancellationToken cancel = default)
     {
-        var anchors = new List<Anchor>();
-        await database.ReadAsync(cancel, new Query(ReadAll.With(), row => anchors.Add(ReadAnchor(row))));
+        var anchors = await database.ListAsync(ReadAll.With(), ReadAnchor, cancel);
         if (anchors.Count == 0)
             return new(0, 0, []);
         // each seal is chained to the stored previous anchor, so that one broken anchor does not break all later ones

@@ -100,12 +100,8 @@ public sealed class Backups
     private string Aside() =>
         store is SqliteStore own ? $"{own.File}.{Path.GetRandomFileName()}" : Path.GetTempFileName();
 
-    private async Task<bool> HasRestrictedAsync(CancellationToken cancel)
-    {
-        var any = false;
-        await store.ReadAsync(cancel, new Query(AnyRestricted.With(), _ => any = true));
-        return any;
-    }
+    private async Task<bool> HasRestrictedAsync(CancellationToken cancel) =>
+        await store.AnyAsync(AnyRestricted.With(), cancel);
 
     /// <summary>
     /// Reminds the operator of the key after every backup, because a lost key is otherwise noticed only when a restore is needed. Also
@@ -318,9 +314,7 @@ public sealed class Backups
             return own.IsThere;
         if (!await store.ExistsAsync(cancel))
             return false;
-        var any = false;
-        await store.ReadAsync(cancel, new Query(AnySetting.With(), _ => any = true));
-        return any;
+        return await store.AnyAsync(AnySetting.With(), cancel);
     }
 
     private static async Task CopyFileAsync(string file, string copy, CancellationToken cancel)

@@ -20,44 +20,32 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
     private const int Block = 2000;
 
     private static readonly Statement Persons = new(
-        "select id, name, search, sorted from persons where id > $1 order by id limit $2",
-        Int,
-        Int
+        "select id, name, search, sorted from persons where id > $1:int order by id limit $2:int"
     );
     private static readonly Statement PutPerson = new(
-        "update persons set search = $2, sorted = $3 where id = $1",
-        Int,
-        Str,
-        Str
+        "update persons set search = $2:text, sorted = $3:text where id = $1:int"
     );
     private static readonly Statement Organisations = new("select id, name, name_en, code, search from organisations");
     private static readonly Statement PutOrganisation = new(
-        "update organisations set search = $2 where id = $1",
-        Int,
-        Str
+        "update organisations set search = $2:text where id = $1:int"
     );
 
     // the subject of an open case comes from its first entry: later corrections change forms, not the key
     private static readonly Statement Cases = new(
         $"""
         select c.id, c.number, c.subject_name, c.search, e.payload from {CaseRows.ForSystem} c
-        left join case_events e on e.case_id = c.id and e.number = 1 and c.subject_kind = 'applicant' and c.closed_at is null where c.id > $1 order by c.id limit $2
-        """,
-        Case,
-        Int
+        left join case_events e on e.case_id = c.id and e.number = 1 and c.subject_kind = 'applicant' and c.closed_at is null where c.id > $1:case order by c.id limit $2:int
+        """
     );
-    private static readonly Statement PutCase = new("update cases set search = $2 where id = $1", Case, Str);
+    private static readonly Statement PutCase = new("update cases set search = $2:text where id = $1:case");
 
     // two open cases may get the same key, if earlier rules distinguished their people by letters that look the same
     private static readonly Statement KeepSubject = new(
         """
         insert into open_subjects (procedure, subject_key, another, case_id)
-        select $1, $2, coalesce((select max(another) + 1 from open_subjects where procedure = $1 and subject_key = $2), 0), $3
+        select $1:text, $2:bytes, coalesce((select max(another) + 1 from open_subjects where procedure = $1 and subject_key = $2), 0), $3:case
         where not exists (select 1 from open_subjects where procedure = $1 and subject_key = $2 and case_id = $3)
-        """,
-        Str,
-        Bytes,
-        Case
+        """
     );
 
     public async Task RenewAsync(CancellationToken cancel)

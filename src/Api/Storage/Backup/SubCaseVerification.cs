@@ -11,15 +11,11 @@ namespace Procedures.Api.Storage.Backup;
 internal static class SubCaseVerification
 {
     private static readonly Statement ReadRow = new(
-        $"select grassroots, unit_path, state, result, done_on, late, next_due, added, undone_by, structure, shown, {SubCaseStatements.Days} from sub_cases where case_id = $1",
-        Case
+        $"select grassroots, unit_path, state, result, done_on, late, next_due, added, undone_by, structure, shown, {SubCaseStatements.Days} from sub_cases where case_id = $1:case"
     );
 
     private static readonly Statement ReadPlace = new(
-        "select 1 from sub_cases where parent = $1 and step = $2 and \"row\" = $3",
-        Case,
-        Str,
-        Long
+        "select 1 from sub_cases where parent = $1:case and step = $2:text and \"row\" = $3:long"
     );
 
     /// <summary>Describes how the row differs from its case. Returns null if they agree.</summary>
@@ -67,17 +63,11 @@ internal static class SubCaseVerification
     }
 
     /// <summary>Lists the sums that do not match their rows.</summary>
-    public static async Task<List<string>> SumsAsync(IDatabase database, CancellationToken cancel)
-    {
-        var wrong = new List<string>();
-        await database.ReadAsync(
-            cancel,
-            new Query(SubCaseStatements.ReadWrong.With(), row =>
-                wrong.Add(
-                    $"campaign {row.Case(0)}: \"{row.Text(3)}\" of organisation {row.Organisation(2)} is {-row.Int(4)} more than its rows say"
-                )
-            )
+    public static async Task<List<string>> SumsAsync(IDatabase database, CancellationToken cancel) =>
+        await database.ListAsync(
+            SubCaseStatements.ReadWrong.With(),
+            row =>
+                $"campaign {row.Case(0)}: \"{row.Text(3)}\" of organisation {row.Organisation(2)} is {-row.Int(4)} more than its rows say",
+            cancel
         );
-        return wrong;
-    }
 }

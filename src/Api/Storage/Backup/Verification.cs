@@ -56,65 +56,48 @@ public sealed class Verification(
     private const int AtOnce = 4;
 
     private static readonly Statement ReadIds = new(
-        $"select id from {CaseRows.ForSystem} where id > $1 order by id limit $2",
-        Case,
-        Int
+        $"select id from {CaseRows.ForSystem} where id > $1:case order by id limit $2:int"
     );
     private static readonly Statement ReadCase = new(
-        $"select state, unit_path, head, version, status, state_digest, class from {CaseRows.ForSystem} where id = $1",
-        Case
+        $"select state, unit_path, head, version, status, state_digest, class from {CaseRows.ForSystem} where id = $1:case"
     );
     private static readonly Statement ReadEntries = new(
-        $"select {Entries.Columns}, format, digest, hash from case_events where case_id = $1 order by number",
-        Case
+        $"select {Entries.Columns}, format, digest, hash from case_events where case_id = $1:case order by number"
     );
     private static readonly Statement ReadItems = new(
-        "select item, step, class, state, version, claimed_by, returned, opened_at, done_at, done_by, outcome, due, statutory, unit_path, sheet_group, part from work_items where case_id = $1",
-        Case
+        "select item, step, class, state, version, claimed_by, returned, opened_at, done_at, done_by, outcome, due, statutory, unit_path, sheet_group, part from work_items where case_id = $1:case"
     );
     private static readonly Statement ReadAssignees = new(
-        "select item, person, role, organisation, how, box, returned from work_item_assignees where case_id = $1",
-        Case
+        "select item, person, role, organisation, how, box, returned from work_item_assignees where case_id = $1:case"
     );
     private static readonly Statement ReadKnowers = new(
-        """select number, person, name, role, organisation, part, step, since, until, why, "by" from circle where case_id = $1""",
-        Case
+        """select number, person, name, role, organisation, part, step, since, until, why, "by" from circle where case_id = $1:case"""
     );
     private static readonly Statement ReadDeadlines = new(
-        """select deadline, "of", class, is_span, is_wait, work_item, statutory, start, due, passed, resting, next_at, unit_path, is_reminder, working_days, extended_by from deadlines where case_id = $1""",
-        Case
+        """select deadline, "of", class, is_span, is_wait, work_item, statutory, start, due, passed, resting, next_at, unit_path, is_reminder, working_days, extended_by from deadlines where case_id = $1:case"""
     );
     private static readonly Statement ReadMails = new(
-        "select key, kind, class, person, name, entry from outbox where case_id = $1",
-        Case
+        "select key, kind, class, person, name, entry from outbox where case_id = $1:case"
     );
     private static readonly Statement ReadPapers = new(
-        "select issuer, series, book, number, serial, code, step, paper_date, lapsed from papers where case_id = $1",
-        Case
+        "select issuer, series, book, number, serial, code, step, paper_date, lapsed from papers where case_id = $1:case"
     );
     private static readonly Statement ReadMeetings = new(
-        "select organisation, body, day, entry, class, sheet from meetings where case_id = $1",
-        Case
+        "select organisation, body, day, entry, class, sheet from meetings where case_id = $1:case"
     );
     private static readonly Statement ReadOpenings = new(
-        "select subject_key, period from openings where case_id = $1",
-        Case
+        "select subject_key, period from openings where case_id = $1:case"
     );
     private static readonly Statement IsRestricted = new(
-        $"select 1 from {CaseRows.ForSystem} where id = $1 and {ByClass.NeedToKnow}",
-        Case
+        $"select 1 from {CaseRows.ForSystem} where id = $1:case and {ByClass.NeedToKnow}"
     );
     private static readonly Statement CountRecordsOf = new(
-        "select count(*) from records where person = $1 and cause = $2",
-        Int,
-        Str
+        "select count(*) from records where person = $1:int and cause = $2:text"
     );
     private static readonly Statement CountRecordsAt = new(
-        "select count(*) from records where organisation = $1 and cause = $2",
-        Int,
-        Str
+        "select count(*) from records where organisation = $1:int and cause = $2:text"
     );
-    private static readonly Statement CountMemberRows = new("select count(*) from member_rows where cause = $1", Str);
+    private static readonly Statement CountMemberRows = new("select count(*) from member_rows where cause = $1:text");
 
     public async Task<VerifyReport> RunAsync(TextWriter? log = null, CancellationToken cancel = default)
     {
@@ -124,8 +107,7 @@ public sealed class Verification(
         progress.Begin("Số hồ sơ đã kiểm tra", "Cases verified");
         while (true)
         {
-            var ids = new List<CaseId>(Block);
-            await database.ReadAsync(cancel, new Query(ReadIds.With(last, Block), row => ids.Add(row.Case(0))));
+            var ids = await database.ListAsync(ReadIds.With(last, Block), row => row.Case(0), cancel);
             var found = new (Count Found, bool Restricted)[ids.Count];
             var parallel = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel };
             await Parallel.ForAsync(0, ids.Count, parallel, async (at, _) =>

@@ -57,24 +57,16 @@ public readonly record struct PlannedRow(
 public sealed class CampaignStore(IDatabase database)
 {
     private static readonly Statement ReadWork = new(
-        "select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.case_id = $1 and w.step = $2 and w.state = 'open' and a.person = $3 and a.box in ('mine', 'queue') limit 1",
-        Case,
-        Str,
-        Int
+        "select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.case_id = $1:case and w.step = $2:text and w.state = 'open' and a.person = $3:int and a.box in ('mine', 'queue') limit 1"
     );
     private static readonly ManyStatement ReadOwn = new(
-        "select distinct c.case_id from campaigns c where c.case_id in ($keys) and exists (select 1 from sub_cases s where s.parent = c.case_id and s.unit_path >= $1 and s.unit_path < $2)",
-        Case,
-        Str,
-        Str
+        "select distinct c.case_id from campaigns c where c.case_id in ($keys:case) and exists (select 1 from sub_cases s where s.parent = c.case_id and s.unit_path >= $1:text and s.unit_path < $2:text)"
     );
     private static readonly Statement ReadKeepers = new(
         """
         select distinct a.person, p.name from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item join persons p on p.id = a.person
-        where w.case_id = $1 and w.step = $2 and w.state = 'open' and a.box in ('mine', 'queue') order by a.person
-        """,
-        Case,
-        Str
+        where w.case_id = $1:case and w.step = $2:text and w.state = 'open' and a.box in ('mine', 'queue') order by a.person
+        """
     );
 
     private const string Columns =
@@ -90,97 +82,56 @@ public sealed class CampaignStore(IDatabase database)
         $"select {Columns} from campaigns where state in ('answered', 'withdrawn', 'discarded') order by launched_at, case_id"
     );
     private static readonly Statement ReadAnswers = new(
-        "select s.organisation, p.name, s.shown, s.person from sub_cases s left join persons p on p.id = s.person where s.parent = $1 and s.step = $2 and s.state in ('open', 'done', 'ended') and s.shown is not null order by s.\"row\"",
-        Case,
-        Str
+        "select s.organisation, p.name, s.shown, s.person from sub_cases s left join persons p on p.id = s.person where s.parent = $1:case and s.step = $2:text and s.state in ('open', 'done', 'ended') and s.shown is not null order by s.\"row\""
     );
     private static readonly Statement ReadAny = new("select 1 from campaigns where state <> 'ended' limit 1");
     private static readonly Statement ReadOne = new(
-        $"select {Columns} from campaigns where case_id = $1 order by step",
-        Case
+        $"select {Columns} from campaigns where case_id = $1:case order by step"
     );
     private static readonly ManyStatement ReadMany = new(
-        $"select {Columns} from campaigns where case_id in ($keys)",
-        Case
+        $"select {Columns} from campaigns where case_id in ($keys:case)"
     );
     private static readonly Statement ReadPlanned = new(
-        "select \"row\", organisation, person, unit_path, grassroots, added from sub_cases where parent = $1 and step = $2 and \"row\" > $3 and \"row\" < $4 and state = 'planned' order by \"row\" limit $5",
-        Case,
-        Str,
-        Long,
-        Long,
-        Int
+        "select \"row\", organisation, person, unit_path, grassroots, added from sub_cases where parent = $1:case and step = $2:text and \"row\" > $3:long and \"row\" < $4:long and state = 'planned' order by \"row\" limit $5:int"
     );
     private static readonly Statement ReadOpened = new(
-        "select \"row\", case_id from sub_cases where parent = $1 and step = $2 and \"row\" > $3 and state in ('open', 'done') and case_id is not null order by \"row\" limit $4",
-        Case,
-        Str,
-        Long,
-        Int
+        "select \"row\", case_id from sub_cases where parent = $1:case and step = $2:text and \"row\" > $3:long and state in ('open', 'done') and case_id is not null order by \"row\" limit $4:int"
     );
     private static readonly Statement MarkNotified = new(
-        "update campaigns set told = $3 where case_id = $1 and step = $2 and told < $3",
-        Case,
-        Str,
-        Int
+        "update campaigns set told = $3:int where case_id = $1:case and step = $2:text and told < $3"
     );
     private static readonly Statement ReadState = new(
-        "select state from campaigns where case_id = $1 and step = $2",
-        Case,
-        Str
+        "select state from campaigns where case_id = $1:case and step = $2:text"
     );
     private static readonly Statement ReadLeaving = new(
-        $"select s.case_id, s.reason from sub_cases s join {CaseRows.ForSystem} c on c.id = s.case_id where s.parent = $1 and s.step = $2 and s.state = 'removed' and c.status in ('running', 'suspended') order by s.\"row\"",
-        Case,
-        Str
+        $"select s.case_id, s.reason from sub_cases s join {CaseRows.ForSystem} c on c.id = s.case_id where s.parent = $1:case and s.step = $2:text and s.state = 'removed' and c.status in ('running', 'suspended') order by s.\"row\""
     );
 
-    private static readonly Statement DropRows = new(
-        "delete from sub_cases where parent = $1 and step = $2",
-        Case,
-        Str
-    );
+    private static readonly Statement DropRows = new("delete from sub_cases where parent = $1:case and step = $2:text");
     private static readonly Statement DropCounts = new(
-        "delete from sub_case_counts where parent = $1 and step = $2",
-        Case,
-        Str
+        "delete from sub_case_counts where parent = $1:case and step = $2:text"
     );
     private static readonly Statement Laid = new(
-        "update campaigns set state = 'opening', total = (select count(*) from sub_cases where parent = $1 and step = $2 and state = 'planned') where case_id = $1 and step = $2 and state = 'preparing'",
-        Case,
-        Str
+        "update campaigns set state = 'opening', total = (select count(*) from sub_cases where parent = $1:case and step = $2:text and state = 'planned') where case_id = $1 and step = $2 and state = 'preparing'"
     );
     private static readonly Statement Move = new(
-        "update campaigns set state = $4 where case_id = $1 and step = $2 and state = $3",
-        Case,
-        Str,
-        Str,
-        Str
+        "update campaigns set state = $4:text where case_id = $1:case and step = $2:text and state = $3:text"
     );
     private static readonly Statement Opened = new(
         """
-        update campaigns set state = 'running' where case_id = $1 and step = $2 and state = 'opening' and not exists (select 1 from sub_cases where parent = $1 and step = $2 and state = 'planned')
-        """,
-        Case,
-        Str
+        update campaigns set state = 'running' where case_id = $1:case and step = $2:text and state = 'opening' and not exists (select 1 from sub_cases where parent = $1 and step = $2 and state = 'planned')
+        """
     );
 
     private static readonly Statement ReadCounts = new(
-        "select organisation, counted, n from sub_case_counts where parent = $1 and step = $2 and n <> 0",
-        Case,
-        Str
+        "select organisation, counted, n from sub_case_counts where parent = $1:case and step = $2:text and n <> 0"
     );
     private static readonly Statement ReadCountsVersion = new(
-        "select count(*), coalesce(sum(n), 0) from sub_case_counts where parent = $1 and step = $2 and n <> 0",
-        Case,
-        Str
+        "select count(*), coalesce(sum(n), 0) from sub_case_counts where parent = $1:case and step = $2:text and n <> 0"
     );
 
     private static readonly ManyStatement ReadCountsAt = new(
-        "select organisation, counted, n from sub_case_counts where parent = $1 and step = $2 and organisation in ($keys) and n <> 0",
-        Int,
-        Case,
-        Str
+        "select organisation, counted, n from sub_case_counts where parent = $1:case and step = $2:text and organisation in ($keys:int) and n <> 0"
     );
 
     // covers every procedure that the step opens
@@ -195,25 +146,12 @@ public sealed class CampaignStore(IDatabase database)
         .. Enumerable
             .Range(1, Campaign.MostMilestones)
             .Select(n => new Statement(
-                $"select due_{n}, organisation, count(*) from sub_cases where parent = $1 and step = $2 and state in ('open', 'done') and reached_{n} is null and due_{n} is not null group by due_{n}, organisation order by due_{n}, organisation",
-                Case,
-                Str
+                $"select due_{n}, organisation, count(*) from sub_cases where parent = $1:case and step = $2:text and state in ('open', 'done') and reached_{n} is null and due_{n} is not null group by due_{n}, organisation order by due_{n}, organisation"
             )),
     ];
 
     private static readonly Statement Lay = new(
-        "insert into sub_cases (parent, step, \"row\", organisation, person, unit_path, grassroots, state, added, late, reason) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)",
-        Case,
-        Str,
-        Long,
-        Int,
-        Int,
-        Str,
-        Int,
-        Str,
-        Flag,
-        Flag,
-        Str
+        "insert into sub_cases (parent, step, \"row\", organisation, person, unit_path, grassroots, state, added, late, reason) values ($1:case, $2:text, $3:long, $4:int, $5:int, $6:text, $7:int, $8:text, $9:flag, $10:flag, $11:text)"
     )
     {
         PutsRow = true,
@@ -238,31 +176,22 @@ public sealed class CampaignStore(IDatabase database)
         StoredCampaign campaign,
         OrganisationDirectory directory,
         CancellationToken cancel
-    )
-    {
-        var answers = new List<GivenAnswer>();
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadAnswers.With(campaign.Id, campaign.Step), row =>
-                answers.Add(
-                    new(row.TextOrNull(1) ?? directory.NameOf(row.Organisation(0)), JsonElement.Parse(row.Text(2)))
-                    {
-                        Organisation = row.IntOrNull(3) is null ? row.Organisation(0) : null,
-                        Member = row.IntOrNull(3) is { } person ? new PersonId(person) : null,
-                    }
-                )
+    ) =>
+        await database.ListAsync(
+            ReadAnswers.With(campaign.Id, campaign.Step),
+            row => new GivenAnswer(
+                row.TextOrNull(1) ?? directory.NameOf(row.Organisation(0)),
+                JsonElement.Parse(row.Text(2))
             )
+            {
+                Organisation = row.IntOrNull(3) is null ? row.Organisation(0) : null,
+                Member = row.IntOrNull(3) is { } person ? new PersonId(person) : null,
+            },
+            cancel
         );
-        return answers;
-    }
 
     /// <summary>Checks whether any campaign is not over yet.</summary>
-    public async Task<bool> IsAnyAsync(CancellationToken cancel)
-    {
-        var any = false;
-        await database.ReadAsync(cancel, new Query(ReadAny.With(), _ => any = true));
-        return any;
-    }
+    public async Task<bool> IsAnyAsync(CancellationToken cancel) => await database.AnyAsync(ReadAny.With(), cancel);
 
     /// <summary>The steps of a case that have been launched.</summary>
     public Task<ImmutableArray<StoredCampaign>> OfAsync(CaseId @case, CancellationToken cancel = default) =>
@@ -415,15 +344,8 @@ public sealed class CampaignStore(IDatabase database)
         CancellationToken cancel = default
     ) => (await database.WriteAsync([Move.With(campaign.Id, campaign.Step, from, to)], cancel))[0] == 1;
 
-    public async Task<string?> StateAsync(StoredCampaign campaign, CancellationToken cancel)
-    {
-        string? state = null;
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadState.With(campaign.Id, campaign.Step), row => state = row.Text(0))
-        );
-        return state;
-    }
+    public async Task<string?> StateAsync(StoredCampaign campaign, CancellationToken cancel) =>
+        await database.OneAsync(ReadState.With(campaign.Id, campaign.Step), row => row.Text(0), cancel);
 
     /// <summary>Returns the subjects whose cases of one procedure are not opened yet.</summary>
     /// <param name="hold">set inside the commit that opens them, to lock the rows until it ends</param>
@@ -465,17 +387,12 @@ public sealed class CampaignStore(IDatabase database)
     public async Task<List<(CaseId Case, string Ground)>> LeavingAsync(
         StoredCampaign campaign,
         CancellationToken cancel
-    )
-    {
-        var cases = new List<(CaseId, string)>();
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadLeaving.With(campaign.Id, campaign.Step), row =>
-                cases.Add((row.Case(0), row.TextOrNull(1) ?? ""))
-            )
+    ) =>
+        await database.ListAsync(
+            ReadLeaving.With(campaign.Id, campaign.Step),
+            row => (row.Case(0), row.TextOrNull(1) ?? ""),
+            cancel
         );
-        return cases;
-    }
 
     /// <summary>Cases that may still reach a milestone.</summary>
     public async Task<List<(long Row, CaseId Case)>> OpenedAfterAsync(
@@ -483,17 +400,12 @@ public sealed class CampaignStore(IDatabase database)
         long row,
         int count,
         CancellationToken cancel
-    )
-    {
-        var cases = new List<(long, CaseId)>(count);
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadOpened.With(campaign.Id, campaign.Step, row, count), found =>
-                cases.Add((found.Long(0), found.Case(1)))
-            )
+    ) =>
+        await database.ListAsync(
+            ReadOpened.With(campaign.Id, campaign.Step, row, count),
+            found => (found.Long(0), found.Case(1)),
+            cancel
         );
-        return cases;
-    }
 
     /// <summary>Records that all cases have been notified of the milestone moves so far.</summary>
     public Task MarkNotifiedAsync(StoredCampaign campaign, CancellationToken cancel) =>
@@ -634,28 +546,16 @@ public sealed class CampaignStore(IDatabase database)
         StoredCampaign campaign,
         int milestone,
         CancellationToken cancel
-    )
-    {
-        var waiting = new List<(DateOnly, OrganisationId, int)>();
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadWaiting[milestone].With(campaign.Id, campaign.Step), row =>
-                waiting.Add((row.Day(0), row.Organisation(1), (int)row.Long(2)))
-            )
+    ) =>
+        await database.ListAsync(
+            ReadWaiting[milestone].With(campaign.Id, campaign.Step),
+            row => (row.Day(0), row.Organisation(1), (int)row.Long(2)),
+            cancel
         );
-        return waiting;
-    }
 
     /// <summary>Returns how many sub-cases the campaign still waits for.</summary>
-    public async Task<int> OpenAsync(StoredCampaign campaign, CancellationToken cancel)
-    {
-        var open = 0;
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadOpen.With(campaign.Id, campaign.Step), row => open = (int)row.Long(0))
-        );
-        return open;
-    }
+    public async Task<int> OpenAsync(StoredCampaign campaign, CancellationToken cancel) =>
+        await database.OneAsync(ReadOpen.With(campaign.Id, campaign.Step), row => (int)row.Long(0), cancel);
 
     public Task<bool> HasOpenAsync(StoredCampaign campaign, CancellationToken cancel = default) =>
         database.AnyAsync(ReadAnyOpen.With(campaign.Id, campaign.Step), cancel);

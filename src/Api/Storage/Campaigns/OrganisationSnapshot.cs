@@ -11,17 +11,12 @@ public sealed class OrganisationSnapshot
 {
     private static readonly Statement ReadRecords = new(
         """
-        select organisation, data from records where organisation is not null and kind in ('congress', 'profile') and valid_from <= $1 and (valid_to is null or valid_to >= $1) and state is null
-        and unit_path >= $2 and unit_path < $3 and id not in (select replaces from records where replaces is not null and organisation is not null) order by id
-        """,
-        Day,
-        Str,
-        Str
+        select organisation, data from records where organisation is not null and kind in ('congress', 'profile') and valid_from <= $1:day and (valid_to is null or valid_to >= $1) and state is null
+        and unit_path >= $2:text and unit_path < $3:text and id not in (select replaces from records where replaces is not null and organisation is not null) order by id
+        """
     );
     private static readonly Statement ReadMembers = new(
-        "select cell, state, count(*) from persons where state in ('official', 'probationary') and unit_path >= $1 and unit_path < $2 group by cell, state",
-        Str,
-        Str
+        "select cell, state, count(*) from persons where state in ('official', 'probationary') and unit_path >= $1:text and unit_path < $2:text group by cell, state"
     );
 
     private readonly Dictionary<(OrganisationId, string), Value> noted = [];

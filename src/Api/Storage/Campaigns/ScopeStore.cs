@@ -24,9 +24,7 @@ public sealed class ScopeStore(IDatabase database)
     private const int Page = 1_000;
 
     private static readonly Statement ReadPeople = new(
-        "select id from persons where unit_path >= $1 and unit_path < $2",
-        Str,
-        Str
+        "select id from persons where unit_path >= $1:text and unit_path < $2:text"
     );
     private static readonly Statement ReadMembers = Reading(Said("record")),
         ReadStates = Reading($"p.name, {Said("state")}, {Said("organisation")}");
@@ -36,14 +34,9 @@ public sealed class ScopeStore(IDatabase database)
     private static Statement Reading(string columns) =>
         new(
             $"""
-            select p.id, {columns} from (select id, name, (select max(n.id) from member_rows n where n.person = persons.id and n.valid_from <= $3 and (n.valid_to is null or n.valid_to >= $3)) as answers
-            from persons where id >= $1 and id <= $2 and unit_path || '' >= $4 and unit_path || '' < $5) p order by p.id
-            """,
-            Int,
-            Int,
-            Day,
-            Str,
-            Str
+            select p.id, {columns} from (select id, name, (select max(n.id) from member_rows n where n.person = persons.id and n.valid_from <= $3:day and (n.valid_to is null or n.valid_to >= $3)) as answers
+            from persons where id >= $1:int and id <= $2:int and unit_path || '' >= $4:text and unit_path || '' < $5:text) p order by p.id
+            """
         );
 
     private static string Said(string column) => $"(select r.{column} from member_rows r where r.id = p.answers)";

@@ -73,22 +73,17 @@ internal static class SubCaseStatements
 
     public static readonly Statement CountCase = Count(1, OfCase, Case),
         UncountCase = Count(-1, OfCase, Case);
-    public static readonly ManyStatement CountCases = new(Count(1, "s.case_id in ($keys)").Sql, Case);
-    public static readonly ManyStatement UncountCases = new(Count(-1, "s.case_id in ($keys)").Sql, Case);
+    public static readonly ManyStatement CountCases = new(Count(1, "s.case_id in ($keys:case)").Sql);
+    public static readonly ManyStatement UncountCases = new(Count(-1, "s.case_id in ($keys:case)").Sql);
     public static readonly Statement CountRows = Count(1, OfRows, Case, Str, Long, Long),
         UncountRows = Count(-1, OfRows, Case, Str, Long, Long);
 
     /// <summary>Adds to the stored counts an amount that the caller has calculated: see <see cref="SubCaseCount"/>.</summary>
     public static readonly Statement AddCount = new(
         """
-        insert into sub_case_counts (parent, step, organisation, counted, n) values ($1, $2, $3, $4, $5)
+        insert into sub_case_counts (parent, step, organisation, counted, n) values ($1:case, $2:text, $3:int, $4:text, $5:int)
         on conflict (parent, step, organisation, counted) do update set n = sub_case_counts.n + excluded.n
-        """,
-        Case,
-        Str,
-        Int,
-        Str,
-        Int
+        """
     )
     {
         PutsRow = true,
@@ -104,16 +99,14 @@ internal static class SubCaseStatements
     public static readonly Statement CountLaid = new(
         $"""
         insert into sub_case_counts (parent, step, organisation, counted, n)
-        select $1, $2, grassroots, counted, cast(sum(n) as integer) from (select grassroots, n, {Key} from
+        select $1:case, $2:text, grassroots, counted, cast(sum(n) as integer) from (select grassroots, n, {Key} from
         (select grassroots, opens, n, case k.i when 0 then '' when 1 then state when 2 then case when state = 'excluded' then 'x.' || coalesce(reason, '') end end as counted from
         (select grassroots, "row" >> 32 as opens, state, reason, count(*) as n from sub_cases s where {OfAll} group by 1, 2, 3, 4) alike cross join ({NumbersTo(
             2
         )}) k) two where counted is not null) one
         where true group by grassroots, counted order by grassroots, counted
         on conflict (parent, step, organisation, counted) do update set n = sub_case_counts.n + excluded.n
-        """,
-        Case,
-        Str
+        """
     );
 
     /// <summary>
@@ -121,24 +114,17 @@ internal static class SubCaseStatements
     /// </summary>
     public static readonly Statement Within = new(
         $"""
-        select counted, count(*) from (select {Key} from (select s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where s.parent = $1 and s.step = $2 and s.unit_path >= $3 and s.unit_path < $4) two) one
+        select counted, count(*) from (select {Key} from (select s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where s.parent = $1:case and s.step = $2:text and s.unit_path >= $3:text and s.unit_path < $4:text) two) one
         where counted is not null group by counted
-        """,
-        Case,
-        Str,
-        Str,
-        Str
+        """
     );
 
     /// <summary>Reads the counts of one unit for several campaigns.</summary>
     public static readonly ManyStatement WithinMany = new(
         $"""
-        select parent, step, counted, count(*) from (select parent, step, {Key} from (select s.parent, s.step, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where s.parent in ($keys) and s.unit_path >= $1 and s.unit_path < $2) two) one
+        select parent, step, counted, count(*) from (select parent, step, {Key} from (select s.parent, s.step, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where s.parent in ($keys:case) and s.unit_path >= $1:text and s.unit_path < $2:text) two) one
         where counted is not null group by parent, step, counted
-        """,
-        Case,
-        Str,
-        Str
+        """
     );
 
     /// <summary>Returns the condition that a sub-case has a milestone: it has a due day for it, or has reached it.</summary>
@@ -180,22 +166,15 @@ internal static class SubCaseStatements
     );
 
     /// <summary>Locks a sub-case's row before it is recounted.</summary>
-    public static readonly Statement HoldCase = new("update sub_cases set state = state where case_id = $1", Case);
+    public static readonly Statement HoldCase = new("update sub_cases set state = state where case_id = $1:case");
     public static readonly ManyStatement HoldCases = new(
-        "update sub_cases set state = state where case_id in ($keys)",
-        Case
+        "update sub_cases set state = state where case_id in ($keys:case)"
     );
     public static readonly Statement HoldRows = new(
-        "update sub_cases set state = state where parent = $1 and step = $2 and \"row\" >= $3 and \"row\" <= $4",
-        Case,
-        Str,
-        Long,
-        Long
+        "update sub_cases set state = state where parent = $1:case and step = $2:text and \"row\" >= $3:long and \"row\" <= $4:long"
     );
     public static readonly Statement HoldUnit = new(
-        "update sub_cases set state = state where parent = $1 and unit_path = $2",
-        Case,
-        Str
+        "update sub_cases set state = state where parent = $1:case and unit_path = $2:text"
     );
 
     // a subject who was removed from the scope stays removed, whatever the case does
@@ -301,156 +280,94 @@ internal static class SubCaseStatements
 
     /// <summary>Moves a row whose case was opened at another place in the tree than planned.</summary>
     public static readonly Statement Place = new(
-        "update sub_cases set organisation = $4, unit_path = $5, grassroots = $6 where parent = $1 and step = $2 and \"row\" = $3",
-        Case,
-        Str,
-        Long,
-        Int,
-        Str,
-        Int
+        "update sub_cases set organisation = $4:int, unit_path = $5:text, grassroots = $6:int where parent = $1:case and step = $2:text and \"row\" = $3:long"
     );
 
     // "added" marks a subject who was not included at the launch, not one who was removed and comes back
     /// <summary>Adds a subject to the scope, or adds it again.</summary>
     public static readonly Statement Plan = new(
         $"""
-        insert into sub_cases (parent, step, "row", organisation, person, unit_path, grassroots, state, added, late) values ($1, $2, $3, $4, $5, $6, $7, 'planned', true, false)
+        insert into sub_cases (parent, step, "row", organisation, person, unit_path, grassroots, state, added, late) values ($1:case, $2:text, $3:long, $4:int, $5:int, $6:text, $7:int, 'planned', true, false)
         on conflict (parent, step, "row") do update set state = 'planned', added = sub_cases.added or sub_cases.state = 'excluded', reason = null, case_id = null, result = null, done_on = null, late = false, next_due = null, undone_by = null, structure = null, shown = null,
         {string.Join(
             ", ",
             Milestones.Select(n => $"due_{n} = null, reached_{n} = null")
         )}, organisation = excluded.organisation, unit_path = excluded.unit_path, grassroots = excluded.grassroots
-        """,
-        Case,
-        Str,
-        Long,
-        Int,
-        Int,
-        Str,
-        Int
+        """
     );
 
     public static readonly Statement Remove = new(
-        "update sub_cases set state = 'removed', reason = $4 where parent = $1 and step = $2 and \"row\" = $3",
-        Case,
-        Str,
-        Long,
-        Str
+        "update sub_cases set state = 'removed', reason = $4:text where parent = $1:case and step = $2:text and \"row\" = $3:long"
     );
 
     /// <summary>Marks a planned subject as getting no case after all.</summary>
     public static readonly Statement Exclude = new(
-        "update sub_cases set state = 'excluded', reason = $4 where parent = $1 and step = $2 and \"row\" = $3",
-        Case,
-        Str,
-        Long,
-        Str
+        "update sub_cases set state = 'excluded', reason = $4:text where parent = $1:case and step = $2:text and \"row\" = $3:long"
     );
 
     public static readonly Statement ReadStanding = new(
-        $"select s.state, s.done_on, c.number from sub_cases s left join {CaseRows.ForSystem} c on c.id = s.case_id where s.parent = $1 and s.step = $2 and s.\"row\" = $3",
-        Case,
-        Str,
-        Long
+        $"select s.state, s.done_on, c.number from sub_cases s left join {CaseRows.ForSystem} c on c.id = s.case_id where s.parent = $1:case and s.step = $2:text and s.\"row\" = $3:long"
     );
 
     public static readonly Statement MoveUnit = new(
-        "update sub_cases set unit_path = $3, grassroots = $4 where parent = $1 and unit_path = $2",
-        Case,
-        Str,
-        Str,
-        Int
+        "update sub_cases set unit_path = $3:text, grassroots = $4:int where parent = $1:case and unit_path = $2:text"
     );
 
     public static readonly Statement Launch = new(
         """
-        insert into campaigns (case_id, step, name, definition_version, organisation, class, state, launched_at, total, launch, moves, told) values ($1, $2, $3, $4, $5, $6, 'preparing', $7, 0, $8, 0, 0)
+        insert into campaigns (case_id, step, name, definition_version, organisation, class, state, launched_at, total, launch, moves, told) values ($1:case, $2:text, $3:text, $4:text, $5:int, $6:int, 'preparing', $7:long, 0, $8:text, 0, 0)
         on conflict (case_id, step) do nothing
-        """,
-        Case,
-        Str,
-        Str,
-        Str,
-        Int,
-        Int,
-        Long,
-        Str
+        """
     );
 
     public static readonly Statement MoveMilestone = new(
-        "update campaigns set launch = $3, moves = moves + 1 where case_id = $1 and step = $2",
-        Case,
-        Str,
-        Str
+        "update campaigns set launch = $3:text, moves = moves + 1 where case_id = $1:case and step = $2:text"
     );
 
     public static readonly Statement ReadLaunch = new(
-        "select launch from campaigns where case_id = $1 and step = $2",
-        Case,
-        Str
+        "select launch from campaigns where case_id = $1:case and step = $2:text"
     );
 
     /// <summary>Marks a running campaign as having more cases to open or to end.</summary>
     public static readonly Statement Reopen = new(
-        "update campaigns set state = 'opening' where case_id = $1 and step = $2 and state = 'running'",
-        Case,
-        Str
+        "update campaigns set state = 'opening' where case_id = $1:case and step = $2:text and state = 'running'"
     );
 
     /// <summary>Resumes a campaign whose case has returned to its step. The open sub-cases are waited for again.</summary>
     public static readonly Statement Resume = new(
-        "update campaigns set state = 'running' where case_id = $1 and step = $2 and state = 'ended'",
-        Case,
-        Str
+        "update campaigns set state = 'running' where case_id = $1:case and step = $2:text and state = 'ended'"
     );
 
     /// <summary>Annuls the register's records that say who got no case and why.</summary>
     public static readonly Statement AnnulExcluded = new(
         """
         insert into records (kind, person, organisation, unit_path, valid_from, recorded_at, cause, state, replaces, data)
-        select r.kind, r.person, r.organisation, r.unit_path, r.valid_from, $2, r.cause, 'annulled', r.id, r.data from records r
-        where r.cause = $1 and r.state is null and not exists (select 1 from records n where n.replaces = r.id)
-        """,
-        Str,
-        Long
+        select r.kind, r.person, r.organisation, r.unit_path, r.valid_from, $2:long, r.cause, 'annulled', r.id, r.data from records r
+        where r.cause = $1:text and r.state is null and not exists (select 1 from records n where n.replaces = r.id)
+        """
     );
 
     /// <summary>Writes a record in the register for everybody who gets no case, with the reason.</summary>
     public static readonly Statement NoteExcluded = new(
         """
         insert into records (kind, person, organisation, unit_path, valid_from, recorded_at, cause, data)
-        select $3, person, case when person is null then organisation end, unit_path, $4, $5, $6, $7 || reason || $8 from sub_cases where parent = $1 and step = $2 and state = 'excluded' and reason is not null
+        select $3:text, person, case when person is null then organisation end, unit_path, $4:day, $5:long, $6:text, $7:text || reason || $8:text from sub_cases where parent = $1:case and step = $2:text and state = 'excluded' and reason is not null
         and exists (select 1 from campaigns where case_id = $1 and step = $2 and state = 'preparing') order by "row"
-        """,
-        Case,
-        Str,
-        Str,
-        Day,
-        Long,
-        Str,
-        Str,
-        Str
+        """
     );
 
     /// <summary>Locks the campaign before its scope is closed.</summary>
     public static readonly Statement HoldCampaign = new(
-        "update campaigns set state = state where case_id = $1 and step = $2",
-        Case,
-        Str
+        "update campaigns set state = state where case_id = $1:case and step = $2:text"
     );
 
     public static readonly Statement End = new(
-        "update campaigns set state = 'ended' where case_id = $1 and step = $2 and state not in ('answered', 'withdrawn', 'discarded')",
-        Case,
-        Str
+        "update campaigns set state = 'ended' where case_id = $1:case and step = $2:text and state not in ('answered', 'withdrawn', 'discarded')"
     );
 
     /// <summary>Ends a campaign with a state that makes its cases end too.</summary>
     public static readonly Statement EndAsking = new(
-        "update campaigns set state = $3 where case_id = $1 and step = $2",
-        Case,
-        Str,
-        Str
+        "update campaigns set state = $3:text where case_id = $1:case and step = $2:text"
     );
 
     /// <summary>Reads the columns of <see cref="Days"/>, starting at the given column.</summary>

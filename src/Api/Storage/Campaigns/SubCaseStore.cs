@@ -79,28 +79,17 @@ public sealed class SubCaseStore(IDatabase database)
     private static readonly Statement ReadGone = new(
         $"""
         select s.organisation, o.dissolved, o.successor from sub_cases s join organisations o on o.id = s.organisation
-        where s.parent = $1 and s.step = $2 and s.person is null and ((s.state in ('planned', 'open') and o.dissolved < $3) or s.state = 'ended') order by s."row" limit {MostGone}
-        """,
-        Case,
-        Str,
-        Day
+        where s.parent = $1:case and s.step = $2:text and s.person is null and ((s.state in ('planned', 'open') and o.dissolved < $3:day) or s.state = 'ended') order by s."row" limit {MostGone}
+        """
     );
     private static readonly Statement ReadRows = new(
-        "select \"row\" from sub_cases where parent = $1 and step = $2",
-        Case,
-        Str
+        "select \"row\" from sub_cases where parent = $1:case and step = $2:text"
     );
     private static readonly Statement ReadTogether = new(
-        "select distinct case_id from sub_cases where parent = $1 and unit_path >= $2 and unit_path < $3 and case_id is not null",
-        Case,
-        Str,
-        Str
+        "select distinct case_id from sub_cases where parent = $1:case and unit_path >= $2:text and unit_path < $3:text and case_id is not null"
     );
     private static readonly Statement ReadWithout = new(
-        "select distinct coalesce(p.name, o.name), s.reason, s.step from sub_cases s join organisations o on o.id = s.organisation left join persons p on p.id = s.person where s.parent = $1 and s.unit_path >= $2 and s.unit_path < $3 and s.state = 'excluded' order by 1",
-        Case,
-        Str,
-        Str
+        "select distinct coalesce(p.name, o.name), s.reason, s.step from sub_cases s join organisations o on o.id = s.organisation left join persons p on p.id = s.person where s.parent = $1:case and s.unit_path >= $2:text and s.unit_path < $3:text and s.state = 'excluded' order by 1"
     );
     public const int Size = 50;
     private static readonly DateOnly Never = new(9999, 12, 31);

@@ -79,8 +79,7 @@ public sealed record ChainReport(bool Whole, int Entries, int? BrokenAt);
 public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceData, DraftStore drafts, CaseClock clock)
 {
     private static readonly Statement ReadAny = new(
-        $"select {StoredCases.Of("cases")}, unit_path from {CaseRows.ForSystem} where id = $1",
-        Case
+        $"select {StoredCases.Of("cases")}, unit_path from {CaseRows.ForSystem} where id = $1:case"
     );
     private static readonly Statement ReadCase = new(
         $"select {StoredCases.Of("cases")}, unit_path from {CaseRows.ForViewer} where id = $1 and {CircleStatements.Exists}",
@@ -97,13 +96,10 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         Long
     );
     private static readonly Statement ReadCircle = new(
-        "select w.class, a.role, a.organisation, a.how from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.case_id = $1 and a.person = $2",
-        Case,
-        Int
+        "select w.class, a.role, a.organisation, a.how from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.case_id = $1:case and a.person = $2:int"
     );
     private static readonly Statement ReadChain = new(
-        $"select {Entries.Columns}, format, digest, hash from case_events where case_id = $1 order by number",
-        Case
+        $"select {Entries.Columns}, format, digest, hash from case_events where case_id = $1:case order by number"
     );
 
     /// <summary>Returns the case, or null if it does not exist or the reader may not see it.</summary>

@@ -164,9 +164,7 @@ public sealed class DueDeadlineStore
     private const long Lease = 60_000;
 
     private static readonly Statement ReadNext = new(
-        "select min(next_at) from deadlines where next_at is not null and next_at <= $1 and (claimed_until is null or claimed_until < $2)",
-        Long,
-        Long
+        "select min(next_at) from deadlines where next_at is not null and next_at <= $1:long and (claimed_until is null or claimed_until < $2:long)"
     );
 
     private readonly IDatabase database;
@@ -178,14 +176,10 @@ public sealed class DueDeadlineStore
         (this.database, this.time) = (database, time);
         claim = new Statement(
             $"""
-            update deadlines set claimed_until = $2 where (case_id, deadline) in (select case_id, deadline from deadlines
-            where next_at is not null and next_at <= $1 and (claimed_until is null or claimed_until < $3) order by next_at, case_id limit $4{database.SkipLocked})
+            update deadlines set claimed_until = $2:long where (case_id, deadline) in (select case_id, deadline from deadlines
+            where next_at is not null and next_at <= $1:long and (claimed_until is null or claimed_until < $3:long) order by next_at, case_id limit $4:int{database.SkipLocked})
             returning case_id, deadline, next_at
-            """,
-            Long,
-            Long,
-            Long,
-            Int
+            """
         );
     }
 
@@ -203,12 +197,11 @@ public sealed class DueDeadlineStore
         return await database.RunAsync(
             async session =>
             {
-                var due = new List<DueDeadline>();
-                await session.ReadAsync(
-                    new Query(claim.With(now, real + Lease, real, limit), row =>
-                        due.Add(new(row.Case(0), row.Int(1), row.Instant(2)))
-                    )
-                );
+                var due = await session.ListAsync(claim.With(now, real + Lease, real, limit), row => new DueDeadline(
+                    row.Case(0),
+                    row.Int(1),
+                    row.Instant(2)
+                ));
                 await session.CommitAsync([]);
                 return due.OrderBy(row => row.At)
                     .ThenBy(row => row.Case.Value)
@@ -224,13 +217,10 @@ public sealed class DueDeadlineStore
     /// Returns the earliest instant at or before <paramref name="now"/> that has unclaimed work. A movable clock steps from one such
     /// instant to the next.
     /// </summary>
-    public async Task<Instant?> NextAsync(Instant now, CancellationToken cancel = default)
-    {
-        Instant? next = null;
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadNext.With(now, Instant.From(time.GetUtcNow())), row => next = row.InstantOrNull(0))
+    public async Task<Instant?> NextAsync(Instant now, CancellationToken cancel = default) =>
+        await database.OneAsync(
+            ReadNext.With(now, Instant.From(time.GetUtcNow())),
+            row => row.InstantOrNull(0),
+            cancel
         );
-        return next;
-    }
 }

@@ -35,40 +35,25 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
     private static readonly TimeSpan OrphanAge = TimeSpan.FromDays(1);
 
     private static readonly Statement Begin = new(
-        "insert into files (id, name, type, size, sha256, uploaded_by, uploaded_at, class) values ($1, $2, $3, -1, '', $4, $5, 0)",
-        Str,
-        Str,
-        Str,
-        Int,
-        Long
+        "insert into files (id, name, type, size, sha256, uploaded_by, uploaded_at, class) values ($1:text, $2:text, $3:text, -1, '', $4:int, $5:long, 0)"
     );
     private static readonly Statement AddPart = new(
-        "insert into file_parts (file_id, number, content) values ($1, $2, $3)",
-        Str,
-        Int,
-        Bytes
+        "insert into file_parts (file_id, number, content) values ($1:text, $2:int, $3:bytes)"
     );
     private static readonly Statement Finish = new(
-        "update files set size = $2, sha256 = $3 where id = $1",
-        Str,
-        Long,
-        Str
+        "update files set size = $2:long, sha256 = $3:text where id = $1:text"
     );
-    private static readonly Statement DropParts = new("delete from file_parts where file_id = $1", Str);
-    private static readonly Statement Drop = new("delete from files where id = $1 and case_id is null", Str);
+    private static readonly Statement DropParts = new("delete from file_parts where file_id = $1:text");
+    private static readonly Statement Drop = new("delete from files where id = $1:text and case_id is null");
     private static readonly Statement Find = new(
-        "select name, type, size, sha256, uploaded_by, case_id from files where id = $1 and size >= 0",
-        Str
+        "select name, type, size, sha256, uploaded_by, case_id from files where id = $1:text and size >= 0"
     );
-    private static readonly Statement OfCase = new("select id, name from files where case_id = $1 and size >= 0", Case);
+    private static readonly Statement OfCase = new("select id, name from files where case_id = $1:case and size >= 0");
     private static readonly Statement ReadPart = new(
-        "select content from file_parts where file_id = $1 and number = $2",
-        Str,
-        Int
+        "select content from file_parts where file_id = $1:text and number = $2:int"
     );
     private static readonly Statement Orphans = new(
-        "select id from files where case_id is null and uploaded_at < $1 and not exists (select 1 from imports where file = files.id) and not exists (select 1 from papers where file = files.id) limit 100",
-        Long
+        "select id from files where case_id is null and uploaded_at < $1:long and not exists (select 1 from imports where file = files.id) and not exists (select 1 from papers where file = files.id) limit 100"
     );
 
     /// <summary>Stores an upload as a stream, without holding all of it in memory.</summary>
@@ -157,15 +142,12 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
     }
 
     /// <summary>Returns a scan from a register of papers. The caller checks first who may read the register.</summary>
-    public async Task<StoredFile?> OfRegisterAsync(string id, CancellationToken cancel = default)
-    {
-        StoredFile? file = null;
-        await database.ReadAsync(
-            cancel,
-            new Query(Find.With(id), row => file = new(id, row.Text(0), row.Long(2), row.Text(3), row.Text(1)))
+    public async Task<StoredFile?> OfRegisterAsync(string id, CancellationToken cancel = default) =>
+        await database.OneAsync<StoredFile?>(
+            Find.With(id),
+            row => new(id, row.Text(0), row.Long(2), row.Text(3), row.Text(1)),
+            cancel
         );
-        return file;
-    }
 
     /// <summary>
     /// Returns the names of a case's files by id. The caller must show only the names of files that the reader has seen through the gate.
@@ -203,10 +185,10 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         var dropped = 0;
         while (true)
         {
-            var orphans = new List<string>();
-            await database.ReadAsync(
-                cancel,
-                new Query(Orphans.With(Instant.From(time.GetUtcNow() - OrphanAge)), row => orphans.Add(row.Text(0)))
+            var orphans = await database.ListAsync(
+                Orphans.With(Instant.From(time.GetUtcNow() - OrphanAge)),
+                row => row.Text(0),
+                cancel
             );
             foreach (var id in orphans)
                 await database.WriteAsync([DropParts.With(id), Drop.With(id)], cancel);

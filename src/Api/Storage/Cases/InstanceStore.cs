@@ -36,10 +36,7 @@ public sealed record InstanceRow(
 /// <summary>Lists cases page by page for those who maintain the procedures. It uses the same gate as every list.</summary>
 public sealed class InstanceStore(IDatabase database)
 {
-    private static readonly Statement ReadVersion = new(
-        $"select version from {CaseRows.ForSystem} where id = $1",
-        Case
-    );
+    private static readonly Statement ReadVersion = new($"select version from {CaseRows.ForSystem} where id = $1:case");
 
     public async Task<(ImmutableArray<InstanceRow> Items, int Total)> ListAsync(
         ReadScope scope,

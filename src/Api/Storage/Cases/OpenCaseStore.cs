@@ -24,34 +24,25 @@ public sealed record KnownCase(
 public sealed class OpenCaseStore(IDatabase database)
 {
     private static readonly Statement OfProcedure = new(
-        $"select subject_kind, subject_person, organisation, number from {CaseRows.ForAnybody} c where procedure = $1 and status in ('running', 'suspended')",
-        Str
+        $"select subject_kind, subject_person, organisation, number from {CaseRows.ForAnybody} c where procedure = $1:text and status in ('running', 'suspended')"
     );
     private static readonly Statement CountAt = new(
-        $"select count(*), count(parent) from {CaseRows.ForAnybody} c where organisation = $1 and status in ('running', 'suspended')",
-        Int
+        $"select count(*), count(parent) from {CaseRows.ForAnybody} c where organisation = $1:int and status in ('running', 'suspended')"
     );
     private static readonly Statement SubCasesAbout = new(
-        $"select id from {CaseRows.ForSystem} where subject_person = $1 and parent is not null and status in ('running', 'suspended') order by opened_at",
-        Int
+        $"select id from {CaseRows.ForSystem} where subject_person = $1:int and parent is not null and status in ('running', 'suspended') order by opened_at"
     );
     private static readonly Statement CasesBelow = new(
-        $"select id from {CaseRows.ForAnybody} c where unit_path >= $1 and unit_path < $2 and status in ('running', 'suspended')",
-        Str,
-        Str
+        $"select id from {CaseRows.ForAnybody} c where unit_path >= $1:text and unit_path < $2:text and status in ('running', 'suspended')"
     );
     private static readonly Statement Every = new(
         $"select procedure, organisation, subject_name, id, case when status = 'running' then version end from {CaseRows.ForSystem}"
     );
     private static readonly Statement RunningOfPeriod = new(
-        $"select id from {CaseRows.ForSystem} where procedure = $1 and period = $2 and status = 'running' order by number",
-        Str,
-        Str
+        $"select id from {CaseRows.ForSystem} where procedure = $1:text and period = $2:text and status = 'running' order by number"
     );
     private static readonly Statement RunningAt = new(
-        $"select id from {CaseRows.ForSystem} where organisation = $1 and procedure = $2 and status = 'running' order by number",
-        Int,
-        Str
+        $"select id from {CaseRows.ForSystem} where organisation = $1:int and procedure = $2:text and status = 'running' order by number"
     );
 
     /// <summary>Need-to-know cases are not among them.</summary>

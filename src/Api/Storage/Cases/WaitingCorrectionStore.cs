@@ -8,19 +8,13 @@ namespace Procedures.Api.Storage.Cases;
 public sealed class WaitingCorrectionStore(IDatabase database)
 {
     private static readonly Statement Add = new(
-        "insert into waiting_corrections (case_id, step, person) values ($1, $2, $3)",
-        Case,
-        Str,
-        Int
+        "insert into waiting_corrections (case_id, step, person) values ($1:case, $2:text, $3:int)"
     );
     private static readonly Statement Drop = new(
-        "delete from waiting_corrections where case_id = $1 and step = $2",
-        Case,
-        Str
+        "delete from waiting_corrections where case_id = $1:case and step = $2:text"
     );
     private static readonly Statement Read = new(
-        "select distinct case_id from waiting_corrections where person = $1 order by case_id",
-        Int
+        "select distinct case_id from waiting_corrections where person = $1:int order by case_id"
     );
 
     /// <summary>The cases in which somebody is asked. The caller reads each of them through the gate.</summary>

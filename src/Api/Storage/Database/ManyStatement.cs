@@ -22,6 +22,10 @@ internal sealed class ManyStatement(string sql, Column key, params Column[] othe
         )),
     ];
 
+    /// <param name="typedSql">see <see cref="TypedSql"/>: "where id in ($keys:int)"</param>
+    public ManyStatement(string typedSql)
+        : this(TypedSql.WithoutTypes(typedSql), TypedSql.Keys(typedSql), TypedSql.Parameters(typedSql)) { }
+
     /// <summary>The most keys in one query. More keys are split over several queries.</summary>
     public const int Most = 500;
 

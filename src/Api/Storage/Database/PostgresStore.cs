@@ -15,10 +15,7 @@ namespace Procedures.Api.Storage.Database;
 internal sealed class PostgresStore : IStore
 {
     private static readonly Statement TakeNumbers = new(
-        "insert into case_numbers (prefix, year, last) values ($1, $2, $3) on conflict (prefix, year) do update set last = case_numbers.last + $3 returning last",
-        Column.Str,
-        Column.Int,
-        Column.Int
+        "insert into case_numbers (prefix, year, last) values ($1:text, $2:int, $3:int) on conflict (prefix, year) do update set last = case_numbers.last + $3 returning last"
     );
     private static readonly Call[] Begin = [new Statement("begin").With()];
 

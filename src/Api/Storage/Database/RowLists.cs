@@ -1,6 +1,6 @@
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>The common case of reading: one statement, whose rows become a list.</summary>
+/// <summary>The common cases of reading: one statement, whose rows become a list or one value.</summary>
 internal static class RowLists
 {
     public static async Task<List<T>> ListAsync<T>(
@@ -29,6 +29,17 @@ internal static class RowLists
         Func<Row, T> read,
         CancellationToken cancel = default
     ) => (await database.ListAsync(call, read, cancel)).Single();
+
+    /// <summary>For a statement that has one row or none. Without a row, the result is the type's default.</summary>
+    public static async Task<T?> OneAsync<T>(
+        this IDatabase database,
+        Call call,
+        Func<Row, T> read,
+        CancellationToken cancel = default
+    ) => (await database.ListAsync(call, read, cancel)).LastOrDefault();
+
+    public static async Task<T?> OneAsync<T>(this ITransaction transaction, Call call, Func<Row, T> read) =>
+        (await transaction.ListAsync(call, read)).LastOrDefault();
 
     public static async Task<bool> AnyAsync(this IDatabase database, Call call, CancellationToken cancel = default) =>
         (await database.ListAsync(call, _ => true, cancel)).Count > 0;

@@ -9,26 +9,18 @@ public sealed class SettingStore(IDatabase database)
     internal const string SubjectKeySetting = "subject-key";
     private const int KeyBytes = 32;
 
-    private static readonly Statement Read = new("select value from settings where name = $1", Str);
+    private static readonly Statement Read = new("select value from settings where name = $1:text");
     private static readonly Statement Put = new(
-        "insert into settings (name, value) values ($1, $2) on conflict (name) do update set value = $2",
-        Str,
-        Str
+        "insert into settings (name, value) values ($1:text, $2:text) on conflict (name) do update set value = $2"
     );
     private static readonly Statement PutFirst = new(
-        "insert into settings (name, value) values ($1, $2) on conflict (name) do nothing",
-        Str,
-        Str
+        "insert into settings (name, value) values ($1:text, $2:text) on conflict (name) do nothing"
     );
 
     private byte[]? subjectKey;
 
-    public async Task<string?> GetAsync(string name, CancellationToken cancel = default)
-    {
-        string? value = null;
-        await database.ReadAsync(cancel, new Query(Read.With(name), row => value = row.Text(0)));
-        return value;
-    }
+    public async Task<string?> GetAsync(string name, CancellationToken cancel = default) =>
+        await database.OneAsync(Read.With(name), row => row.Text(0), cancel);
 
     internal static async Task<string?> GetAsync(ITransaction transaction, string name) =>
         (await transaction.ListAsync(Read.With(name), row => row.Text(0))).SingleOrDefault();

@@ -17,10 +17,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
     private static readonly Call Release = new Statement("release piece").With();
     private static readonly Call RollbackPiece = new Statement("rollback to piece").With();
     private static readonly Statement TakeNumbers = new(
-        "insert into case_numbers (prefix, year, last) values ($1, $2, $3) on conflict (prefix, year) do update set last = case_numbers.last + $3 returning last",
-        Column.Str,
-        Column.Int,
-        Column.Int
+        "insert into case_numbers (prefix, year, last) values ($1:text, $2:int, $3:int) on conflict (prefix, year) do update set last = case_numbers.last + $3 returning last"
     );
 
     private readonly SqliteSession session;

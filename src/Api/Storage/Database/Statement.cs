@@ -18,8 +18,8 @@ internal enum Column
 }
 
 /// <summary>
-/// A statement of the hot path, in SQL that both databases read, with numbered parameters ($1, $2 …) of fixed types: it is prepared once for each
-/// connection and then only bound.
+/// A statement in SQL that both databases read. Its numbered parameters have fixed types, so each connection prepares it once.
+/// The types stand in the SQL (see <see cref="TypedSql"/>). SQL that is put together from shared parts lists them instead.
 /// </summary>
 internal sealed class Statement(string sql, params Column[] columns)
 {
@@ -28,6 +28,9 @@ internal sealed class Statement(string sql, params Column[] columns)
     private readonly ConcurrentDictionary<int, Statement> joined = new();
     private Statement? listed,
         fresh;
+
+    public Statement(string typedSql)
+        : this(TypedSql.WithoutTypes(typedSql), TypedSql.Parameters(typedSql)) { }
 
     public string Sql { get; } = sql;
     public Column[] Columns { get; } = columns;

@@ -16,25 +16,15 @@ public sealed class DefinitionLockStore(IDatabase database, TimeProvider time)
 
     private static readonly Statement Take = new(
         """
-        insert into definition_locks (procedure, person, name, until) values ($1, $2, $3, $4)
-        on conflict (procedure) do update set person = $2, name = $3, until = $4 where definition_locks.person = $2 or definition_locks.until < $5 or $6
-        """,
-        Str,
-        Int,
-        Str,
-        Long,
-        Long,
-        Flag
+        insert into definition_locks (procedure, person, name, until) values ($1:text, $2:int, $3:text, $4:long)
+        on conflict (procedure) do update set person = $2, name = $3, until = $4 where definition_locks.person = $2 or definition_locks.until < $5:long or $6:flag
+        """
     );
     private static readonly Statement Read = new(
-        "select name, person, until from definition_locks where procedure = $1 and until >= $2",
-        Str,
-        Long
+        "select name, person, until from definition_locks where procedure = $1:text and until >= $2:long"
     );
     private static readonly Statement Release = new(
-        "delete from definition_locks where procedure = $1 and person = $2",
-        Str,
-        Int
+        "delete from definition_locks where procedure = $1:text and person = $2:int"
     );
 
     /// <summary>
@@ -54,17 +44,16 @@ public sealed class DefinitionLockStore(IDatabase database, TimeProvider time)
     }
 
     /// <summary>Returns the lock's holder, or null.</summary>
-    public async Task<DefinitionLock?> FindAsync(string procedure, PersonId person, CancellationToken cancel = default)
-    {
-        DefinitionLock? found = null;
-        await database.ReadAsync(
-            cancel,
-            new Query(Read.With(procedure, Instant.From(time.GetUtcNow())), row =>
-                found = new DefinitionLock(row.Text(0), row.Person(1) == person, row.Instant(2))
-            )
+    public async Task<DefinitionLock?> FindAsync(
+        string procedure,
+        PersonId person,
+        CancellationToken cancel = default
+    ) =>
+        await database.OneAsync<DefinitionLock?>(
+            Read.With(procedure, Instant.From(time.GetUtcNow())),
+            row => new DefinitionLock(row.Text(0), row.Person(1) == person, row.Instant(2)),
+            cancel
         );
-        return found;
-    }
 
     public Task ReleaseAsync(string procedure, PersonId person, CancellationToken cancel = default) =>
         database.WriteAsync([Release.With(procedure, person)], cancel);

@@ -17,26 +17,15 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
     private static readonly Statement Insert = new(
         """
         insert into definitions (version_id, procedure, version, published, name, json, created_at, revision, saved_at, author_name, published_at)
-        select $1, $2, $3, $4 and not exists (select 1 from definitions where procedure = $2 and version > $3)
-          and (exists (select 1 from definitions where procedure = $2 and published) or not exists (select 1 from definitions where procedure = $2 and published_at is not null)), $5, $6, $7,
-        (select coalesce(max(revision), 0) + 1 from definitions where procedure = $2), $7, '', $8 on conflict do nothing
-        """,
-        Str,
-        Str,
-        Int,
-        Flag,
-        Str,
-        Str,
-        Long,
-        Long
+        select $1:text, $2:text, $3:int, $4:flag and not exists (select 1 from definitions where procedure = $2 and version > $3)
+          and (exists (select 1 from definitions where procedure = $2 and published) or not exists (select 1 from definitions where procedure = $2 and published_at is not null)), $5:text, $6:text, $7:long,
+        (select coalesce(max(revision), 0) + 1 from definitions where procedure = $2), $7, '', $8:long on conflict do nothing
+        """
     );
     internal static readonly Statement Supersede = new(
-        "update definitions set published = $3 where procedure = $2 and version_id <> $1 and published and exists (select 1 from definitions where version_id = $1 and published)",
-        Str,
-        Str,
-        Flag
+        "update definitions set published = $3:flag where procedure = $2:text and version_id <> $1:text and published and exists (select 1 from definitions where version_id = $1 and published)"
     );
-    private static readonly Statement ReadJson = new("select json from definitions where version_id = $1", Str);
+    private static readonly Statement ReadJson = new("select json from definitions where version_id = $1:text");
 
     /// <summary>The latest published version of each procedure that can be begun.</summary>
     public IReadOnlyList<Definition> Published => [.. referenceData.Current.Definitions.Published];
@@ -52,12 +41,8 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
         ?? throw new KeyNotFoundException($"There is no version {versionId} of {procedure}.");
 
     /// <summary>The file as it was imported.</summary>
-    public async Task<string?> JsonAsync(string versionId, CancellationToken cancel = default)
-    {
-        string? json = null;
-        await database.ReadAsync(cancel, new Query(ReadJson.With(versionId), row => json = row.Text(0)));
-        return json;
-    }
+    public async Task<string?> JsonAsync(string versionId, CancellationToken cancel = default) =>
+        await database.OneAsync(ReadJson.With(versionId), row => row.Text(0), cancel);
 
     /// <summary>Adds a version. An existing one is left unchanged, because published versions never change.</summary>
     /// <returns>false if it already existed</returns>

@@ -72,64 +72,34 @@ public sealed class DefinitionVersionStore(
         $"select {Columns} from definitions order by procedure, version desc"
     );
     private static readonly Statement ReadOf = new(
-        $"select {Columns} from definitions where procedure = $1 order by version desc",
-        Str
+        $"select {Columns} from definitions where procedure = $1:text order by version desc"
     );
-    private static readonly Statement ReadJson = new("select json from definitions where version_id = $1", Str);
+    private static readonly Statement ReadJson = new("select json from definitions where version_id = $1:text");
     private static readonly Statement Insert = new(
         """
         insert into definitions (version_id, procedure, version, published, name, json, created_at, revision, saved_at, author, author_name)
-        select $1, $2, $3, $4, $5, $6, $7, $8, $7, $9, $10 where not exists (select 1 from definitions where procedure = $2 and version >= $3) on conflict do nothing
-        """,
-        Str,
-        Str,
-        Int,
-        Flag,
-        Str,
-        Str,
-        Long,
-        Int,
-        Int,
-        Str
+        select $1:text, $2:text, $3:int, $4:flag, $5:text, $6:text, $7:long, $8:int, $7, $9:int, $10:text where not exists (select 1 from definitions where procedure = $2 and version >= $3) on conflict do nothing
+        """
     );
     private static readonly Statement Update = new(
-        "update definitions set name = $3, json = $4, revision = revision + 1, saved_at = $5, author = $6, author_name = $7 where version_id = $1 and revision = $2 and published_at is null",
-        Str,
-        Int,
-        Str,
-        Str,
-        Long,
-        Int,
-        Str
+        "update definitions set name = $3:text, json = $4:text, revision = revision + 1, saved_at = $5:long, author = $6:int, author_name = $7:text where version_id = $1:text and revision = $2:int and published_at is null"
     );
     private static readonly Statement PublishDraft = new(
-        "update definitions set published = $3, published_at = $4, reason = $5, author = $6, author_name = $7 where version_id = $1 and revision = $2 and published_at is null",
-        Str,
-        Int,
-        Flag,
-        Long,
-        Str,
-        Int,
-        Str
+        "update definitions set published = $3:flag, published_at = $4:long, reason = $5:text, author = $6:int, author_name = $7:text where version_id = $1:text and revision = $2:int and published_at is null"
     );
     private static readonly Statement SetPublished = new(
-        "update definitions set published = $2 where version_id = $1 and published <> $2 and published_at is not null",
-        Str,
-        Flag
+        "update definitions set published = $2:flag where version_id = $1:text and published <> $2 and published_at is not null"
     );
 
     // the statement itself checks for cases, so a case that is opened in the meantime keeps its version
     private static readonly Statement Delete = new(
-        $"delete from definitions where version_id = $1 and not published and not exists (select 1 from {CaseRows.ForSystem} where definition_version = $1)",
-        Str
+        $"delete from definitions where version_id = $1:text and not published and not exists (select 1 from {CaseRows.ForSystem} where definition_version = $1)"
     );
     private static readonly Statement ReadPublished = new(
-        "select published from definitions where version_id = $1",
-        Str
+        "select published from definitions where version_id = $1:text"
     );
     private static readonly Statement HasCases = new(
-        $"select exists (select 1 from {CaseRows.ForSystem} where definition_version = $1)",
-        Str
+        $"select exists (select 1 from {CaseRows.ForSystem} where definition_version = $1:text)"
     );
 
     /// <summary>Returns the call that puts a version into force or out of it, for callers that write more in the same commit.</summary>
@@ -150,12 +120,8 @@ public sealed class DefinitionVersionStore(
     public Task<ImmutableArray<DefinitionVersion>> OfAsync(string procedure, CancellationToken cancel = default) =>
         ReadAsync(ReadOf.With(procedure), cancel);
 
-    public async Task<string?> JsonAsync(string versionId, CancellationToken cancel = default)
-    {
-        string? json = null;
-        await database.ReadAsync(cancel, new Query(ReadJson.With(versionId), row => json = row.Text(0)));
-        return json;
-    }
+    public async Task<string?> JsonAsync(string versionId, CancellationToken cancel = default) =>
+        await database.OneAsync(ReadJson.With(versionId), row => row.Text(0), cancel);
 
     /// <summary>Reads several drawings in one round trip, by version.</summary>
     public async Task<IReadOnlyDictionary<string, string>> JsonAsync(

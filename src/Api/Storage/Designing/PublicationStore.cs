@@ -48,46 +48,29 @@ public sealed class PublicationStore(IDatabase database)
     private const string Columns = "version_id, procedure, previous, at, person, asked, moved, failed, undone_at";
 
     private static readonly Statement ReadLatest = new(
-        $"select {Columns} from publications where procedure = $1 order by at desc limit 1",
-        Str
+        $"select {Columns} from publications where procedure = $1:text order by at desc limit 1"
     );
     private static readonly Statement InsertRow = new(
-        "insert into publications (version_id, procedure, previous, at, person, asked, moved, failed) values ($1, $2, $3, $4, $5, $6, 0, '[]') on conflict do nothing",
-        Str,
-        Str,
-        Str,
-        Long,
-        Int,
-        Str
+        "insert into publications (version_id, procedure, previous, at, person, asked, moved, failed) values ($1:text, $2:text, $3:text, $4:long, $5:int, $6:text, 0, '[]') on conflict do nothing"
     );
     private static readonly Statement Progress = new(
-        "update publications set moved = moved + $2, failed = $3 where version_id = $1",
-        Str,
-        Int,
-        Str
+        "update publications set moved = moved + $2:int, failed = $3:text where version_id = $1:text"
     );
     private static readonly Statement Undone = new(
-        "update publications set undone_at = $2 where version_id = $1",
-        Str,
-        Long
+        "update publications set undone_at = $2:long where version_id = $1:text"
     );
     private static readonly Statement ReadOpen = new(
-        $"select id, definition_version, class from {CaseRows.ForSystem} where procedure = $1 and status = $2",
-        Str,
-        Str
+        $"select id, definition_version, class from {CaseRows.ForSystem} where procedure = $1:text and status = $2:text"
     );
     private static readonly Statement ReadOfVersion = new(
-        $"select id from {CaseRows.ForSystem} where definition_version = $1",
-        Str
+        $"select id from {CaseRows.ForSystem} where definition_version = $1:text"
     );
 
-    public async Task<Publication?> LatestAsync(string procedure, CancellationToken cancel = default)
-    {
-        Publication? found = null;
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadLatest.With(procedure), row =>
-                found = new(
+    public async Task<Publication?> LatestAsync(string procedure, CancellationToken cancel = default) =>
+        await database.OneAsync<Publication?>(
+            ReadLatest.With(procedure),
+            row =>
+                new(
                     row.Text(0),
                     row.Text(1),
                     row.TextOrNull(2),
@@ -97,11 +80,9 @@ public sealed class PublicationStore(IDatabase database)
                     row.Int(6),
                     Read<ImmutableArray<StayedCase>>(row.Text(7)),
                     row.InstantOrNull(8)
-                )
-            )
+                ),
+            cancel
         );
-        return found;
-    }
 
     public static Call Insert(Publication publication) =>
         InsertRow.With(
@@ -147,12 +128,8 @@ public sealed class PublicationStore(IDatabase database)
         ];
     }
 
-    public async Task<IReadOnlyList<CaseId>> OfVersionAsync(string versionId, CancellationToken cancel = default)
-    {
-        var ids = new List<CaseId>();
-        await database.ReadAsync(cancel, new Query(ReadOfVersion.With(versionId), row => ids.Add(row.Case(0))));
-        return ids;
-    }
+    public async Task<IReadOnlyList<CaseId>> OfVersionAsync(string versionId, CancellationToken cancel = default) =>
+        await database.ListAsync(ReadOfVersion.With(versionId), row => row.Case(0), cancel);
 
     /// <summary>Returns the current states of some cases.</summary>
     public async Task<IReadOnlyCollection<CaseState>> StatesAsync(

@@ -19,18 +19,12 @@ public sealed record StoredScenario(string Name, string Json, string? Author, In
 public sealed class ScenarioStore
 {
     private static readonly Statement List = new(
-        "select name, json, author, at from scenarios where procedure = $1 order by name",
-        Str
+        "select name, json, author, at from scenarios where procedure = $1:text order by name"
     );
     private static readonly Statement Put = new(
-        "insert into scenarios (procedure, name, json, author, at) values ($1, $2, $3, $4, $5) on conflict (procedure, name) do update set json = $3, author = $4, at = $5",
-        Str,
-        Str,
-        Str,
-        Str,
-        Long
+        "insert into scenarios (procedure, name, json, author, at) values ($1:text, $2:text, $3:text, $4:text, $5:long) on conflict (procedure, name) do update set json = $3, author = $4, at = $5"
     );
-    private static readonly Statement Drop = new("delete from scenarios where procedure = $1 and name = $2", Str, Str);
+    private static readonly Statement Drop = new("delete from scenarios where procedure = $1:text and name = $2:text");
 
     private readonly IDatabase database;
     private readonly TimeProvider time;
@@ -54,12 +48,10 @@ public sealed class ScenarioStore
     /// <summary>Returns a procedure's scenarios, the shipped ones first. An updated copy replaces the shipped scenario of its name.</summary>
     public async Task<ImmutableArray<StoredScenario>> OfAsync(string procedure, CancellationToken cancel = default)
     {
-        var saved = new List<StoredScenario>();
-        await database.ReadAsync(
-            cancel,
-            new Query(List.With(procedure), row =>
-                saved.Add(new(row.Text(0), row.Text(1), row.Text(2), row.Instant(3)))
-            )
+        var saved = await database.ListAsync(
+            List.With(procedure),
+            row => new StoredScenario(row.Text(0), row.Text(1), row.Text(2), row.Instant(3)),
+            cancel
         );
         return [.. shipped[procedure].ExceptBy(saved.Select(copy => copy.Name), file => file.Name), .. saved];
     }

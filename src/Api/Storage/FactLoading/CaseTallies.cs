@@ -17,24 +17,15 @@ internal static class CaseTallies
     private static readonly Statement ReadCases = new(
         $"""
         select c.outcome, (select m.sheet from meetings m where m.case_id = c.id order by m.entry desc limit 1)
-        from {CaseRows.ForAnybody} c where c.procedure = $1 and c.unit_path >= $2 and c.unit_path < $3 and (c.period >= $4 or c.period is null and c.opened_at >= $5) and (c.outcome is null or c.outcome <> $6)
-        """,
-        Str,
-        Str,
-        Str,
-        Str,
-        Long,
-        Str
+        from {CaseRows.ForAnybody} c where c.procedure = $1:text and c.unit_path >= $2:text and c.unit_path < $3:text and (c.period >= $4:text or c.period is null and c.opened_at >= $5:long) and (c.outcome is null or c.outcome <> $6:text)
+        """
     );
 
     private static readonly Statement CountOverdue = new(
         $"""
         select count(*) from deadlines d join {CaseRows.ForAnybody} c on c.id = d.case_id
-        where d.due < $1 and d.unit_path >= $2 and d.unit_path < $3 and d.work_item is not null and not d.is_reminder and not d.resting and d.{ByClass.Open} and c.status = 'running'
-        """,
-        Day,
-        Str,
-        Str
+        where d.due < $1:day and d.unit_path >= $2:text and d.unit_path < $3:text and d.work_item is not null and not d.is_reminder and not d.resting and d.{ByClass.Open} and c.status = 'running'
+        """
     );
 
     public static async Task<CaseTally> ReadAsync(Func<Query[], Task> read, CaseTallyFact fact)

@@ -29,8 +29,7 @@ public sealed class FigureCaseStore(
 )
 {
     private static readonly ManyStatement ReadNames = new(
-        $"select id, number, subject_name from {CaseRows.ForAnybody} c where id in ($keys)",
-        Column.Case
+        $"select id, number, subject_name from {CaseRows.ForAnybody} c where id in ($keys:case)"
     );
 
     /// <summary>A task may be due long after its programme was begun.</summary>
@@ -44,17 +43,10 @@ public sealed class FigureCaseStore(
     // an answered proposal waits only for the next meeting, where the answer is announced; an accusation was never sent to the level above
     private static readonly Statement ReadProposals = new(
         $"""
-        select c.id, c.organisation, c.opened_at, case when c.outcome is not null or exists (select 1 from work_items w where w.case_id = c.id and w.outcome = $6) then 1 else 0 end
-        from {CaseRows.ForAnybody} c where c.procedure = $1 and {Opened} >= $2 and {Opened} < $3 and (c.unit_path || '') >= $4 and (c.unit_path || '') < $5
-        and c.status <> 'withdrawn' and (c.outcome is null or c.outcome <> $7)
-        """,
-        Str,
-        Long,
-        Long,
-        Str,
-        Str,
-        Str,
-        Str
+        select c.id, c.organisation, c.opened_at, case when c.outcome is not null or exists (select 1 from work_items w where w.case_id = c.id and w.outcome = $6:text) then 1 else 0 end
+        from {CaseRows.ForAnybody} c where c.procedure = $1:text and {Opened} >= $2:long and {Opened} < $3:long and (c.unit_path || '') >= $4:text and (c.unit_path || '') < $5:text
+        and c.status <> 'withdrawn' and (c.outcome is null or c.outcome <> $7:text)
+        """
     );
 
     private static readonly string OfCampaigns =
@@ -82,13 +74,7 @@ public sealed class FigureCaseStore(
     );
 
     private static readonly Statement ReadCongresses = new(
-        $"select s.case_id, s.organisation, s.state, s.done_on from sub_cases s where s.parent = $1 and s.step = $2 and s.unit_path >= $3 and s.unit_path < $4 and (s.state = 'planned' or {InScope}) and s.\"row\" >= $5 and s.\"row\" < $6",
-        Case,
-        Str,
-        Str,
-        Str,
-        Long,
-        Long
+        $"select s.case_id, s.organisation, s.state, s.done_on from sub_cases s where s.parent = $1:case and s.step = $2:text and s.unit_path >= $3:text and s.unit_path < $4:text and (s.state = 'planned' or {InScope}) and s.\"row\" >= $5:long and s.\"row\" < $6:long"
     );
 
     /// <summary>Whether a figure counts cases.</summary>

@@ -11,31 +11,16 @@ public sealed class FigureEntryStore(IDatabase database)
     private const string Columns = "kind, figure, first_day, last_day, number, source";
 
     private static readonly Statement ReadOf = new(
-        $"select {Columns} from figure_entries where organisation = $1 order by id",
-        Int
+        $"select {Columns} from figure_entries where organisation = $1:int order by id"
     );
     private static readonly Statement ReadTargets = new(
-        "select organisation, number from figure_entries where kind = 'target' and figure = $1 and first_day = $2 and last_day = $3 order by id",
-        Str,
-        Day,
-        Day
+        "select organisation, number from figure_entries where kind = 'target' and figure = $1:text and first_day = $2:day and last_day = $3:day order by id"
     );
     private static readonly Statement Put = new(
-        $"insert into figure_entries (organisation, {Columns}, at, \"by\") values ($1, $2, $3, $4, $5, $6, $7, $8, $9)",
-        Int,
-        Str,
-        Str,
-        Day,
-        Day,
-        Long,
-        Str,
-        Long,
-        Int
+        $"insert into figure_entries (organisation, {Columns}, at, \"by\") values ($1:int, $2:text, $3:text, $4:day, $5:day, $6:long, $7:text, $8:long, $9:int)"
     );
     private static readonly Statement ReadTyped = new(
-        "select organisation, figure, number, source from figure_entries where kind = 'typed' and first_day = $1 and last_day = $2 order by id",
-        Day,
-        Day
+        "select organisation, figure, number, source from figure_entries where kind = 'typed' and first_day = $1:day and last_day = $2:day order by id"
     );
 
     private static readonly Statement ReadLast = new("select coalesce(max(id), 0) from figure_entries");
@@ -49,20 +34,16 @@ public sealed class FigureEntryStore(IDatabase database)
         CancellationToken cancel = default
     )
     {
-        var entries = new List<FigureEntry>();
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadOf.With(organisation), row =>
-                entries.Add(
-                    new(
-                        row.Text(0),
-                        row.Text(1),
-                        new(row.Day(2), row.Day(3)),
-                        row.IsNull(4) ? null : row.Long(4),
-                        row.Text(5)
-                    )
-                )
-            )
+        var entries = await database.ListAsync(
+            ReadOf.With(organisation),
+            row => new FigureEntry(
+                row.Text(0),
+                row.Text(1),
+                new(row.Day(2), row.Day(3)),
+                row.IsNull(4) ? null : row.Long(4),
+                row.Text(5)
+            ),
+            cancel
         );
         return FigureEntry.Standing(entries);
     }

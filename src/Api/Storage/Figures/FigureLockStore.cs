@@ -16,41 +16,23 @@ public sealed record FigureLock(Instant At, PersonId By, IReadOnlyDictionary<str
 public sealed class FigureLockStore(IDatabase database, ReferenceDataCache referenceData)
 {
     private static readonly Statement ReadOne = new(
-        "select at, \"by\", figures from figure_locks where first_day = $1 and last_day = $2 and organisation = $3 and undone_at is null order by id desc limit 1",
-        Day,
-        Day,
-        Int
+        "select at, \"by\", figures from figure_locks where first_day = $1:day and last_day = $2:day and organisation = $3:int and undone_at is null order by id desc limit 1"
     );
     private static readonly Statement ReadAll = new(
-        "select organisation, at, \"by\", figures from figure_locks where first_day = $1 and last_day = $2 and undone_at is null order by id",
-        Day,
-        Day
+        "select organisation, at, \"by\", figures from figure_locks where first_day = $1:day and last_day = $2:day and undone_at is null order by id"
     );
     private static readonly Statement ReadWho = new(
-        "select organisation from figure_locks where first_day = $1 and last_day = $2 and undone_at is null",
-        Day,
-        Day
+        "select organisation from figure_locks where first_day = $1:day and last_day = $2:day and undone_at is null"
     );
 
     private static readonly Statement Put = new(
-        "insert into figure_locks (organisation, first_day, last_day, at, \"by\", figures) values ($1, $2, $3, $4, $5, $6)",
-        Int,
-        Day,
-        Day,
-        Long,
-        Int,
-        Str
+        "insert into figure_locks (organisation, first_day, last_day, at, \"by\", figures) values ($1:int, $2:day, $3:day, $4:long, $5:int, $6:text)"
     )
     {
         PutsRow = true,
     };
     private static readonly Statement Undo = new(
-        "update figure_locks set undone_at = $4, undone_by = $5 where first_day = $1 and last_day = $2 and organisation = $3 and undone_at is null",
-        Day,
-        Day,
-        Int,
-        Long,
-        Int
+        "update figure_locks set undone_at = $4:long, undone_by = $5:int where first_day = $1:day and last_day = $2:day and organisation = $3:int and undone_at is null"
     );
 
     private static readonly JsonSerializerOptions Compact = new()
@@ -63,17 +45,12 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
         OrganisationId organisation,
         FigurePeriod period,
         CancellationToken cancel = default
-    )
-    {
-        FigureLock? found = null;
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadOne.With(period.First, period.Last, organisation), row =>
-                found = new(row.Instant(0), row.Person(1), Read(row.Text(2)))
-            )
+    ) =>
+        await database.OneAsync<FigureLock?>(
+            ReadOne.With(period.First, period.Last, organisation),
+            row => new(row.Instant(0), row.Person(1), Read(row.Text(2))),
+            cancel
         );
-        return found;
-    }
 
     /// <summary>Counts the units directly below that have locked a period, and all that must lock it.</summary>
     public async Task<(int Locked, int All)> BelowAsync(

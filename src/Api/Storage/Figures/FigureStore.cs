@@ -68,23 +68,18 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
     private static readonly Statement ReadMonth = new(
         $"""
         select unit_path, outcome from {CaseRows.ForAnybody} c
-        where procedure = $1 and period = $2 and unit_path >= $3 and unit_path < $4
+        where procedure = $1:text and period = $2:text and unit_path >= $3:text and unit_path < $4:text
             and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}')
-        """,
-        Str,
-        Str,
-        Str,
-        Str
+        """
     );
 
     // the latest row counts; a replaced row is left out, whether or not its replacement counts
     private static readonly Statement ReadSaid = new(
         $"""
         select r.kind, r.organisation, r.data from records r
-        where r.kind in ('{RecordKinds.Profile}', '{RecordKinds.Congress}') and r.{RecordRow.IsIndexedByDay} and r.valid_from <= $1 and (r.valid_to is null or r.valid_to >= $1) and r.organisation is not null
+        where r.kind in ('{RecordKinds.Profile}', '{RecordKinds.Congress}') and r.{RecordRow.IsIndexedByDay} and r.valid_from <= $1:day and (r.valid_to is null or r.valid_to >= $1) and r.organisation is not null
         and (r.state is null or r.state = '{RegisterRecord.UnderReview}') and not exists (select 1 from records n where n.replaces = r.id and n.valid_from <= $1) order by r.valid_from, r.id
-        """,
-        Day
+        """
     );
 
     public async Task<SaidByOrganisations> SaidAsync(DateOnly on, CancellationToken cancel)

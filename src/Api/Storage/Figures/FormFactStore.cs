@@ -23,29 +23,21 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
         "(r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.replaces = r.id)";
 
     private static readonly Statement ReadKind = new(
-        $"select r.organisation, r.unit_path, r.data from records r where r.kind = $1 and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $2 and r.valid_from <= $3 and {Standing}",
-        Str,
-        Day,
-        Day
+        $"select r.organisation, r.unit_path, r.data from records r where r.kind = $1:text and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $2:day and r.valid_from <= $3:day and {Standing}"
     );
 
     // only a case issues cards; an import brings in cards that people already have
     private static readonly Statement ReadCards = new(
-        $"select r.organisation, r.unit_path, r.data from records r where r.kind = '{RecordKinds.Card}' and r.number is not null and r.cause like '%/%' and r.valid_from >= $1 and r.valid_from <= $2 and {Standing}",
-        Day,
-        Day
+        $"select r.organisation, r.unit_path, r.data from records r where r.kind = '{RecordKinds.Card}' and r.number is not null and r.cause like '%/%' and r.valid_from >= $1:day and r.valid_from <= $2:day and {Standing}"
     );
 
     private static readonly ManyStatement ReadCases = new(
-        $"select id, subject_person from {CaseRows.ForAnybody} c where procedure = $1 and subject_person in ($keys) order by opened_at",
-        Int,
-        Str
+        $"select id, subject_person from {CaseRows.ForAnybody} c where procedure = $1:text and subject_person in ($keys:int) order by opened_at"
     );
 
     // the applicant's personal data is in the first entries
     private static readonly ManyStatement ReadFirst = new(
-        $"select {Entries.Columns}, case_id from case_events where number <= 4 and case_id in ($keys)",
-        Case
+        $"select {Entries.Columns}, case_id from case_events where number <= 4 and case_id in ($keys:case)"
     );
 
     /// <summary>Returns a period's counts, by the organisation where each was recorded.</summary>

@@ -32,8 +32,7 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
         IsLong = true,
     };
     private static readonly Statement ReadSince = new(
-        "select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows where person in (select person from member_rows where id > $1) order by person, id",
-        Long
+        "select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows where person in (select person from member_rows where id > $1:long) order by person, id"
     );
 
     private readonly SemaphoreSlim reading = new(1);

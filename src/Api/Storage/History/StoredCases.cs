@@ -27,22 +27,17 @@ internal static class StoredCases
 
     /// <summary>Reads a case's entries up to a given number.</summary>
     public static readonly Statement ReadEntries = new(
-        $"select {Entries.Columns} from case_events where case_id = $1 and number <= $2 order by number",
-        Case,
-        Int
+        $"select {Entries.Columns} from case_events where case_id = $1:case and number <= $2:int order by number"
     );
 
     private static readonly ManyStatement ReadStates = new(
-        $"select id, {Of("cases")}, version from {CaseRows.ForSystem} where id in ($keys)",
-        Case
+        $"select id, {Of("cases")}, version from {CaseRows.ForSystem} where id in ($keys:case)"
     );
     private static readonly ManyStatement ReadHistories = new(
-        $"select {Entries.Columns}, case_id from case_events where case_id in ($keys) order by case_id, number",
-        Case
+        $"select {Entries.Columns}, case_id from case_events where case_id in ($keys:case) order by case_id, number"
     );
     private static readonly ManyStatement ReadOutlines = new(
-        $"select procedure, definition_version, number, organisation, subject_kind, subject_person, subject_name, class, status, outcome, opened_at, closed_at, version, id from {CaseRows.ForSystem} where id in ($keys)",
-        Case
+        $"select procedure, definition_version, number, organisation, subject_kind, subject_person, subject_name, class, status, outcome, opened_at, closed_at, version, id from {CaseRows.ForSystem} where id in ($keys:case)"
     );
 
     /// <summary>Returns the SQL expression that reads a case's state, for <see cref="StateOf"/>.</summary>

@@ -15,37 +15,25 @@ public static class ImportLineStore
 {
     private static readonly Statement TakeNumbers = new(
         """
-        insert into settings (name, value) values ('last-person', (select cast(coalesce(max(id), 0) + $1 as varchar(20)) from persons))
+        insert into settings (name, value) values ('last-person', (select cast(coalesce(max(id), 0) + $1:int as varchar(20)) from persons))
         on conflict (name) do update set value = cast(case when cast(settings.value as bigint) >= (select coalesce(max(id), 0) from persons)
         then cast(settings.value as bigint) + $1 else (select max(id) + $1 from persons) end as varchar(20)) returning value
-        """,
-        Int
+        """
     );
     private static readonly Statement ReadCounts = new(
-        "select s.state, count(r.state) from (select 'new' as state union all select 'changed' union all select 'same' union all select 'conflict') s left join import_rows r on r.import = $1 and r.state = s.state group by s.state",
-        Int
+        "select s.state, count(r.state) from (select 'new' as state union all select 'changed' union all select 'same' union all select 'conflict') s left join import_rows r on r.import = $1:int and r.state = s.state group by s.state"
     );
     private static readonly Statement SetConflict = new(
-        "update import_rows set state = 'conflict', told = $3 where import = $1 and number = $2 and state in ('new', 'changed', 'same')",
-        Int,
-        Int,
-        Str
+        "update import_rows set state = 'conflict', told = $3:text where import = $1:int and number = $2:int and state in ('new', 'changed', 'same')"
     );
     private const string Columns =
         "select number, sheet, row, state, name, organisation, person, line, told, post, post_at, post_words, personal_key, card_key from import_rows";
 
     private static readonly Statement Page = new(
-        $"{Columns} where import = $1 and state = $2 and number > $3 order by number limit $4",
-        Int,
-        Str,
-        Int,
-        Int
+        $"{Columns} where import = $1:int and state = $2:text and number > $3:int order by number limit $4:int"
     );
     private static readonly Statement AtPlace = new(
-        $"{Columns} where import = $1 and sheet = $2 and row = $3",
-        Int,
-        Str,
-        Int
+        $"{Columns} where import = $1:int and sheet = $2:text and row = $3:int"
     );
     private static readonly Statement Offered = new(
         """
@@ -94,17 +82,20 @@ public static class ImportLineStore
     public static async Task<ImmutableArray<OfferedPost>> OfferedPostsAsync(
         IDatabase database,
         CancellationToken cancel = default
-    )
-    {
-        var offered = ImmutableArray.CreateBuilder<OfferedPost>();
-        await database.ReadAsync(
-            cancel,
-            new Query(Offered.With(), row =>
-                offered.Add(new(row.Person(0), row.Text(1), row.TextOrNull(2), row.OrganisationOrNull(3), row.Text(4)))
-            )
-        );
-        return offered.ToImmutable();
-    }
+    ) =>
+        [
+            .. await database.ListAsync(
+                Offered.With(),
+                row => new OfferedPost(
+                    row.Person(0),
+                    row.Text(1),
+                    row.TextOrNull(2),
+                    row.OrganisationOrNull(3),
+                    row.Text(4)
+                ),
+                cancel
+            ),
+        ];
 
     /// <summary>Checks whether a line is about a member. Both kinds of list share one table, and only members' lines have cells.</summary>
     private static bool IsMember(string line) => line.Contains("\"cells\":", StringComparison.Ordinal);
@@ -139,11 +130,8 @@ public static class ImportLineStore
         database.RunAsync(
             async session =>
             {
-                var last = 0;
-                await session.ReadAsync(
-                    new Query(TakeNumbers.With(count), row =>
-                        last = int.Parse(row.Text(0), System.Globalization.CultureInfo.InvariantCulture)
-                    )
+                var last = await session.OneAsync(TakeNumbers.With(count), row =>
+                    int.Parse(row.Text(0), System.Globalization.CultureInfo.InvariantCulture)
                 );
                 await session.CommitAsync([]);
                 return last - count + 1;

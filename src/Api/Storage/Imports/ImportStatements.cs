@@ -15,30 +15,22 @@ internal static class ImportStatements
     // the people who were changed after the preview
     public static readonly Statement Overtaken = new(
         """
-        select number, name from import_rows r where import = $1 and state in ('new', 'changed') and seen is not null
+        select number, name from import_rows r where import = $1:int and state in ('new', 'changed') and seen is not null
         and exists (select 1 from member_rows m where m.person = r.person and m.id > r.seen)
-        """,
-        Int
+        """
     );
     public static readonly Statement FreshPeople = new(
         $"select number, name, birth_date, birth_known, personal_key, card_key, organisation from import_rows where {Fresh}",
         Int
     );
     public static readonly Statement Cells = new(
-        "select distinct organisation from import_rows where import = $1 and state in ('new', 'changed')",
-        Int
+        "select distinct organisation from import_rows where import = $1:int and state in ('new', 'changed')"
     );
     public static readonly Statement LateCell = new(
-        "update import_rows set state = 'conflict', told = $3 where import = $1 and organisation = $2 and state in ('new', 'changed')",
-        Int,
-        Int,
-        Str
+        "update import_rows set state = 'conflict', told = $3:text where import = $1:int and organisation = $2:int and state in ('new', 'changed')"
     );
     public static readonly Statement Late = new(
-        "update import_rows set state = 'conflict', told = $3 where import = $1 and number = $2",
-        Int,
-        Int,
-        Str
+        "update import_rows set state = 'conflict', told = $3:text where import = $1:int and number = $2:int"
     );
 
     public static readonly Statement AddPeople = new(
@@ -60,53 +52,35 @@ internal static class ImportStatements
     public static readonly Statement AddCards = new(
         """
         insert into records (kind, person, unit_path, valid_from, recorded_at, cause, data, personal_key, card_key)
-        select 'card', person, unit_path, valid_from, $2, $3, card, personal_key, card_key from import_rows where import = $1 and state in ('new', 'changed') and card is not null order by number
-        """,
-        Int,
-        Long,
-        Str
+        select 'card', person, unit_path, valid_from, $2:long, $3:text, card, personal_key, card_key from import_rows where import = $1:int and state in ('new', 'changed') and card is not null order by number
+        """
     );
 
     public static readonly Statement Changes = new(
-        "select number, person, record, email, told from import_rows where import = $1 and state in ('new', 'changed') and seen is not null and number > $2 order by number limit $3",
-        Int,
-        Int,
-        Int
+        "select number, person, record, email, told from import_rows where import = $1:int and state in ('new', 'changed') and seen is not null and number > $2:int order by number limit $3:int"
     );
-    public static readonly Statement PutEmail = new("update persons set email = $2 where id = $1", Int, Str);
-    public static readonly Statement SetPostEnd = new("update positions set valid_to = $2 where id = $1", Int, Day);
+    public static readonly Statement PutEmail = new("update persons set email = $2:text where id = $1:int");
+    public static readonly Statement SetPostEnd = new("update positions set valid_to = $2:day where id = $1:int");
 
     public static readonly Statement Confirm = new(
-        "update imports set state = 'confirmed', file = null, confirmed_act = $2, counts = $3, outcome = $4 where number = $1 and state = 'read'",
-        Int,
-        Int,
-        Str,
-        Str
+        "update imports set state = 'confirmed', file = null, confirmed_act = $2:int, counts = $3:text, outcome = $4:text where number = $1:int and state = 'read'"
     );
     public static readonly Statement Undo = new(
-        "update imports set state = 'undone', undone_act = $2, outcome = $3 where number = $1 and state = 'confirmed'",
-        Int,
-        Int,
-        Str
+        "update imports set state = 'undone', undone_act = $2:int, outcome = $3:text where number = $1:int and state = 'confirmed'"
     );
 
     // Keeps people who have had a case, a post, an account or a correction since the import. The import's own changes do not count, nor
     // does anything that would reveal a need-to-know case.
     public static readonly Statement KeepPeople = new(
         $"""
-        update import_rows set kept = true where import = $1 and state in ('new', 'changed') and (
-        exists (select 1 from {CaseRows.ForAnybody} c where c.subject_person = import_rows.person and c.opened_at >= $2)
-        or exists (select 1 from administration_acts a where a.person = import_rows.person and a.number > $3 and a.act not in ({SignInActs.SqlList}))
-        or exists (select 1 from member_rows m where m.person = import_rows.person and m.cause <> $4 and m.recorded_at >= $2))
-        """,
-        Int,
-        Long,
-        Int,
-        Str
+        update import_rows set kept = true where import = $1:int and state in ('new', 'changed') and (
+        exists (select 1 from {CaseRows.ForAnybody} c where c.subject_person = import_rows.person and c.opened_at >= $2:long)
+        or exists (select 1 from administration_acts a where a.person = import_rows.person and a.number > $3:int and a.act not in ({SignInActs.SqlList}))
+        or exists (select 1 from member_rows m where m.person = import_rows.person and m.cause <> $4:text and m.recorded_at >= $2))
+        """
     );
     public static readonly Statement Kept = new(
-        "select name from import_rows where import = $1 and kept order by number",
-        Int
+        "select name from import_rows where import = $1:int and kept order by number"
     );
     public static readonly Statement TakeOffLists = new(
         $"""
@@ -124,17 +98,12 @@ internal static class ImportStatements
         Int
     );
     public static readonly Statement ChangesToTakeBack = new(
-        "select number, person, record, email, told from import_rows where import = $1 and state in ('new', 'changed') and seen is not null and not kept and number > $2 order by number limit $3",
-        Int,
-        Int,
-        Int
+        "select number, person, record, email, told from import_rows where import = $1:int and state in ('new', 'changed') and seen is not null and not kept and number > $2:int order by number limit $3:int"
     );
     public static readonly Statement AnnulCards = new(
-        "update records set state = 'annulled' where cause = $2 and person in (select person from import_rows where import = $1 and state in ('new', 'changed') and seen is not null and not kept)",
-        Int,
-        Str
+        "update records set state = 'annulled' where cause = $2:text and person in (select person from import_rows where import = $1:int and state in ('new', 'changed') and seen is not null and not kept)"
     );
-    public static readonly Statement ActAt = new("select at from administration_acts where number = $1", Int);
+    public static readonly Statement ActAt = new("select at from administration_acts where number = $1:int");
 
     public static string CauseOf(int act) =>
         string.Create(System.Globalization.CultureInfo.InvariantCulture, $"act {act}");

@@ -13,19 +13,16 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         "select max(number) from imports where kind = 'organisations' and state = 'confirmed'"
     );
     private static readonly Statement ListedSums = new(
-        "select organisation, line from import_rows where import = $1 and organisation is not null and line is not null and state in ('new', 'changed', 'same')",
-        Int
+        "select organisation, line from import_rows where import = $1:int and organisation is not null and line is not null and state in ('new', 'changed', 'same')"
     );
     private static readonly Statement MembersByCell = new(
         "select cell, count(*) from persons where state in ('official', 'probationary') group by cell"
     );
     private static readonly Statement Added = new(
-        "select organisation, count(*) from import_rows where import = $1 and state = 'new' and organisation is not null group by organisation limit 2000",
-        Int
+        "select organisation, count(*) from import_rows where import = $1:int and state = 'new' and organisation is not null group by organisation limit 2000"
     );
     private static readonly Statement InCell = new(
-        "select count(*) from persons where cell = $1 and state in ('official', 'probationary')",
-        Int
+        "select count(*) from persons where cell = $1:int and state in ('official', 'probationary')"
     );
     private const string Columns = """
         number, kind, file_name, file, imported_by, imported_by_name, at, state, reach, scope, as_of, answers, counts, head, progress, version, seen, confirmed_act, undone_act, outcome from imports
@@ -38,84 +35,45 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     private static readonly Statement Add = new(
         """
         insert into imports (number, kind, file_name, sha256, file, imported_by, imported_by_name, at, state, reach, scope, as_of, answers, counts, progress, version, seen)
-        values ($1, $2, $3, $4, $5, $6, $7, $8, 'reading', $9, $9, $10, '{}', '{}', 0, 1, 0)
-        """,
-        Int,
-        Str,
-        Str,
-        Str,
-        Str,
-        Int,
-        Str,
-        Long,
-        Int,
-        Day
+        values ($1:int, $2:text, $3:text, $4:text, $5:text, $6:int, $7:text, $8:long, 'reading', $9:int, $9, $10:day, '{}', '{}', 0, 1, 0)
+        """
     );
-    private static readonly Statement One = new($"select {Columns} where number = $1", Int);
+    private static readonly Statement One = new($"select {Columns} where number = $1:int");
     private static readonly Statement Latest = new(
-        $"select {Columns} where kind = $1 order by number desc limit 50",
-        Str
+        $"select {Columns} where kind = $1:text order by number desc limit 50"
     );
     private static readonly Statement Waiting = new(
         "select number from imports where state = 'reading' order by number"
     );
     private static readonly Statement Take = new(
-        "update imports set read_by = $2, read_until = $3, progress = 0, version = version + 1 where number = $1 and state = 'reading' and (read_by is null or read_by = $2 or read_until < $4)",
-        Int,
-        Str,
-        Long,
-        Long
+        "update imports set read_by = $2:text, read_until = $3:long, progress = 0, version = version + 1 where number = $1:int and state = 'reading' and (read_by is null or read_by = $2 or read_until < $4:long)"
     );
     private static readonly Statement Progress = new(
-        "update imports set progress = $3, read_until = $4 where number = $1 and version = $2 and state = 'reading'",
-        Int,
-        Int,
-        Int,
-        Long
+        "update imports set progress = $3:int, read_until = $4:long where number = $1:int and version = $2:int and state = 'reading'"
     );
     private static readonly Statement Finish = new(
-        "update imports set state = $3, scope = $4, as_of = $5, counts = $6, head = $7, seen = $8, progress = $9, read_by = null, read_until = null where number = $1 and version = $2 and state = 'reading'",
-        Int,
-        Int,
-        Str,
-        Int,
-        Day,
-        Str,
-        Str,
-        Long,
-        Int
+        "update imports set state = $3:text, scope = $4:int, as_of = $5:day, counts = $6:text, head = $7:text, seen = $8:long, progress = $9:int, read_by = null, read_until = null where number = $1:int and version = $2:int and state = 'reading'"
     );
     private static readonly Statement SetAnswers = new(
-        "update imports set answers = $3, state = $4, version = version + 1 where number = $1 and version = $2 and state in ('read', 'refused')",
-        Int,
-        Int,
-        Str,
-        Str
+        "update imports set answers = $3:text, state = $4:text, version = version + 1 where number = $1:int and version = $2:int and state in ('read', 'refused')"
     );
-    private static readonly Statement SetCounts = new("update imports set counts = $2 where number = $1", Int, Str);
+    private static readonly Statement SetCounts = new("update imports set counts = $2:text where number = $1:int");
     private static readonly Statement Leaving = new(
-        "update imports set state = 'left', file = null where number = $1 and state in ('reading', 'read', 'refused')",
-        Int
+        "update imports set state = 'left', file = null where number = $1:int and state in ('reading', 'read', 'refused')"
     );
     private static readonly Statement DropLines = new(
-        "delete from import_rows where import = $1 and number > $2 and number <= $3",
-        Int,
-        Int,
-        Int
+        "delete from import_rows where import = $1:int and number > $2:int and number <= $3:int"
     );
     private static readonly Statement LastLine = new(
-        "select coalesce(max(number), 0) from import_rows where import = $1",
-        Int
+        "select coalesce(max(number), 0) from import_rows where import = $1:int"
     );
     private static readonly Statement Old = new(
-        $"select {Columns} where state in ('reading', 'read', 'refused') and at < $1",
-        Long
+        $"select {Columns} where state in ('reading', 'read', 'refused') and at < $1:long"
     );
     private static readonly Statement CountLines = new(
-        "select state, count(*) from import_rows where import = $1 group by state",
-        Int
+        "select state, count(*) from import_rows where import = $1:int group by state"
     );
-    private static readonly Statement DropFile = new("update imports set file = null where number = $1", Int);
+    private static readonly Statement DropFile = new("update imports set file = null where number = $1:int");
 
     /// <summary>The name under which this host reads.</summary>
     private readonly string host = Guid.NewGuid().ToString("N");
@@ -156,18 +114,13 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     public static Query Reading(int number, Action<Import> each) => new(One.With(number), row => each(Read(row)));
 
     /// <summary>The newest first.</summary>
-    public async Task<ImmutableArray<Import>> ListAsync(ListKind kind, CancellationToken cancel = default)
-    {
-        var found = ImmutableArray.CreateBuilder<Import>();
-        await database.ReadAsync(cancel, new Query(Latest.With(IdOf(kind)), row => found.Add(Read(row))));
-        return found.ToImmutable();
-    }
+    public async Task<ImmutableArray<Import>> ListAsync(ListKind kind, CancellationToken cancel = default) =>
+        [.. await database.ListAsync(Latest.With(IdOf(kind)), Read, cancel)];
 
     /// <summary>Claims the next import that this host may read. Returns null if there is none.</summary>
     public async Task<Import?> TakeAsync(CancellationToken cancel)
     {
-        var waiting = new List<int>();
-        await database.ReadAsync(cancel, new Query(Waiting.With(), row => waiting.Add(row.Int(0))));
+        var waiting = await database.ListAsync(Waiting.With(), row => row.Int(0), cancel);
         foreach (var number in waiting)
         {
             // a SQLite file has only one host, so any earlier holder of the claim is gone
@@ -251,22 +204,14 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     /// <summary>Deletes an import's lines in small blocks, so that other writers need not wait.</summary>
     public async Task DropLinesAsync(int number, CancellationToken cancel)
     {
-        var last = 0;
-        await database.ReadAsync(cancel, new Query(LastLine.With(number), row => last = row.Int(0)));
+        var last = await database.OneAsync(LastLine.With(number), row => row.Int(0), cancel);
         for (var from = 0; from < last; from += Block)
             await database.WriteAsync([DropLines.With(number, from, from + Block)], cancel);
     }
 
     /// <summary>Returns the unconfirmed imports that are older than the given age.</summary>
-    public async Task<ImmutableArray<Import>> OlderThanAsync(TimeSpan age, CancellationToken cancel)
-    {
-        var found = ImmutableArray.CreateBuilder<Import>();
-        await database.ReadAsync(
-            cancel,
-            new Query(Old.With(Instant.From(time.GetUtcNow() - age)), row => found.Add(Read(row)))
-        );
-        return found.ToImmutable();
-    }
+    public async Task<ImmutableArray<Import>> OlderThanAsync(TimeSpan age, CancellationToken cancel) =>
+        [.. await database.ListAsync(Old.With(Instant.From(time.GetUtcNow() - age)), Read, cancel)];
 
     public static string IdOf(ListKind kind) =>
         kind switch

@@ -90,8 +90,7 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
         await session.WriteAsync([
             ImportStatements.KeepPeople.With(import.Number, confirmed, import.ConfirmedAct, was),
         ]);
-        var kept = new List<string>();
-        await session.ReadAsync(new Query(ImportStatements.Kept.With(import.Number), row => kept.Add(row.Text(0))));
+        var kept = await session.ListAsync(ImportStatements.Kept.With(import.Number), row => row.Text(0));
         var back = (
             await session.WriteAsync([
                 ImportStatements.TakeOff.With(import.Number),
@@ -178,20 +177,13 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
         var last = 0;
         while (true)
         {
-            var block = new List<ChangedRow>(Block);
-            await session.ReadAsync(
-                new Query(statement.With(import.Number, last, Block), row =>
-                    block.Add(
-                        new(
-                            row.Int(0),
-                            row.Person(1),
-                            MemberJson.Read(row.Text(2)),
-                            row.TextOrNull(3),
-                            row.TextOrNull(4) is { } told ? ImportJson.Read<LineRemarks>(told) : LineRemarks.Nothing
-                        )
-                    )
-                )
-            );
+            var block = await session.ListAsync(statement.With(import.Number, last, Block), row => new ChangedRow(
+                row.Int(0),
+                row.Person(1),
+                MemberJson.Read(row.Text(2)),
+                row.TextOrNull(3),
+                row.TextOrNull(4) is { } told ? ImportJson.Read<LineRemarks>(told) : LineRemarks.Nothing
+            ));
             if (block.Count == 0)
                 yield break;
             var found = await people.FindAsync(block.Select(row => row.Person), import.AsOf, session.ReadAsync);

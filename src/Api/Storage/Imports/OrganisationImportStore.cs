@@ -11,33 +11,24 @@ namespace Procedures.Api.Storage.Imports;
 public static class OrganisationImportStore
 {
     private static readonly Statement Listed = new(
-        "select number, sheet, row, state, line, told from import_rows where import = $1 and state in ('new', 'changed', 'same') order by number",
-        Int
+        "select number, sheet, row, state, line, told from import_rows where import = $1:int and state in ('new', 'changed', 'same') order by number"
     );
     private static readonly Statement SetWritten = new(
-        "update import_rows set organisation = $3, record = $4 where import = $1 and number = $2",
-        Int,
-        Int,
-        Int,
-        Str
+        "update import_rows set organisation = $3:int, record = $4:text where import = $1:int and number = $2:int"
     );
     private static readonly Statement Written = new(
-        "select number, state, organisation, record from import_rows where import = $1 and state in ('new', 'changed') order by number",
-        Int
+        "select number, state, organisation, record from import_rows where import = $1:int and state in ('new', 'changed') order by number"
     );
     private static readonly Statement Keep = new(
-        "update import_rows set kept = true where import = $1 and number = $2",
-        Int,
-        Int
+        "update import_rows set kept = true where import = $1:int and number = $2:int"
     );
 
     // organisations that have been used since: by an ordinary case, people, a post or a change by hand
     private static readonly Statement InUse = new(
         $"""
         select organisation from {CaseRows.ForAnybody} c union select cell from persons where state <> 'out' union select organisation from positions where valid_to is null or valid_to >= valid_from
-        union select organisation from administration_acts where organisation is not null and number > $1 and act not like 'request-%'
-        """,
-        Int
+        union select organisation from administration_acts where organisation is not null and number > $1:int and act not like 'request-%'
+        """
     );
 
     public static async Task<ImportWritten> ConfirmAsync(
@@ -47,18 +38,19 @@ public static class OrganisationImportStore
         Instant now
     )
     {
-        var rows = new List<(int Number, LinePlace At, string State, ListedOrganisation Line, LineRemarks Remarks)>();
-        await session.ReadAsync(
-            new Query(Listed.With(import.Number), row =>
-                rows.Add(
-                    (
-                        row.Int(0),
-                        new(row.Text(1), row.Int(2)),
-                        row.Text(3),
-                        ImportJson.Read<ListedOrganisation>(row.Text(4)),
-                        RemarksOf(row.TextOrNull(5))
-                    )
-                )
+        var rows = await session.ListAsync<(
+            int Number,
+            LinePlace At,
+            string State,
+            ListedOrganisation Line,
+            LineRemarks Remarks
+        )>(Listed.With(import.Number), row =>
+            (
+                row.Int(0),
+                new(row.Text(1), row.Int(2)),
+                row.Text(3),
+                ImportJson.Read<ListedOrganisation>(row.Text(4)),
+                RemarksOf(row.TextOrNull(5))
             )
         );
         // the tree may have changed since the preview: a line with a different result is set aside, and so is everything below it
@@ -132,7 +124,6 @@ public static class OrganisationImportStore
         var used = new HashSet<OrganisationId>();
         var rows = new List<(int Number, bool New, OrganisationId Id, Organisation? Was)>();
         await session.ReadAsync(
-            new Query(InUse.With(import.ConfirmedAct), row => used.Add(row.Organisation(0))),
             new Query(Written.With(import.Number), row =>
                 rows.Add(
                     (
@@ -142,7 +133,8 @@ public static class OrganisationImportStore
                         row.TextOrNull(3) is { } was ? ImportJson.Read<Organisation>(was) : null
                     )
                 )
-            )
+            ),
+            new Query(InUse.With(import.ConfirmedAct), row => used.Add(row.Organisation(0)))
         );
         var (after, calls, kept, back) = (
             directory.All.ToDictionary(organisation => organisation.Id),

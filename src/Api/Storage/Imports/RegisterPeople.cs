@@ -43,17 +43,15 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
         "select person, id, record, valid_from, valid_to from member_rows order by person, id"
     );
     private static readonly Statement Since = new(
-        "select person, id, record, valid_from, valid_to from member_rows where person in (select person from member_rows where id > $1) order by person, id",
-        Long
+        "select person, id, record, valid_from, valid_to from member_rows where person in (select person from member_rows where id > $1:long) order by person, id"
     );
     private static readonly Statement CardsSince = new(
         """
         select person, personal_key, card_key from records
         where kind = 'card' and state is null
         and id not in (select replaces from records where replaces is not null)
-        and person in (select person from member_rows where id > $1) order by id
-        """,
-        Long
+        and person in (select person from member_rows where id > $1:long) order by id
+        """
     );
     private static readonly Statement Histories = new(
         $"select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows where person in ({These}) order by id",
@@ -82,8 +80,7 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
     /// <summary>Returns the keys of everybody in the register, the last row of all histories, and the register's first day.</summary>
     public async Task<(KnownPeople People, long Seen, DateOnly? First)> AllAsync(DateOnly on, CancellationToken cancel)
     {
-        var count = 0;
-        await database.ReadAsync(cancel, new Query(Count.With(), row => count = (int)row.Long(0)));
+        var count = await database.OneAsync(Count.With(), row => (int)row.Long(0), cancel);
         return await ReadAsync(new KnownPeople(count), Everybody.With(), Cards.With(), on, queries =>
             database.ReadAsync(cancel, queries)
         );

@@ -57,8 +57,7 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
     );
 
     private static readonly Statement CountPassed = new(
-        $"select count(*) from deadlines where due < $1 and not resting and {ByClass.Open}",
-        Day
+        $"select count(*) from deadlines where due < $1:day and not resting and {ByClass.Open}"
     );
 
     /// <summary>What is late in the cases of a unit and below it, the oldest first.</summary>

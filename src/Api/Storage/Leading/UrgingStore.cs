@@ -30,48 +30,31 @@ public sealed class UrgingStore(IDatabase database)
     private const string WithWork = "urgings u join urged_work k on k.person = u.person and k.day = u.day";
 
     private static readonly ManyStatement ReadOfCases = new(
-        $"select {Columns}, k.case_id, k.deadline from {WithWork} where k.case_id in ($keys) order by u.day desc, u.person",
-        Case
+        $"select {Columns}, k.case_id, k.deadline from {WithWork} where k.case_id in ($keys:case) order by u.day desc, u.person"
     );
 
     private static readonly Statement ReadOpen = new(
         $"""
         select distinct {Columns} from {WithWork}
-        where u.person = $1 and exists (select 1 from deadlines d where d.case_id = k.case_id and d.deadline = k.deadline)
+        where u.person = $1:int and exists (select 1 from deadlines d where d.case_id = k.case_id and d.deadline = k.deadline)
         order by u.day desc
-        """,
-        Int
+        """
     );
 
     private static readonly ManyStatement ReadUrged = new(
-        "select person from urgings where day = $1 and person in ($keys)",
-        Int,
-        Day
+        "select person from urgings where day = $1:day and person in ($keys:int)"
     );
 
     private static readonly Statement Insert = new(
-        "insert into urgings (person, day, leader_name, asks, message) values ($1, $2, $3, $4, $5)",
-        Int,
-        Day,
-        Str,
-        Str,
-        Str
+        "insert into urgings (person, day, leader_name, asks, message) values ($1:int, $2:day, $3:text, $4:text, $5:text)"
     );
 
     private static readonly Statement InsertWork = new(
-        "insert into urged_work (person, day, case_id, deadline) values ($1, $2, $3, $4)",
-        Int,
-        Day,
-        Case,
-        Int
+        "insert into urged_work (person, day, case_id, deadline) values ($1:int, $2:day, $3:case, $4:int)"
     );
 
     private static readonly Statement SetAnswer = new(
-        "update urgings set answer = $3, promised_day = $4 where person = $1 and day = $2",
-        Int,
-        Day,
-        Str,
-        Day
+        "update urgings set answer = $3:text, promised_day = $4:day where person = $1:int and day = $2:day"
     );
 
     /// <summary>By case and deadline, the latest first.</summary>

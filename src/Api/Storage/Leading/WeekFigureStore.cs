@@ -10,16 +10,11 @@ public sealed record WeekFigures(DateOnly Day, IReadOnlyDictionary<string, long>
 public sealed class WeekFigureStore(IDatabase database)
 {
     private static readonly Statement ReadBefore = new(
-        "select day, numbers from week_figures where organisation = $1 and day < $2 order by day desc limit 1",
-        Int,
-        Day
+        "select day, numbers from week_figures where organisation = $1:int and day < $2:day order by day desc limit 1"
     );
 
     private static readonly Statement Insert = new(
-        "insert into week_figures (organisation, day, numbers) values ($1, $2, $3) on conflict (organisation, day) do nothing",
-        Int,
-        Day,
-        Str
+        "insert into week_figures (organisation, day, numbers) values ($1:int, $2:day, $3:text) on conflict (organisation, day) do nothing"
     );
 
     /// <summary>Returns the latest figures that were stored before a day.</summary>

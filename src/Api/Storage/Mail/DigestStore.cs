@@ -69,40 +69,29 @@ public sealed class DigestStore
         Int
     );
     private static readonly Statement ReadParked = new(
-        $"select id, number, subject_name, definition_version, organisation, unit_path, class, opened_at from {CaseRows.ForSystem} where faults > 0 and status in ('running', 'suspended') and (unit_path || '') >= $1 and (unit_path || '') < $2",
-        Str,
-        Str
+        $"select id, number, subject_name, definition_version, organisation, unit_path, class, opened_at from {CaseRows.ForSystem} where faults > 0 and status in ('running', 'suspended') and (unit_path || '') >= $1:text and (unit_path || '') < $2:text"
     );
     private static readonly Statement ReadHead = new(
-        $"select id, number, subject_name, definition_version, organisation from {CaseRows.ForSystem} where id = $1",
-        Case
+        $"select id, number, subject_name, definition_version, organisation from {CaseRows.ForSystem} where id = $1:case"
     );
     private static readonly Statement ReadLines = new(
         "select person, case_id, deadline, consequence, due, told_on from digest_lines"
     );
     private static readonly Statement ReadLinesOf = new(
-        "select person, case_id, deadline, consequence, due, told_on from digest_lines where person = $1",
-        Int
+        "select person, case_id, deadline, consequence, due, told_on from digest_lines where person = $1:int"
     );
     private static readonly Statement ReadOff = new("select person from digests_off");
-    private static readonly Statement ReadIsOff = new("select 1 from digests_off where person = $1", Int);
+    private static readonly Statement ReadIsOff = new("select 1 from digests_off where person = $1:int");
     private static readonly Statement SwitchOff = new(
-        "insert into digests_off (person) values ($1) on conflict (person) do nothing",
-        Int
+        "insert into digests_off (person) values ($1:int) on conflict (person) do nothing"
     );
-    private static readonly Statement SwitchOn = new("delete from digests_off where person = $1", Int);
-    private static readonly Statement ReadQueued = new("select queued_at from outbox where key = $1", Str);
+    private static readonly Statement SwitchOn = new("delete from digests_off where person = $1:int");
+    private static readonly Statement ReadQueued = new("select queued_at from outbox where key = $1:text");
     private static readonly Statement InsertLine = new(
         """
-        insert into digest_lines (person, case_id, deadline, consequence, due, told_on) values ($1, $2, $3, $4, $5, $6)
+        insert into digest_lines (person, case_id, deadline, consequence, due, told_on) values ($1:int, $2:case, $3:int, $4:text, $5:day, $6:day)
         on conflict (person, case_id, deadline) do update set consequence = $4, due = $5, told_on = $6
-        """,
-        Int,
-        Case,
-        Int,
-        Str,
-        Day,
-        Day
+        """
     );
 
     private readonly IDatabase database;

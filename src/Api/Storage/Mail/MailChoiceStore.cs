@@ -17,13 +17,10 @@ public sealed record MailChoice(string Rhythm, string? Phone)
 public sealed class MailChoiceStore(IDatabase database)
 {
     private static readonly Statement ReadAll = new("select rhythm, phone, person from mail_choices");
-    private static readonly Statement ReadOne = new("select rhythm, phone from mail_choices where person = $1", Int);
+    private static readonly Statement ReadOne = new("select rhythm, phone from mail_choices where person = $1:int");
 
     private static readonly Statement Put = new(
-        "insert into mail_choices (person, rhythm, phone) values ($1, $2, $3) on conflict (person) do update set rhythm = $2, phone = $3",
-        Int,
-        Str,
-        Str
+        "insert into mail_choices (person, rhythm, phone) values ($1:int, $2:text, $3:text) on conflict (person) do update set rhythm = $2, phone = $3"
     );
 
     public async Task<Dictionary<PersonId, MailChoice>> AllAsync(CancellationToken cancel) =>

@@ -43,8 +43,7 @@ public sealed class MorningStore
         $"select a.person, a.organisation, w.due {Work} and not {ComesRound} and not {WasMailed}"
     );
     private static readonly Statement ReadOwn = new(
-        $"select a.case_id, a.item, w.step, w.due, w.returned, w.class, case when {WasMailed} then 1 else 0 end, case when w.version = 1 then w.opened_at end, case when {ComesRound} then 1 else 0 end {Work} and a.person = $1 order by w.due is null, w.due, w.opened_at limit 500",
-        Int
+        $"select a.case_id, a.item, w.step, w.due, w.returned, w.class, case when {WasMailed} then 1 else 0 end, case when w.version = 1 then w.opened_at end, case when {ComesRound} then 1 else 0 end {Work} and a.person = $1:int order by w.due is null, w.due, w.opened_at limit 500"
     );
     private static readonly Statement ReadWaiting = new(
         $"select {Outbox.Columns} from outbox where state = 'gathering' order by id"
@@ -53,41 +52,22 @@ public sealed class MorningStore
         $"select {Outbox.Columns} from outbox where state = 'queued' and kind in ('morning', 'brief', 'restricted') order by id"
     );
     private static readonly Statement ReadWritten = new(
-        "select 1 from outbox where key in ($1, $2, $3) limit 1",
-        Str,
-        Str,
-        Str
+        "select 1 from outbox where key in ($1:text, $2:text, $3:text) limit 1"
     );
     private static readonly Statement ReadIsOpen = new(
-        "select 1 from work_item_assignees where case_id = $1 and item = $2 and person = $3 and box in ('mine', 'queue')",
-        Case,
-        Int,
-        Int
+        "select 1 from work_item_assignees where case_id = $1:case and item = $2:int and person = $3:int and box in ('mine', 'queue')"
     );
 
     // no "on conflict": the second writer must fail, so that none of its rows is written
     private static readonly Statement Queue = new(
         """
         insert into outbox (key, kind, case_id, class, person, name, address, model, queued_at, due_at, attempts, state)
-        select $1, $2, null, $3, $4, $5, p.email, $6, $7, $8, 0, case when p.email is null then 'no-address' else 'queued' end
+        select $1:text, $2:text, null, $3:int, $4:int, $5:text, p.email, $6:text, $7:long, $8:long, 0, case when p.email is null then 'no-address' else 'queued' end
         from persons p where p.id = $4
-        """,
-        Str,
-        Str,
-        Int,
-        Int,
-        Str,
-        Str,
-        Long,
-        Long
+        """
     );
     private static readonly Statement InsertMailedWork = new(
-        "insert into told_work (person, case_id, item, told_on, mail) values ($1, $2, $3, $4, $5) on conflict (person, case_id, item) do update set told_on = $4, mail = $5",
-        Int,
-        Case,
-        Int,
-        Day,
-        Str
+        "insert into told_work (person, case_id, item, told_on, mail) values ($1:int, $2:case, $3:int, $4:day, $5:text) on conflict (person, case_id, item) do update set told_on = $4, mail = $5"
     );
     private static readonly Statement ForgetWork = new(
         "delete from told_work where not exists (select 1 from work_item_assignees a where a.case_id = told_work.case_id and a.item = told_work.item and a.person = told_work.person and a.box in ('mine', 'queue'))"
@@ -96,13 +76,10 @@ public sealed class MorningStore
         "delete from digest_lines where not exists (select 1 from deadlines d where d.case_id = digest_lines.case_id and d.deadline = digest_lines.deadline)"
     );
     private static readonly Statement Gather = new(
-        "update outbox set state = 'gathered', message_id = $2 where id = $1 and state = 'gathering'",
-        Long,
-        Str
+        "update outbox set state = 'gathered', message_id = $2:text where id = $1:long and state = 'gathering'"
     );
     private static readonly Statement Outdate = new(
-        "update outbox set state = 'outdated' where id = $1 and state in ('queued', 'gathering')",
-        Long
+        "update outbox set state = 'outdated' where id = $1:long and state in ('queued', 'gathering')"
     );
 
     private readonly IDatabase database;
@@ -125,46 +102,38 @@ public sealed class MorningStore
         CancellationToken cancel = default
     )
     {
-        var untold = new List<(PersonId Person, OrganisationId Place, DateOnly? Due)>();
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadUntold.With(), row => untold.Add((row.Person(0), row.Organisation(1), row.DayOrNull(2))))
+        var untold = await database.ListAsync<(PersonId Person, OrganisationId Place, DateOnly? Due)>(
+            ReadUntold.With(),
+            row => (row.Person(0), row.Organisation(1), row.DayOrNull(2)),
+            cancel
         );
         return untold.ToLookup(line => line.Person, line => (line.Place, line.Due));
     }
 
     /// <summary>A person's open work; need-to-know work is marked and never named.</summary>
-    public async Task<List<OwnWork>> OwnAsync(PersonId person, CancellationToken cancel = default)
-    {
-        var own = new List<OwnWork>();
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadOwn.With(person), row =>
-                own.Add(
-                    new(
-                        row.Case(0),
-                        row.Int(1),
-                        row.Text(2),
-                        row.DayOrNull(3),
-                        row.Flag(4),
-                        ((Confidentiality)row.Int(5)).IsNeedToKnow(),
-                        row.Int(6) == 1,
-                        row.InstantOrNull(7)
-                    )
-                    {
-                        ComesRound = row.Int(8) == 1,
-                    }
-                )
+    public async Task<List<OwnWork>> OwnAsync(PersonId person, CancellationToken cancel = default) =>
+        await database.ListAsync(
+            ReadOwn.With(person),
+            row => new OwnWork(
+                row.Case(0),
+                row.Int(1),
+                row.Text(2),
+                row.DayOrNull(3),
+                row.Flag(4),
+                ((Confidentiality)row.Int(5)).IsNeedToKnow(),
+                row.Int(6) == 1,
+                row.InstantOrNull(7)
             )
+            {
+                ComesRound = row.Int(8) == 1,
+            },
+            cancel
         );
-        return own;
-    }
 
     /// <summary>Returns the mails that steps and deadlines have caused since the last morning, with their source data.</summary>
     public async Task<ILookup<PersonId, WaitingMail>> WaitingAsync(CancellationToken cancel = default)
     {
-        var mails = new List<OutboxMail>();
-        await database.ReadAsync(cancel, new Query(ReadWaiting.With(), row => mails.Add(Outbox.Read(row))));
+        var mails = await database.ListAsync(ReadWaiting.With(), Outbox.Read, cancel);
         var sources = await reads.SourcesAsync(mails, cancel);
         return mails.ToLookup(mail => mail.Person, mail => new WaitingMail(mail, sources[mail.Id]));
     }
@@ -172,8 +141,7 @@ public sealed class MorningStore
     /// <summary>Returns the mails of earlier mornings that no server has accepted. Their content is out of date.</summary>
     public async Task<ILookup<PersonId, OutboxMail>> UnsentAsync(CancellationToken cancel = default)
     {
-        var mails = new List<OutboxMail>();
-        await database.ReadAsync(cancel, new Query(ReadUnsent.With(), row => mails.Add(Outbox.Read(row))));
+        var mails = await database.ListAsync(ReadUnsent.With(), Outbox.Read, cancel);
         return mails.ToLookup(mail => mail.Person);
     }
 

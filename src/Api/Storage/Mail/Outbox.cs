@@ -55,11 +55,9 @@ public sealed record OutboxListing(ImmutableArray<OutboxEnvelope> Items, string?
 public sealed class Outbox
 {
     private static readonly Statement ReadWritten = new(
-        "select 1 from outbox where key = $1 or key = $2 limit 1",
-        Str,
-        Str
+        "select 1 from outbox where key = $1:text or key = $2:text limit 1"
     );
-    private static readonly Statement ReadModel = new("select model from outbox where key = $1", Str);
+    private static readonly Statement ReadModel = new("select model from outbox where key = $1:text");
     private static readonly Statement CountWaiting = new("select count(*) from outbox where state = 'queued'");
 
     // longer than the sender holds a batch, even if the server takes the full ten minutes for one mail
@@ -79,54 +77,30 @@ public sealed class Outbox
         "id, key, kind, case_id, class, person, name, address, entry, model, queued_at, attempts, message_id, state, last_answer";
 
     private static readonly Statement Accepted = new(
-        "update outbox set state = 'accepted', message_id = $2, last_answer = $3, sent_at = $4 where id = $1",
-        Long,
-        Str,
-        Str,
-        Long
+        "update outbox set state = 'accepted', message_id = $2:text, last_answer = $3:text, sent_at = $4:long where id = $1:long"
     );
     private static readonly Statement Retry = new(
-        "update outbox set due_at = $4, message_id = $2, last_answer = $3, attempts = attempts - $5 where id = $1 and state = 'queued'",
-        Long,
-        Str,
-        Str,
-        Long,
-        Int
+        "update outbox set due_at = $4:long, message_id = $2:text, last_answer = $3:text, attempts = attempts - $5:int where id = $1:long and state = 'queued'"
     );
     private static readonly Statement GiveBack = new(
-        "update outbox set due_at = $2, last_answer = coalesce(last_answer, $3), attempts = attempts - 1 where id = $1 and state = 'queued'",
-        Long,
-        Long,
-        Str
+        "update outbox set due_at = $2:long, last_answer = coalesce(last_answer, $3:text), attempts = attempts - 1 where id = $1:long and state = 'queued'"
     );
     private static readonly Statement AnyOrdinaryWaiting = new(
         $"select 1 from outbox where state = 'queued' and kind <> '{MailKinds.Message}' and {ByClass.Open} limit 1"
     );
     private static readonly Statement End = new(
-        "update outbox set state = $2, last_answer = $3 where id = $1",
-        Long,
-        Str,
-        Str
+        "update outbox set state = $2:text, last_answer = $3:text where id = $1:long"
     );
     private static readonly Statement KeepAll = new(
         $"update outbox set state = 'not-configured' where state = 'queued' and kind <> '{MailKinds.Message}'"
     );
-    private static readonly Statement ById = new($"select {Columns} from outbox where id = $1", Long);
+    private static readonly Statement ById = new($"select {Columns} from outbox where id = $1:long");
     private static readonly Statement Put = new(
         """
         insert into outbox (key, kind, case_id, class, person, name, address, model, queued_at, due_at, attempts, state)
-        select $1, $2, $3, $4, $5, $6, p.email, $7, $8, $9, 0, case when p.email is null then 'no-address' else 'queued' end
+        select $1:text, $2:text, $3:case, $4:int, $5:int, $6:text, p.email, $7:text, $8:long, $9:long, 0, case when p.email is null then 'no-address' else 'queued' end
         from (select 1) one left join persons p on p.id = $5 where true on conflict (key) do nothing
-        """,
-        Str,
-        Str,
-        Case,
-        Int,
-        Int,
-        Str,
-        Str,
-        Long,
-        Long
+        """
     );
 
     private readonly IDatabase database;
@@ -138,16 +112,12 @@ public sealed class Outbox
         (this.database, this.time) = (database, time);
         claim = new Statement(
             $"""
-            update outbox set due_at = $2, attempts = attempts + 1 where id in (
-                select id from outbox where state = 'queued' and (due_at <= $1 or due_at > $1 + {LongestWait})
-                    and (kind = '{MailKinds.Message}') = $4
-                order by {Urgency}, due_at, id limit $3{database.SkipLocked})
+            update outbox set due_at = $2:long, attempts = attempts + 1 where id in (
+                select id from outbox where state = 'queued' and (due_at <= $1:long or due_at > $1 + {LongestWait})
+                    and (kind = '{MailKinds.Message}') = $4:flag
+                order by {Urgency}, due_at, id limit $3:int{database.SkipLocked})
             returning {Columns}, {Urgency}
-            """,
-            Long,
-            Long,
-            Int,
-            Flag
+            """
         );
     }
 
@@ -168,9 +138,9 @@ public sealed class Outbox
         return await database.RunAsync(
             async session =>
             {
-                var mails = new List<(OutboxMail Mail, int Urgency)>();
-                await session.ReadAsync(
-                    new Query(claim.With(now, now + Lease, limit, messages), row => mails.Add((Read(row), row.Int(15))))
+                var mails = await session.ListAsync<(OutboxMail Mail, int Urgency)>(
+                    claim.With(now, now + Lease, limit, messages),
+                    row => (Read(row), row.Int(15))
                 );
                 await session.CommitAsync([]);
                 return mails
@@ -328,8 +298,7 @@ public sealed class Outbox
     {
         if (!scope.Administrator)
             return null;
-        OutboxMail? mail = null;
-        await database.ReadAsync(cancel, new Query(ById.With(id), row => mail = Read(row)));
+        var mail = await database.OneAsync<OutboxMail?>(ById.With(id), Read, cancel);
         return mail?.Class.IsNeedToKnow() == true && !scope.IsHost ? null : mail;
     }
 

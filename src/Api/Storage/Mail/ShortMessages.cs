@@ -11,20 +11,16 @@ public sealed record ShortMessage(int Count) : MailModel;
 public static class ShortMessages
 {
     private static readonly Statement OutdateEarlier = new(
-        $"update outbox set state = 'outdated' where state = 'queued' and kind = '{MailKinds.Message}' and person = $1 and class = $2",
-        Int,
-        Int
+        $"update outbox set state = 'outdated' where state = 'queued' and kind = '{MailKinds.Message}' and person = $1:int and class = $2:int"
     );
 
     private static readonly Statement Insert = new(
         $"""
         insert into outbox (key, kind, class, person, name, address, model, queued_at, due_at, attempts, state)
-        select 'message/' || o.key, '{MailKinds.Message}', o.class, o.person, o.name, c.phone, $2, o.queued_at, o.due_at, 0, 'queued'
+        select 'message/' || o.key, '{MailKinds.Message}', o.class, o.person, o.name, c.phone, $2:text, o.queued_at, o.due_at, 0, 'queued'
         from outbox o join mail_choices c on c.person = o.person
-        where o.key = $1 and c.phone is not null
-        """,
-        Str,
-        Str
+        where o.key = $1:text and c.phone is not null
+        """
     );
 
     /// <summary>

@@ -19,18 +19,16 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
     private const string Working =
         "calendar_feeds f join accounts a on a.person = f.person and coalesce(a.stamp, '') = f.stamp and a.enabled";
 
-    private static readonly Statement ReadOwner = new($"select f.person from {Working} where f.token_hash = $1", Str);
-    private static readonly Statement ReadOwn = new($"select 1 from {Working} where f.person = $1", Int);
-    private static readonly Statement Delete = new("delete from calendar_feeds where person = $1", Int);
+    private static readonly Statement ReadOwner = new($"select f.person from {Working} where f.token_hash = $1:text");
+    private static readonly Statement ReadOwn = new($"select 1 from {Working} where f.person = $1:int");
+    private static readonly Statement Delete = new("delete from calendar_feeds where person = $1:int");
 
     private static readonly Statement Put = new(
         """
         insert into calendar_feeds (person, token_hash, stamp)
-        select person, $2, coalesce(stamp, '') from accounts where user_name = $1
+        select person, $2:text, coalesce(stamp, '') from accounts where user_name = $1:text
         on conflict (person) do update set token_hash = excluded.token_hash, stamp = excluded.stamp
-        """,
-        Str,
-        Str
+        """
     );
 
     // the person was invited, or holds a later part of a step, such as a meeting that is convened
@@ -38,13 +36,11 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
         $"""
         select c.id, c.definition_version from {CaseRows.ForAnybody} c
         where c.status <> 'withdrawn' and c.id in (
-            select case_id from outbox where kind = 'invitation' and person = $1 and queued_at >= $2
+            select case_id from outbox where kind = 'invitation' and person = $1:int and queued_at >= $2:long
             union
             select w.case_id from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item
             where a.person = $1 and a.box in ('mine', 'queue') and w.part is not null and w.{ByClass.Open})
-        """,
-        Int,
-        Long
+        """
     );
 
     public Task<bool> HasAsync(PersonId person) => database.AnyAsync(ReadOwn.With(person));

@@ -19,24 +19,13 @@ public sealed class FrozenPaperStore(IDatabase database)
     private const string Columns = "case_id, paper, listed, is_open, content, at, seal";
 
     private static readonly Statement ReadLatest = new(
-        $"select {Columns} from frozen_papers where case_id = $1 and paper = $2 order by listed desc limit 1",
-        Case,
-        Str
+        $"select {Columns} from frozen_papers where case_id = $1:case and paper = $2:text order by listed desc limit 1"
     );
     private static readonly Statement Add = new(
-        $"insert into frozen_papers ({Columns}) values ($1, $2, $3, $4, $5, $6, $7) on conflict do nothing",
-        Case,
-        Str,
-        Int,
-        Flag,
-        Bytes,
-        Long,
-        Bytes
+        $"insert into frozen_papers ({Columns}) values ($1:case, $2:text, $3:int, $4:flag, $5:bytes, $6:long, $7:bytes) on conflict do nothing"
     );
     private static readonly Statement Enqueue = new(
-        "insert into papers_to_freeze (case_id, entry) values ($1, $2)",
-        Case,
-        Int
+        "insert into papers_to_freeze (case_id, entry) values ($1:case, $2:int)"
     )
     {
         PutsRow = true,
@@ -44,19 +33,13 @@ public sealed class FrozenPaperStore(IDatabase database)
 
     // newly issued papers do not wait behind the backlog of an upgrade
     private static readonly Statement ReadWaiting = new(
-        "select case_id, entry from papers_to_freeze order by entry desc limit $1",
-        Int
+        "select case_id, entry from papers_to_freeze order by entry desc limit $1:int"
     );
     private static readonly Statement Dequeue = new(
-        "delete from papers_to_freeze where case_id = $1 and entry = $2",
-        Case,
-        Int
+        "delete from papers_to_freeze where case_id = $1:case and entry = $2:int"
     );
 
-    internal static readonly Statement ReadOfCase = new(
-        $"select {Columns} from frozen_papers where case_id = $1",
-        Case
-    );
+    internal static readonly Statement ReadOfCase = new($"select {Columns} from frozen_papers where case_id = $1:case");
 
     public async Task<FrozenPaper?> FindAsync(CaseId @case, string paper, CancellationToken cancel) =>
         (await database.ListAsync(ReadLatest.With(@case, paper), Read, cancel)).SingleOrDefault();

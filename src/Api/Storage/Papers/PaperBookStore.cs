@@ -9,28 +9,16 @@ namespace Procedures.Api.Storage.Papers;
 public sealed class PaperBookStore(IDatabase database)
 {
     private static readonly Statement Put = new(
-        "insert into paper_books (issuer, series, book, last) values ($1, $2, $3, $4) on conflict (issuer, series, book) do update set last = $4",
-        Int,
-        Str,
-        Int,
-        Int
+        "insert into paper_books (issuer, series, book, last) values ($1:int, $2:text, $3:int, $4:int) on conflict (issuer, series, book) do update set last = $4"
     );
     private static readonly Statement Any = new("select 1 from paper_books union all select 1 from papers limit 1");
 
     private static readonly Statement Closed = new(
-        "select closed_at from paper_books where issuer = $1 and series = $2 and book = $3",
-        Int,
-        Str,
-        Int
+        "select closed_at from paper_books where issuer = $1:int and series = $2:text and book = $3:int"
     );
 
     /// <summary>Checks whether any office has entered its last number or has issued a paper.</summary>
-    public async Task<bool> AnyAsync()
-    {
-        var any = false;
-        await database.ReadAsync(default, new Query(Any.With(), _ => any = true));
-        return any;
-    }
+    public async Task<bool> AnyAsync() => await database.AnyAsync(Any.With(), default);
 
     /// <summary>The book of a series that is open on a day, and the last number used in it.</summary>
     /// <param name="term">first day of the committee's term, as the register has it</param>

@@ -15,120 +15,48 @@ public static class PaperLedgerStore
     private static readonly Statement ReadNumbers = new(
         $"""
         select p.number, p.serial, p.state, p.paper_date, p.lapsed, p.held_until, p.kind, p.about, p.revoked_by, p.case_id, c.class from papers p left join {CaseRows.ForSystem} c on c.id = p.case_id
-        where p.issuer = $1 and p.series = $2 and p.book = $3
-        """,
-        Int,
-        Str,
-        Int
+        where p.issuer = $1:int and p.series = $2:text and p.book = $3:int
+        """
     );
     private static readonly Statement ReadBook = new(
-        "select last, closed_at from paper_books where issuer = $1 and series = $2 and book = $3",
-        Int,
-        Str,
-        Int
+        "select last, closed_at from paper_books where issuer = $1:int and series = $2:text and book = $3:int"
     );
     private static readonly Statement ReadOne = new(
         """
         select number, serial, state, paper_date, lapsed, case_id, code, step, paper, kind, about, signer, recipients, kept_at, remark, held_until, revoked_by, revokes, file, entry
-        from papers where issuer = $1 and series = $2 and book = $3 and number = $4
-        """,
-        Int,
-        Str,
-        Int,
-        Str
+        from papers where issuer = $1:int and series = $2:text and book = $3:int and number = $4:text
+        """
     );
     private static readonly Statement ReadRevocation = new(
-        "select revoked_by from papers where issuer = $1 and code = $2 and number = $3 and paper_date = $4 and revoked_by is not null",
-        Int,
-        Str,
-        Str,
-        Day
+        "select revoked_by from papers where issuer = $1:int and code = $2:text and number = $3:text and paper_date = $4:day and revoked_by is not null"
     );
 
     private static readonly Statement Drop = new(
-        "delete from papers where issuer = $1 and series = $2 and book = $3 and number = $4 and case_id is null",
-        Int,
-        Str,
-        Int,
-        Str
+        "delete from papers where issuer = $1:int and series = $2:text and book = $3:int and number = $4:text and case_id is null"
     );
     private static readonly Statement Add = new(
         """
         insert into papers (issuer, series, book, number, serial, code, step, paper_date, lapsed, state, kind, about, signer, recipients, kept_at, remark, held_until, file, search, entry)
-        values ($1, $2, $3, $4, $5, '', '', $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18)
-        """,
-        Int,
-        Str,
-        Int,
-        Str,
-        Int,
-        Day,
-        Flag,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Day,
-        Str,
-        Str,
-        Int
+        values ($1:int, $2:text, $3:int, $4:text, $5:int, '', '', $6:day, $7:flag, $8:text, $9:text, $10:text, $11:text, $12:text, $13:text, $14:text, $15:day, $16:text, $17:text, $18:int)
+        """
     );
     private static readonly Statement Write = new(
         """
-        update papers set state = $5, about = $6, recipients = $7, kept_at = $8, remark = $9, held_until = $10, revoked_by = $11, revokes = $12, search = $13, entry = $14
-        where issuer = $1 and series = $2 and book = $3 and number = $4
-        """,
-        Int,
-        Str,
-        Int,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Day,
-        Str,
-        Str,
-        Str,
-        Int
+        update papers set state = $5:text, about = $6:text, recipients = $7:text, kept_at = $8:text, remark = $9:text, held_until = $10:day, revoked_by = $11:text, revokes = $12:text, search = $13:text, entry = $14:int
+        where issuer = $1:int and series = $2:text and book = $3:int and number = $4:text
+        """
     );
     private static readonly Statement Describe = new(
         """
-        update papers set paper = $5, kind = coalesce(kind, $6), about = coalesce(about, $7), signer = coalesce(signer, $8), recipients = coalesce(recipients, $9), kept_at = coalesce(kept_at, $10), search = $11
-        where issuer = $1 and series = $2 and book = $3 and number = $4 and paper is null
-        """,
-        Int,
-        Str,
-        Int,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str
+        update papers set paper = $5:text, kind = coalesce(kind, $6:text), about = coalesce(about, $7:text), signer = coalesce(signer, $8:text), recipients = coalesce(recipients, $9:text), kept_at = coalesce(kept_at, $10:text), search = $11:text
+        where issuer = $1:int and series = $2:text and book = $3:int and number = $4:text and paper is null
+        """
     );
     private static readonly Statement Attach = new(
-        "update papers set file = $5, entry = $6 where issuer = $1 and series = $2 and book = $3 and number = $4 and file is null",
-        Int,
-        Str,
-        Int,
-        Str,
-        Str,
-        Int
+        "update papers set file = $5:text, entry = $6:int where issuer = $1:int and series = $2:text and book = $3:int and number = $4:text and file is null"
     );
     private static readonly Statement Close = new(
-        "insert into paper_books (issuer, series, book, last, closed_at, closed_by) values ($1, $2, $3, 0, $4, $5) on conflict (issuer, series, book) do update set closed_at = $4, closed_by = $5",
-        Int,
-        Str,
-        Int,
-        Long,
-        Str
+        "insert into paper_books (issuer, series, book, last, closed_at, closed_by) values ($1:int, $2:text, $3:int, 0, $4:long, $5:text) on conflict (issuer, series, book) do update set closed_at = $4, closed_by = $5"
     );
 
     public static async Task<PaperLedger> ReadAsync(Func<Query[], Task> read, PaperBook book)

@@ -51,23 +51,16 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
     private const int Block = 500;
 
     private static readonly Statement ReadBooks = new(
-        "select series, book, count(*) from papers where issuer = $1 group by series, book union all select series, book, 0 from paper_books where issuer = $1",
-        Int
+        "select series, book, count(*) from papers where issuer = $1:int group by series, book union all select series, book, 0 from paper_books where issuer = $1"
     );
     private static readonly Statement ReadTerms = new(
-        "select first_day, name from term_names where organisation = $1",
-        Int
+        "select first_day, name from term_names where organisation = $1:int"
     );
     private static readonly Statement ReadUntold = new(
         $"""
         select p.number, p.case_id, p.code, p.step, p.serial from papers p join {CaseRows.ForSystem} c on c.id = p.case_id and c.{ByClass.Open}
-        where p.issuer = $1 and p.series = $2 and p.book = $3 and p.serial < $4 and p.paper is null order by p.serial desc limit $5
-        """,
-        Int,
-        Str,
-        Int,
-        Int,
-        Int
+        where p.issuer = $1:int and p.series = $2:text and p.book = $3:int and p.serial < $4:int and p.paper is null order by p.serial desc limit $5:int
+        """
     );
 
     /// <summary>Returns the books in which an issuer has numbers or has entered a last number, each with its count of numbers.</summary>
@@ -114,17 +107,12 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
         int below,
         int count,
         CancellationToken cancel = default
-    )
-    {
-        var untold = new List<UnsummarisedPaper>();
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadUntold.With(book.Issuer, book.Series, book.Begins, below, count), row =>
-                untold.Add(new(book, row.Text(0), row.Int(4), row.Case(1), row.Text(2), row.Text(3)))
-            )
+    ) =>
+        await database.ListAsync(
+            ReadUntold.With(book.Issuer, book.Series, book.Begins, below, count),
+            row => new UnsummarisedPaper(book, row.Text(0), row.Int(4), row.Case(1), row.Text(2), row.Text(3)),
+            cancel
         );
-        return untold;
-    }
 
     public async Task<(ImmutableArray<BookLine> Lines, string? Next)> PageAsync(
         ReadScope scope,

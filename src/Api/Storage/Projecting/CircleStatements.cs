@@ -20,21 +20,9 @@ internal static class CircleStatements
 
     public static readonly Statement PutKnower = new(
         """
-        insert into circle (case_id, number, person, name, role, organisation, part, step, since, until, why, "by") values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
+        insert into circle (case_id, number, person, name, role, organisation, part, step, since, until, why, "by") values ($1:case, $2:int, $3:int, $4:text, $5:text, $6:int, $7:text, $8:text, $9:long, $10:long, $11:text, $12:text)
         on conflict (case_id, number) do update set until = excluded.until
-        """,
-        Case,
-        Int,
-        Int,
-        Str,
-        Str,
-        Int,
-        Str,
-        Str,
-        Long,
-        Long,
-        Str,
-        Str
+        """
     )
     {
         PutsRow = true,
@@ -42,19 +30,12 @@ internal static class CircleStatements
 
     // with a drawn circle, past work gives nobody continued access
     public static readonly Statement DropAssignee = new(
-        "delete from work_item_assignees where case_id = $1 and item = $2 and person = $3",
-        Case,
-        Int,
-        Int
+        "delete from work_item_assignees where case_id = $1:case and item = $2:int and person = $3:int"
     );
     private static readonly Statement DropPast = new(
-        $"delete from work_item_assignees where case_id = $1 and box = '{WorkItemAssigneeRow.Past}'",
-        Case
+        $"delete from work_item_assignees where case_id = $1:case and box = '{WorkItemAssigneeRow.Past}'"
     );
-    private static readonly Statement ForgetDoers = new(
-        "update work_items set done_by = null where case_id = $1",
-        Case
-    );
+    private static readonly Statement ForgetDoers = new("update work_items set done_by = null where case_id = $1:case");
 
     public static IEnumerable<Call> Of(CaseId @case, ProjectedRows rows)
     {

@@ -63,9 +63,8 @@ public sealed class RatingStore(IDatabase database)
     private static readonly Statement ReadCounts = new(
         $"""
         select r.unit_path, coalesce(r.object, 'member'), r.grade, count(*), sum(case when r.state is null then 0 else 1 end) from records r
-        where {Standing} and r.year = $1 and r.grade is not null group by r.unit_path, coalesce(r.object, 'member'), r.grade
-        """,
-        Int
+        where {Standing} and r.year = $1:int and r.grade is not null group by r.unit_path, coalesce(r.object, 'member'), r.grade
+        """
     );
 
     private const string Rated = $"""
@@ -95,33 +94,26 @@ public sealed class RatingStore(IDatabase database)
     );
 
     private static readonly ManyStatement ReadYears = new(
-        $"select r.person, r.year, r.grade, r.data, r.state, r.id from records r where r.person in ($keys) and {Standing} and r.year is not null and coalesce(r.object, 'member') <> 'leader'",
-        Int
+        $"select r.person, r.year, r.grade, r.data, r.state, r.id from records r where r.person in ($keys:int) and {Standing} and r.year is not null and coalesce(r.object, 'member') <> 'leader'"
     );
     private static readonly ManyStatement ReadAwards = new(
         """
         select r.person, r.year, r.data from records r
-        where r.person in ($keys) and r.kind = 'award' and r.state is null
+        where r.person in ($keys:int) and r.kind = 'award' and r.state is null
         and r.id not in (select replaces from records where replaces is not null)
         and r.year is not null
-        """,
-        Int
+        """
     );
 
     private static readonly Statement ReadGroups = new(
-        $"select r.grade, r.data from records r where {Standing} and r.year = $1 and coalesce(r.object, 'member') = $2 and r.unit_path >= $3 and r.unit_path < $4 and r.grade is not null",
-        Int,
-        Str,
-        Str,
-        Str
+        $"select r.grade, r.data from records r where {Standing} and r.year = $1:int and coalesce(r.object, 'member') = $2:text and r.unit_path >= $3:text and r.unit_path < $4:text and r.grade is not null"
     );
 
     private static readonly Statement ReadPerson = new(
         """
         select r.year, coalesce(r.object, 'member'), r.grade, r.data, r.state, r.recorded_at, r.cause from records r
-        where r.person = $1 and r.kind = 'rating' and r.year is not null and r.grade is not null order by r.year desc, r.id
-        """,
-        Int
+        where r.person = $1:int and r.kind = 'rating' and r.year is not null and r.grade is not null order by r.year desc, r.id
+        """
     );
 
     private static readonly Statement ReadLast = new("select coalesce(max(id), 0) from records");
@@ -139,8 +131,7 @@ public sealed class RatingStore(IDatabase database)
 
     private async Task<CountedYear> CountAsync(int year, CancellationToken cancel)
     {
-        var last = 0L;
-        await database.ReadAsync(cancel, new Query(ReadLast.With(), row => last = row.Long(0)));
+        var last = await database.OneAsync(ReadLast.With(), row => row.Long(0), cancel);
         if (kept.TryGetValue(year, out var known) && known.Last == last)
         {
             if (Stopwatch.GetElapsedTime(known.At) < Longest)
@@ -176,17 +167,8 @@ public sealed class RatingStore(IDatabase database)
         long after,
         int count,
         CancellationToken cancel = default
-    )
-    {
-        var ratings = new List<StoredRating>();
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadPlace.With(year, @object, grade, underReview, path, after, count), row =>
-                ratings.Add(Rating(row))
-            )
-        );
-        return ratings;
-    }
+    ) =>
+        await database.ListAsync(ReadPlace.With(year, @object, grade, underReview, path, after, count), Rating, cancel);
 
     /// <summary>All who were rated in these places, by place.</summary>
     public async Task<ILookup<string, StoredRating>> AtAsync(

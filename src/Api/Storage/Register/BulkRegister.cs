@@ -36,8 +36,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
 
     public async Task<bool> IsEmptyAsync(CancellationToken cancel = default)
     {
-        var any = false;
-        await database.ReadAsync(cancel, new Query(AnyOrganisation.With(), _ => any = true));
+        var any = await database.AnyAsync(AnyOrganisation.With(), cancel);
         return !any;
     }
 

@@ -17,21 +17,18 @@ public sealed class ListedMemberStore(IDatabase database)
     /// <summary>The most people that one query reads.</summary>
     public const int MostAtOnce = ManyStatement.Most;
     private static readonly ManyStatement Histories = new(
-        "select record, valid_from, valid_to, recorded_at, cause from member_rows where person in ($keys) order by person, id",
-        Int
+        "select record, valid_from, valid_to, recorded_at, cause from member_rows where person in ($keys:int) order by person, id"
     );
     private static readonly ManyStatement Cards = new(
         $"""
         select person, number from records
         where kind = '{RecordRow.Card}' and state is null
         and id not in (select replaces from records where replaces is not null)
-        and person in ($keys) order by id
-        """,
-        Int
+        and person in ($keys:int) order by id
+        """
     );
     private static readonly ManyStatement Emails = new(
-        "select id, email from persons where email is not null and id in ($keys)",
-        Int
+        "select id, email from persons where email is not null and id in ($keys:int)"
     );
 
     /// <summary>Returns the people in the requested order. Unknown people get no row.</summary>

@@ -13,13 +13,10 @@ public static class MemberConsequences
     private const string Ended = "ended-";
 
     private static readonly Statement Disable = new(
-        "update accounts set enabled = false, stamp = $2 where person = $1 and enabled",
-        Int,
-        Str
+        "update accounts set enabled = false, stamp = $2:text where person = $1:int and enabled"
     );
     private static readonly Statement Enable = new(
-        $"update accounts set enabled = true where person = $1 and stamp like '{Ended}%'",
-        Int
+        $"update accounts set enabled = true where person = $1:int and stamp like '{Ended}%'"
     );
 
     /// <summary>

@@ -10,17 +10,14 @@ public sealed class MemberHistoryStore(IDatabase database)
     private const int Page = 1_000;
 
     private static readonly Statement ReadEnd = new(
-        $"select max(p.id) from (select id from persons where id > $1 order by id limit {Page}) p",
-        Int
+        $"select max(p.id) from (select id from persons where id > $1:int order by id limit {Page}) p"
     );
 
     // reads only each person's organisation and state, nothing else
     private static readonly Statement ReadRows = new(
-        "select person, organisation, state, valid_from, valid_to, recorded_at, cause from member_rows where person > $1 and person <= $2 order by person, id",
-        Int,
-        Int
+        "select person, organisation, state, valid_from, valid_to, recorded_at, cause from member_rows where person > $1:int and person <= $2:int order by person, id"
     );
-    private static readonly Statement ReadName = new("select name from persons where id = $1", Int);
+    private static readonly Statement ReadName = new("select name from persons where id = $1:int");
 
     /// <summary>Gives each person's cells and states to <paramref name="look"/>. The list is used again for the next person.</summary>
     public async Task ForEachAsync(Action<List<MemberRow>> look, CancellationToken cancel)

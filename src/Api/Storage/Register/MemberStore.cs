@@ -56,8 +56,7 @@ public sealed record FoundMember(MemberRecord Record, ImmutableArray<MemberRow> 
 public sealed class MemberStore
 {
     private static readonly ManyStatement ReadNames = new(
-        "select id, name, unit_path from persons where id in ($keys)",
-        Column.Int
+        "select id, name, unit_path from persons where id in ($keys:int)"
     );
 
     private static readonly Statement CountByCell = new(
@@ -284,15 +283,8 @@ public sealed class MemberStore
     /// <summary>How many members each cell counts today.</summary>
     public async Task<ImmutableArray<(OrganisationId Cell, int Official, int Probationary)>> CountsAsync(
         CancellationToken cancel = default
-    )
-    {
-        var counts = ImmutableArray.CreateBuilder<(OrganisationId, int, int)>();
-        await database.ReadAsync(
-            cancel,
-            new Query(CountByCell.With(), row => counts.Add((row.Organisation(0), row.Int(1), row.Int(2))))
-        );
-        return counts.ToImmutable();
-    }
+    ) =>
+        [.. await database.ListAsync(CountByCell.With(), row => (row.Organisation(0), row.Int(1), row.Int(2)), cancel)];
 
     /// <summary>How many members each of these cells counts today.</summary>
     public async Task<Dictionary<OrganisationId, int>> SizesAsync(OrganisationId[] cells)

@@ -10,67 +10,31 @@ internal static class OrganisationRows
     private static readonly Statement Put = new(
         """
         insert into organisations (id, code, name, name_en, search, area, founded, dissolved, kind, place, symbol, term_from, term_name, provisional_code, successor)
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)
+        values ($1:int, $2:text, $3:text, $4:text, $5:text, $6:text, $7:day, $8:day, $9:text, $10:text, $11:text, $12:day, $13:text, $14:flag, $15:int)
         on conflict (id) do update set code = $2, name = $3, name_en = $4, search = $5, area = $6, founded = $7, dissolved = $8, kind = $9, place = $10, symbol = $11, term_from = $12, term_name = $13, provisional_code = $14, successor = $15
-        """,
-        Int,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Day,
-        Day,
-        Str,
-        Str,
-        Str,
-        Day,
-        Str,
-        Flag,
-        Int
+        """
     );
     private static readonly Statement PutName = new(
-        "insert into organisation_names (organisation, until, name, name_en, place) values ($1, $2, $3, $4, $5) on conflict (organisation, until) do nothing",
-        Int,
-        Long,
-        Str,
-        Str,
-        Str
+        "insert into organisation_names (organisation, until, name, name_en, place) values ($1:int, $2:long, $3:text, $4:text, $5:text) on conflict (organisation, until) do nothing"
     );
     private static readonly Statement KeepTerm = new(
         """
         insert into term_names (organisation, first_day, name)
-        select id, term_from, coalesce(term_name, '') from organisations where id = $1 and term_from is not null
+        select id, term_from, coalesce(term_name, '') from organisations where id = $1:int and term_from is not null
         on conflict (organisation, first_day) do update set name = excluded.name
-        """,
-        Int
+        """
     );
-    private static readonly Statement DropParents = new(
-        "delete from organisation_parents where organisation = $1",
-        Int
-    );
-    private static readonly Statement DropTypes = new("delete from organisation_types where organisation = $1", Int);
-    private static readonly Statement DropFlags = new("delete from organisation_flags where organisation = $1", Int);
+    private static readonly Statement DropParents = new("delete from organisation_parents where organisation = $1:int");
+    private static readonly Statement DropTypes = new("delete from organisation_types where organisation = $1:int");
+    private static readonly Statement DropFlags = new("delete from organisation_flags where organisation = $1:int");
     private static readonly Statement AddParent = new(
-        "insert into organisation_parents (organisation, valid_from, valid_to, parent) values ($1, $2, $3, $4)",
-        Int,
-        Day,
-        Day,
-        Int
+        "insert into organisation_parents (organisation, valid_from, valid_to, parent) values ($1:int, $2:day, $3:day, $4:int)"
     );
     private static readonly Statement AddType = new(
-        "insert into organisation_types (organisation, valid_from, valid_to, type) values ($1, $2, $3, $4)",
-        Int,
-        Day,
-        Day,
-        Str
+        "insert into organisation_types (organisation, valid_from, valid_to, type) values ($1:int, $2:day, $3:day, $4:text)"
     );
     private static readonly Statement AddFlag = new(
-        "insert into organisation_flags (organisation, flag, valid_from, valid_to) values ($1, $2, $3, $4)",
-        Int,
-        Str,
-        Day,
-        Day
+        "insert into organisation_flags (organisation, flag, valid_from, valid_to) values ($1:int, $2:text, $3:day, $4:day)"
     );
 
     /// <summary>Returns the calls that store a new or existing organisation. Its dated rows are replaced completely.</summary>

@@ -11,8 +11,7 @@ namespace Procedures.Api.Storage.Register;
 public sealed class PersonStore(IDatabase database)
 {
     private static readonly Statement OfCell = new(
-        "select record, valid_from, valid_to, recorded_at, cause from member_rows where person in (select person from member_rows where organisation = $1) order by id",
-        Int
+        "select record, valid_from, valid_to, recorded_at, cause from member_rows where person in (select person from member_rows where organisation = $1:int) order by id"
     );
     private static readonly Statement WithAccount = new("select person, user_name from accounts where enabled");
 

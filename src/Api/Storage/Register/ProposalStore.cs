@@ -31,36 +31,18 @@ public sealed class ProposalStore(IDatabase database)
     // an identical open proposal is not added twice
     private static readonly Statement Add = new(
         """
-        insert into proposals (at, proposed_by, proposed_by_name, person, organisation, act, words, state) select $1, $2, $3, $4, $5, $6, $7, 'open'
+        insert into proposals (at, proposed_by, proposed_by_name, person, organisation, act, words, state) select $1:long, $2:int, $3:text, $4:int, $5:int, $6:text, $7:text, 'open'
         where not exists (select 1 from proposals where person = $4 and organisation = $5 and words = $7 and state = 'open')
-        """,
-        Long,
-        Int,
-        Str,
-        Int,
-        Int,
-        Str,
-        Str
+        """
     );
     private static readonly Statement Open = new($"{Columns} where r.state = 'open' order by r.id");
     private static readonly Statement About = new(
-        $"{Columns} where r.person = $1 and (r.state = 'open' or r.proposed_by = $2) order by r.id desc",
-        Int,
-        Int
+        $"{Columns} where r.person = $1:int and (r.state = 'open' or r.proposed_by = $2:int) order by r.id desc"
     );
-    private static readonly Statement One = new("select act, organisation from proposals where id = $1", Long);
-    private static readonly Statement HasAnswer = new(
-        "select 1 from proposals where id = $1 and state <> 'open'",
-        Long
-    );
+    private static readonly Statement One = new("select act, organisation from proposals where id = $1:long");
+    private static readonly Statement HasAnswer = new("select 1 from proposals where id = $1:long and state <> 'open'");
     private static readonly Statement Answer = new(
-        "update proposals set state = $2, answered_at = $3, answered_by = $4, answered_by_name = $5, answer = $6 where id = $1 and state = 'open'",
-        Long,
-        Str,
-        Long,
-        Int,
-        Str,
-        Str
+        "update proposals set state = $2:text, answered_at = $3:long, answered_by = $4:int, answered_by_name = $5:text, answer = $6:text where id = $1:long and state = 'open'"
     );
 
     public Task AddAsync(MemberAct act, OrganisationId cell, string words, PersonId by, string byName, Instant now) =>

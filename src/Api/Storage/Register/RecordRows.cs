@@ -15,35 +15,24 @@ public static class RecordRows
         "insert into records (kind, person, organisation, unit_path, valid_from, valid_to, recorded_at, cause, state, replaces, data, personal_key, card_key)";
 
     private static readonly Statement ReadOfPerson = new(
-        "select id, replaces, cause, state from records where person = $1",
-        Int
+        "select id, replaces, cause, state from records where person = $1:int"
     );
     private static readonly Statement ReadOfPlace = new(
-        "select id, replaces, cause, state from records where organisation = $1",
-        Int
+        "select id, replaces, cause, state from records where organisation = $1:int"
     );
 
     private static readonly Statement Replace = new(
-        $"{Insert} select kind, person, organisation, unit_path, valid_from, valid_to, $2, $3, $4, $5, data, personal_key, card_key from records where id = $1",
-        Long,
-        Long,
-        Str,
-        Str,
-        Long
+        $"{Insert} select kind, person, organisation, unit_path, valid_from, valid_to, $2:long, $3:text, $4:text, $5:long, data, personal_key, card_key from records where id = $1:long"
     );
 
     // if both entries have a rating of the same year, the rating of the kept entry counts
     private static readonly Statement Copy = new(
         $"""
-        {Insert} select r.kind, $2, null, coalesce((select p.unit_path from persons p where p.id = $2), r.unit_path),
-        r.valid_from, r.valid_to, $3, $4, r.state, null, r.data, r.personal_key, r.card_key from records r
-        where r.id = $1 and not exists (select 1 from records k where k.person = $2 and k.kind = r.kind and k.cause <> $4
+        {Insert} select r.kind, $2:int, null, coalesce((select p.unit_path from persons p where p.id = $2), r.unit_path),
+        r.valid_from, r.valid_to, $3:long, $4:text, r.state, null, r.data, r.personal_key, r.card_key from records r
+        where r.id = $1:long and not exists (select 1 from records k where k.person = $2 and k.kind = r.kind and k.cause <> $4
         and (k.valid_from = r.valid_from and k.data = r.data or r.kind = '{RecordKinds.Rating}' and k.year = r.year and k.object = r.object))
-        """,
-        Long,
-        Int,
-        Long,
-        Str
+        """
     );
 
     /// <summary>Copies a person's valid records to the kept entry, and then annuls them.</summary>

@@ -20,23 +20,18 @@ public sealed class RegisterEditStore(IDatabase database)
 {
     // sub-cases are ignored: a campaign opens them for everybody, and they follow the register
     private static readonly Statement OpenCaseOf = new(
-        $"select number from {CaseRows.ForAnybody} c where subject_person = $1 and parent is null and status in ('running', 'suspended') order by opened_at limit 1",
-        Int
+        $"select number from {CaseRows.ForAnybody} c where subject_person = $1:int and parent is null and status in ('running', 'suspended') order by opened_at limit 1"
     );
 
     // the number of need-to-know cases is never shown
     private static readonly Statement OpenCasesAt = new(
-        $"select count(*), coalesce(sum(case when {ByClass.Open} then 1 else 0 end), 0) from {CaseRows.ForSystem} where organisation = $1 and status in ('running', 'suspended')",
-        Int
+        $"select count(*), coalesce(sum(case when {ByClass.Open} then 1 else 0 end), 0) from {CaseRows.ForSystem} where organisation = $1:int and status in ('running', 'suspended')"
     );
     private static readonly Statement SameName = new(
-        "select id, name, birth_date, birth_known, state from persons where search = $1 order by id",
-        Str
+        "select id, name, birth_date, birth_known, state from persons where search = $1:text order by id"
     );
     private static readonly Statement MembersBelow = new(
-        "select count(*) from persons where unit_path >= $1 and unit_path < $2 and state in ('official', 'probationary')",
-        Str,
-        Str
+        "select count(*) from persons where unit_path >= $1:text and unit_path < $2:text and state in ('official', 'probationary')"
     );
 
     public Task<int> CountMembersAsync(string path) =>

@@ -12,41 +12,22 @@ namespace Procedures.Api.Storage.Register;
 public static class RegisterRows
 {
     private static readonly Statement PutParent = new(
-        "insert into organisation_parents (organisation, valid_from, valid_to, parent) values ($1, $2, $3, $4) on conflict (organisation, valid_from) do update set valid_to = $3, parent = $4",
-        Int,
-        Day,
-        Day,
-        Int
+        "insert into organisation_parents (organisation, valid_from, valid_to, parent) values ($1:int, $2:day, $3:day, $4:int) on conflict (organisation, valid_from) do update set valid_to = $3, parent = $4"
     );
     private static readonly Statement PutType = new(
-        "insert into organisation_types (organisation, valid_from, valid_to, type) values ($1, $2, $3, $4) on conflict (organisation, valid_from) do update set valid_to = $3, type = $4",
-        Int,
-        Day,
-        Day,
-        Str
+        "insert into organisation_types (organisation, valid_from, valid_to, type) values ($1:int, $2:day, $3:day, $4:text) on conflict (organisation, valid_from) do update set valid_to = $3, type = $4"
     );
     private static readonly Statement PutFlag = new(
-        "insert into organisation_flags (organisation, flag, valid_from, valid_to) values ($1, $2, $3, $4) on conflict (organisation, flag, valid_from) do update set valid_to = $4",
-        Int,
-        Str,
-        Day,
-        Day
+        "insert into organisation_flags (organisation, flag, valid_from, valid_to) values ($1:int, $2:text, $3:day, $4:day) on conflict (organisation, flag, valid_from) do update set valid_to = $4"
     );
     private static readonly Statement PutPosition = new(
         """
-        insert into positions (id, person, name, organisation, role, valid_from, valid_to) values ($1, $2, $3, $4, $5, $6, $7)
+        insert into positions (id, person, name, organisation, role, valid_from, valid_to) values ($1:int, $2:int, $3:text, $4:int, $5:text, $6:day, $7:day)
         on conflict (id) do update set valid_to = $7
-        """,
-        Int,
-        Int,
-        Str,
-        Int,
-        Str,
-        Day,
-        Day
+        """
     );
-    private static readonly Statement RenameHolder = new("update positions set name = $2 where person = $1", Int, Str);
-    private static readonly Statement RenameSeat = new("update body_members set name = $2 where person = $1", Int, Str);
+    private static readonly Statement RenameHolder = new("update positions set name = $2:text where person = $1:int");
+    private static readonly Statement RenameSeat = new("update body_members set name = $2:text where person = $1:int");
 
     private const string Below = "unit_path >= $1 and unit_path < $2";
     private const string InCasesBelow = $"{Below} and case_id in (select id from {CaseRows.ForSystem} where {Below})";

@@ -15,48 +15,36 @@ public sealed class SanctionStore(IDatabase database)
 {
     private static readonly Statement ReadSanctions = new(
         $"""
-        select r.valid_from, r.grade, count(*) from records r where r.kind = '{RecordKinds.Sanction}' and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $1 and r.valid_from < $2 and r.person is not null
+        select r.valid_from, r.grade, count(*) from records r where r.kind = '{RecordKinds.Sanction}' and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $1:day and r.valid_from < $2:day and r.person is not null
         and (r.state is null or r.state = '{RegisterRecord.UnderReview}') and not exists (select 1 from records n where n.replaces = r.id) group by r.valid_from, r.grade
-        """,
-        Day,
-        Day
+        """
     );
     private static readonly Statement ReadStruckOff = new(
         $"""
         select min(r.valid_from) from persons p cross join member_rows r
-        where r.person = p.id and r.state = p.state and p.state in ('{MemberStates.StruckOff}', '{MemberStates.StruckOffProbationary}') and r.valid_from >= $1 and r.valid_from < $2 group by p.id
-        """,
-        Day,
-        Day
+        where r.person = p.id and r.state = p.state and p.state in ('{MemberStates.StruckOff}', '{MemberStates.StruckOffProbationary}') and r.valid_from >= $1:day and r.valid_from < $2:day group by p.id
+        """
     );
     private static readonly Statement Read = new(
-        $"select id, valid_from, valid_to, data, state, replaces from records where person = $1 and kind = '{RecordKinds.Sanction}' order by id",
-        Int
+        $"select id, valid_from, valid_to, data, state, replaces from records where person = $1:int and kind = '{RecordKinds.Sanction}' order by id"
     );
 
-    public async Task<List<NotedSanction>> OfPersonAsync(PersonId person, CancellationToken cancel = default)
-    {
-        var noted = new List<NotedSanction>();
-        await database.ReadAsync(
-            cancel,
-            new Query(Read.With(person), row =>
-                noted.Add(
-                    new(
-                        new(
-                            row.Long(0),
-                            RecordKinds.Sanction,
-                            row.Day(1),
-                            row.DayOrNull(2),
-                            JsonElement.Parse(row.Text(3)),
-                            row.TextOrNull(4)
-                        ),
-                        row.IsNull(5) ? null : row.Long(5)
-                    )
-                )
-            )
+    public async Task<List<NotedSanction>> OfPersonAsync(PersonId person, CancellationToken cancel = default) =>
+        await database.ListAsync(
+            Read.With(person),
+            row => new NotedSanction(
+                new(
+                    row.Long(0),
+                    RecordKinds.Sanction,
+                    row.Day(1),
+                    row.DayOrNull(2),
+                    JsonElement.Parse(row.Text(3)),
+                    row.TextOrNull(4)
+                ),
+                row.IsNull(5) ? null : row.Long(5)
+            ),
+            cancel
         );
-        return noted;
-    }
 
     /// <summary>How many sanctions of each grade took effect on each day, from the first day up to but not including the end.</summary>
     public Task<List<(DateOnly On, string Grade, int Count)>> CountAsync(

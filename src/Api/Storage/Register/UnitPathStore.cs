@@ -13,30 +13,21 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
     // a path ends with its organisation's id, so only the rows on an outdated path must be searched
     private static readonly Statement OfCases = PathsIn(CaseRows.ForSystem);
     private static readonly Statement OfCasesOn = new(
-        $"select distinct organisation from {CaseRows.ForSystem} where unit_path = $1",
-        Str
+        $"select distinct organisation from {CaseRows.ForSystem} where unit_path = $1:text"
     );
     private static readonly Statement OfPersons = PathsIn("persons");
-    private static readonly Statement OfPersonsOn = new("select distinct cell from persons where unit_path = $1", Str);
+    private static readonly Statement OfPersonsOn = new("select distinct cell from persons where unit_path = $1:text");
     private static readonly Statement MoveCases = new(
-        "update cases set unit_path = $2 where organisation = $1 and unit_path <> $2",
-        Int,
-        Str
+        "update cases set unit_path = $2:text where organisation = $1:int and unit_path <> $2"
     );
     private static readonly Statement MoveWork = new(
-        $"update work_items set unit_path = $2 where case_id in (select id from {CaseRows.ForSystem} where organisation = $1) and unit_path <> $2",
-        Int,
-        Str
+        $"update work_items set unit_path = $2:text where case_id in (select id from {CaseRows.ForSystem} where organisation = $1:int) and unit_path <> $2"
     );
     private static readonly Statement MoveDeadlines = new(
-        $"update deadlines set unit_path = $2 where case_id in (select id from {CaseRows.ForSystem} where organisation = $1) and unit_path <> $2",
-        Int,
-        Str
+        $"update deadlines set unit_path = $2:text where case_id in (select id from {CaseRows.ForSystem} where organisation = $1:int) and unit_path <> $2"
     );
     private static readonly Statement MovePersons = new(
-        "update persons set unit_path = $2 where cell = $1 and unit_path <> $2",
-        Int,
-        Str
+        "update persons set unit_path = $2:text where cell = $1:int and unit_path <> $2"
     );
 
     private static readonly Statement OfSubCases = new("select distinct parent, unit_path from sub_cases")
@@ -45,9 +36,7 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
     };
 
     private static readonly Statement MoveRecords = new(
-        "update records set unit_path = $2 where unit_path <> $2 and id in (select id from records where organisation = $1 union all select r.id from persons p join records r on r.person = p.id where p.cell = $1)",
-        Int,
-        Str
+        "update records set unit_path = $2:text where unit_path <> $2 and id in (select id from records where organisation = $1:int union all select r.id from persons p join records r on r.person = p.id where p.cell = $1)"
     );
 
     /// <returns>how many organisations had moved</returns>

@@ -82,55 +82,25 @@ public sealed class CalendarStore
         $"""
         select d.case_id, d.deadline, d."of", d.statutory, d.start, d.due, d.working_days, d.extended_by, d.class, c.number, c.subject_name, c.organisation, c.definition_version, c.class
         from deadlines d join {CaseRows.ForSystem} c on c.id = d.case_id
-        where d.working_days is not null and not d.resting and ((d.due >= $1 and d.start < $1) or (d.due <= $1 and d.start > $1)) and d.unit_path >= $2 and d.unit_path < $3
+        where d.working_days is not null and not d.resting and ((d.due >= $1:day and d.start < $1) or (d.due <= $1 and d.start > $1)) and d.unit_path >= $2:text and d.unit_path < $3:text
         order by d.due, d.case_id, d.deadline
-        """,
-        Day,
-        Str,
-        Str
+        """
     );
 
     private static readonly Statement PutDay = new(
         """
-        insert into calendar_days (organisation, day, kind, vi, en, source, state, provisional, document_type, issuer, number, document_date, reason) values ($1, $2, $3, $4, $5, $6, $7, false, $8, $9, $10, $11, $12)
+        insert into calendar_days (organisation, day, kind, vi, en, source, state, provisional, document_type, issuer, number, document_date, reason) values ($1:int, $2:day, $3:text, $4:text, $5:text, $6:text, $7:text, false, $8:text, $9:text, $10:text, $11:day, $12:text)
         on conflict (organisation, day) do update set kind = $3, vi = $4, en = $5, source = $6, state = $7, provisional = false, document_type = $8, issuer = $9, number = $10, document_date = $11, reason = $12
-        """,
-        Int,
-        Day,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Day,
-        Str
+        """
     );
     private static readonly Statement DropDay = new(
-        "delete from calendar_days where organisation = $1 and day = $2",
-        Int,
-        Day
+        "delete from calendar_days where organisation = $1:int and day = $2:day"
     );
     private static readonly Statement AddChange = new(
-        "insert into calendar_changes (id, organisation, day, vi, en, reason, person, name, at, total, recounted, state) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, 0, 'running')",
-        Str,
-        Int,
-        Day,
-        Str,
-        Str,
-        Str,
-        Int,
-        Str,
-        Long,
-        Int
+        "insert into calendar_changes (id, organisation, day, vi, en, reason, person, name, at, total, recounted, state) values ($1:text, $2:int, $3:day, $4:text, $5:text, $6:text, $7:int, $8:text, $9:long, $10:int, 0, 'running')"
     );
     private static readonly Statement Progress = new(
-        "update calendar_changes set recounted = case when total < $2 then 0 else total - $2 end, state = $3 where id = $1",
-        Str,
-        Int,
-        Str
+        "update calendar_changes set recounted = case when total < $2:int then 0 else total - $2 end, state = $3:text where id = $1:text"
     );
     private static readonly Statement ReadChanges = new(
         $"select {ChangeColumns} from calendar_changes order by at desc, id desc limit 20"
@@ -139,13 +109,10 @@ public sealed class CalendarStore
         $"select {ChangeColumns} from calendar_changes where state = 'running' order by at, id"
     );
     private static readonly Statement ReadChange = new(
-        $"select {ChangeColumns} from calendar_changes where id = $1",
-        Str
+        $"select {ChangeColumns} from calendar_changes where id = $1:text"
     );
     private static readonly Statement ReadEntry = new(
-        "select kind, vi, en, document_type, issuer, number, document_date, state, reason, source from calendar_days where organisation = $1 and day = $2",
-        Int,
-        Day
+        "select kind, vi, en, document_type, issuer, number, document_date, state, reason, source from calendar_days where organisation = $1:int and day = $2:day"
     );
 
     private readonly IDatabase database;
@@ -310,28 +277,23 @@ public sealed class CalendarStore
         return entry;
     }
 
-    private async Task<ImmutableArray<CalendarChange>> ListAsync(Call call, CancellationToken cancel)
-    {
-        var changes = ImmutableArray.CreateBuilder<CalendarChange>();
-        await database.ReadAsync(
-            cancel,
-            new Query(call, row =>
-                changes.Add(
-                    new(
-                        row.Text(0),
-                        row.Int(1) == 0 ? null : row.Organisation(1),
-                        row.Day(2),
-                        new Text(row.Text(3), row.Text(4)),
-                        row.Text(5),
-                        row.Text(6),
-                        row.Instant(7),
-                        row.Int(8),
-                        row.Int(9),
-                        row.Text(10) == CalendarChangeRow.Done
-                    )
-                )
-            )
-        );
-        return changes.ToImmutable();
-    }
+    private async Task<ImmutableArray<CalendarChange>> ListAsync(Call call, CancellationToken cancel) =>
+        [
+            .. await database.ListAsync(
+                call,
+                row => new CalendarChange(
+                    row.Text(0),
+                    row.Int(1) == 0 ? null : row.Organisation(1),
+                    row.Day(2),
+                    new Text(row.Text(3), row.Text(4)),
+                    row.Text(5),
+                    row.Text(6),
+                    row.Instant(7),
+                    row.Int(8),
+                    row.Int(9),
+                    row.Text(10) == CalendarChangeRow.Done
+                ),
+                cancel
+            ),
+        ];
 }

@@ -12,27 +12,13 @@ namespace Procedures.Api.Storage.Rules;
 public static class OverrideStore
 {
     private static readonly Statement Read = new(
-        "select number, kind, key, valid_from, valid_to, content, basis, state, reason, over_shipped, entered_by_name, at from own_entries where number > $1 order by number",
-        Int
+        "select number, kind, key, valid_from, valid_to, content, basis, state, reason, over_shipped, entered_by_name, at from own_entries where number > $1:int order by number"
     );
     private static readonly Statement Add = new(
         """
         insert into own_entries (number, kind, key, valid_from, valid_to, content, basis, state, reason, over_shipped, entered_by, entered_by_name, at)
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
-        """,
-        Int,
-        Str,
-        Str,
-        Day,
-        Day,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Int,
-        Str,
-        Long
+        values ($1:int, $2:text, $3:text, $4:day, $5:day, $6:text, $7:text, $8:text, $9:text, $10:text, $11:int, $12:text, $13:long)
+        """
     );
 
     /// <summary>Reads the entries after a given number.</summary>

@@ -45,8 +45,7 @@ internal static class ReferenceDataLoader
         "select version_id, procedure, version, published from definitions where published_at is not null"
     );
     private static readonly ManyStatement Drawings = new(
-        "select version_id, json from definitions where version_id in ($keys)",
-        Column.Str
+        "select version_id, json from definitions where version_id in ($keys:text)"
     );
 
     /// <summary>Parsed definitions by their JSON. All hosts of a process share them, because parsing takes much of the start-up time.</summary>

@@ -19,22 +19,15 @@ public static class SwitchStore
 
     private static readonly Statement Read = new($"select name, value from settings where name like '{Name}%'");
     private static readonly Statement SwitchOn = new(
-        "update settings set value = $2 where name = $1 and value = $3",
-        Str,
-        Str,
-        Str
+        "update settings set value = $2:text where name = $1:text and value = $3:text"
     );
 
     // not switched off if the office has already published an earlier version
     private static readonly Statement PutOff = new(
         """
         insert into settings (name, value)
-        select $1, $2 where not exists (select 1 from definitions where procedure = $3 and version_id <> $4 and published_at is not null) on conflict (name) do nothing
-        """,
-        Str,
-        Str,
-        Str,
-        Str
+        select $1:text, $2:text where not exists (select 1 from definitions where procedure = $3:text and version_id <> $4:text and published_at is not null) on conflict (name) do nothing
+        """
     );
 
     /// <summary>Fills in every procedure that has a switch; null: it is off.</summary>

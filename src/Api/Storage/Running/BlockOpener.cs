@@ -19,9 +19,7 @@ internal sealed class BlockOpener(
 )
 {
     private static readonly Statement ReadNumber = new(
-        "select last from case_numbers where prefix = $1 and year = $2",
-        Column.Str,
-        Column.Int
+        "select last from case_numbers where prefix = $1:text and year = $2:int"
     );
 
     /// <param name="known">the register facts that the caller has already read for all subjects</param>

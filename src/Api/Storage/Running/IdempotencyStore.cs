@@ -7,7 +7,7 @@ namespace Procedures.Api.Storage.Running;
 public sealed class IdempotencyStore(IDatabase database, TimeProvider time)
 {
     private static readonly TimeSpan Kept = TimeSpan.FromDays(7);
-    private static readonly Statement Drop = new("delete from idempotency where at < $1", Long);
+    private static readonly Statement Drop = new("delete from idempotency where at < $1:long");
 
     /// <summary>Deletes old answers and returns their count.</summary>
     public async Task<int> DropOldAsync(CancellationToken cancel = default) =>

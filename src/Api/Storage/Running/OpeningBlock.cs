@@ -13,10 +13,7 @@ namespace Procedures.Api.Storage.Running;
 internal sealed class OpeningBlock
 {
     private static readonly Statement SetNumber = new(
-        "update case_numbers set last = $3 where prefix = $1 and year = $2",
-        Column.Str,
-        Column.Int,
-        Column.Int
+        "update case_numbers set last = $3:int where prefix = $1:text and year = $2:int"
     );
 
     private readonly Func<string, int, Task<int>> free;

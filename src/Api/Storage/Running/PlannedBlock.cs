@@ -21,8 +21,8 @@ public sealed class PlannedBlock(
     IReadOnlyList<OpenCase> openings
 ) : OpeningPlan(openings)
 {
-    private static readonly Statement ReadNumber = new($"select number from {CaseRows.ForSystem} where id = $1", Case);
-    private static readonly Statement ReadName = new("select name from persons where id = $1", Int);
+    private static readonly Statement ReadNumber = new($"select number from {CaseRows.ForSystem} where id = $1:case");
+    private static readonly Statement ReadName = new("select name from persons where id = $1:int");
 
     private readonly SubCaseCount counts = new(campaign.Id, campaign.Step);
     private readonly List<Call> moved = [],

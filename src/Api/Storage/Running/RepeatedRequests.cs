@@ -30,9 +30,9 @@ internal static class RepeatedRequests
     {
         if (idempotency is null)
             return null;
-        Answered? answered = null;
-        await session.ReadAsync(
-            new Query(StepStatements.ReadIdempotency.With(idempotency.Request), row => answered = Answered.Read(row))
+        var answered = await session.OneAsync<Answered?>(
+            StepStatements.ReadIdempotency.With(idempotency.Request),
+            Answered.Read
         );
         if (answered is null)
             return null;

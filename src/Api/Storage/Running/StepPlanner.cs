@@ -254,14 +254,8 @@ internal sealed class StepPlanner(
     }
 
     /// <summary>Checks whether somebody has written in the case since it was read. Its facts may then be newer than its state.</summary>
-    private static async Task<bool> HasMovedAsync(ITransaction session, CaseState before)
-    {
-        var moved = false;
-        await session.ReadAsync(
-            new Query(StepStatements.ReadHash.With(before.Id, before.Version + 1), _ => moved = true)
-        );
-        return moved;
-    }
+    private static async Task<bool> HasMovedAsync(ITransaction session, CaseState before) =>
+        await session.OneAsync(StepStatements.ReadHash.With(before.Id, before.Version + 1), _ => true);
 
     /// <param name="Head">the hash of its last entry</param>
     /// <param name="ReferenceVersion">the version of the reference data when the case was read</param>

@@ -57,11 +57,8 @@ internal static class Subjects
             person = await database.RunAsync(
                 async session =>
                 {
-                    var taken = 0;
-                    await session.ReadAsync(
-                        new Query(StepStatements.TakePersonId.With(), row =>
-                            taken = int.Parse(row.Text(0), CultureInfo.InvariantCulture)
-                        )
+                    var taken = await session.OneAsync(StepStatements.TakePersonId.With(), row =>
+                        int.Parse(row.Text(0), CultureInfo.InvariantCulture)
                     );
                     await session.CommitAsync([]);
                     return new PersonId(taken);

@@ -20,8 +20,7 @@ public sealed record HeadedCase(CaseId Id, string Number, Instant OpenedAt, Inst
 public sealed class CircleStore(IDatabase database)
 {
     private static readonly Statement ReadKnowers = new(
-        """select number, person, name, role, organisation, part, step, since, until, why, "by" from circle where case_id = $1 order by since desc, number""",
-        Case
+        """select number, person, name, role, organisation, part, step, since, until, why, "by" from circle where case_id = $1:case order by since desc, number"""
     );
 
     // the bodies that handle a case now; for a closed case, those that handled it at its end
@@ -45,44 +44,39 @@ public sealed class CircleStore(IDatabase database)
         Int
     );
     private static readonly Statement ReadPath = new(
-        $"select unit_path from {CaseRows.ForSystem} where id = $1 and status in ('running', 'suspended')",
-        Case
+        $"select unit_path from {CaseRows.ForSystem} where id = $1:case and status in ('running', 'suspended')"
     );
     private static readonly Statement ReadAccesses = new(
         """
         select person, min(first_at), max(last_at), cast(sum(times) as integer), hour from looks
-        where case_id = $1 and hour <= $2 and (hour < $2 or person > $3)
-        group by hour, person order by hour desc, person limit $4
-        """,
-        Case,
-        Long,
-        Int,
-        Int
+        where case_id = $1:case and hour <= $2:long and (hour < $2 or person > $3:int)
+        group by hour, person order by hour desc, person limit $4:int
+        """
     );
 
     /// <summary>Every row that the circle has had, with the moment at which it ended; newest first.</summary>
-    public async Task<ImmutableArray<Knower>> PeopleAsync(CaseId id, CancellationToken cancel = default)
-    {
-        var people = ImmutableArray.CreateBuilder<Knower>();
-        await database.ReadAsync(cancel, new Query(ReadKnowers.With(id), row => people.Add(
-                    new(
-                        row.Int(0),
-                        row.PersonOrNull(1),
-                        row.Text(2),
-                        row.Text(3),
-                        row.Organisation(4),
-                        row.Text(5),
-                        row.TextOrNull(6),
-                        row.Instant(7)
-                    )
-                    {
-                        Until = row.InstantOrNull(8),
-                        Why = row.TextOrNull(9),
-                        By = row.Text(10),
-                    }
-                )));
-        return people.ToImmutable();
-    }
+    public async Task<ImmutableArray<Knower>> PeopleAsync(CaseId id, CancellationToken cancel = default) =>
+        [
+            .. await database.ListAsync(
+                ReadKnowers.With(id),
+                row => new Knower(
+                    row.Int(0),
+                    row.PersonOrNull(1),
+                    row.Text(2),
+                    row.Text(3),
+                    row.Organisation(4),
+                    row.Text(5),
+                    row.TextOrNull(6),
+                    row.Instant(7)
+                )
+                {
+                    Until = row.InstantOrNull(8),
+                    Why = row.TextOrNull(9),
+                    By = row.Text(10),
+                },
+                cancel
+            ),
+        ];
 
     /// <summary>
     /// Checks whether one of these posts heads a body that handles the case. An unknown case gets the same "no", just as fast.

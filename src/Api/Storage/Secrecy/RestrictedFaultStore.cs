@@ -16,13 +16,12 @@ public sealed class RestrictedFaultStore(IDatabase database, SettingStore settin
     private static readonly Statement ReadFaulty = new(
         $"select id from {CaseRows.ForSystem} where faults > 0 and status in ('running', 'suspended') and {ByClass.NeedToKnow}"
     );
-    private static readonly Statement Forget = new("delete from settings where name = $1", Str);
+    private static readonly Statement Forget = new("delete from settings where name = $1:text");
 
     /// <summary>Lists the faulty cases sorted by mark, so the order reveals nothing.</summary>
     public async Task<IReadOnlyList<(string Mark, bool IsAsked)>> ListAsync(CancellationToken cancel = default)
     {
-        var faulty = new List<string>();
-        await database.ReadAsync(cancel, new Query(ReadFaulty.With(), row => faulty.Add(marks.Of(row.Case(0)))));
+        var faulty = await database.ListAsync(ReadFaulty.With(), row => marks.Of(row.Case(0)), cancel);
         var faults = new List<(string, bool)>();
         foreach (var mark in faulty.Order(StringComparer.Ordinal))
             faults.Add((mark, await settings.GetAsync(Key + mark, cancel) is not null));

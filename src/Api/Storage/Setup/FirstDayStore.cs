@@ -20,21 +20,16 @@ public sealed class FirstDayStore(IDatabase database)
         left join settings s on s.name = '{RolloutSetting}' || d.procedure
         """
     );
-    private static readonly Statement RemoveRollout = new("delete from settings where name = $1", Str);
+    private static readonly Statement RemoveRollout = new("delete from settings where name = $1:text");
     private static readonly Statement Put = new(
-        "insert into first_days (procedure, first_day) values ($1, $2) on conflict (procedure) do update set first_day = $2",
-        Str,
-        Day
+        "insert into first_days (procedure, first_day) values ($1:text, $2:day) on conflict (procedure) do update set first_day = $2"
     );
-    private static readonly Statement Remove = new("delete from first_days where procedure = $1", Str);
+    private static readonly Statement Remove = new("delete from first_days where procedure = $1:text");
     private static readonly Statement PutFirst = new(
         """
         insert into first_days (procedure, first_day)
-        select $1, $2 where not exists (select 1 from definitions where procedure = $1 and version_id <> $3 and published_at is not null) on conflict (procedure) do nothing
-        """,
-        Str,
-        Day,
-        Str
+        select $1:text, $2:day where not exists (select 1 from definitions where procedure = $1 and version_id <> $3:text and published_at is not null) on conflict (procedure) do nothing
+        """
     );
 
     /// <summary>Returns the first days by procedure. A procedure without one opens nothing automatically.</summary>

@@ -10,23 +10,15 @@ public sealed class SignedFileStore(IDatabase database)
     public const string Original = "original";
 
     private static readonly Statement ReadContent = new(
-        "select content from signed_files where paper = $1 and id = $2",
-        Str,
-        Str
+        "select content from signed_files where paper = $1:text and id = $2:text"
     );
 
     private static readonly Statement ReadReports = new(
-        "select report from signed_files where paper = $1 and report is not null",
-        Str
+        "select report from signed_files where paper = $1:text and report is not null"
     );
 
     private static readonly Statement Add = new(
-        "insert into signed_files (paper, id, case_id, report, content) values ($1, $2, $3, $4, $5) on conflict do nothing",
-        Str,
-        Str,
-        Case,
-        Str,
-        Bytes
+        "insert into signed_files (paper, id, case_id, report, content) values ($1:text, $2:text, $3:case, $4:text, $5:bytes) on conflict do nothing"
     );
 
     public async Task<byte[]?> ContentAsync(string paper, string id) =>

@@ -21,41 +21,36 @@ public sealed class SigningStore(IDatabase database)
     private static readonly Statement ReadIssuers = new("select organisation from signing_issuers");
 
     private static readonly Statement AddIssuer = new(
-        "insert into signing_issuers (organisation) values ($1) on conflict do nothing",
-        Int
+        "insert into signing_issuers (organisation) values ($1:int) on conflict do nothing"
     );
 
-    private static readonly Statement DropIssuer = new("delete from signing_issuers where organisation = $1", Int);
+    private static readonly Statement DropIssuer = new("delete from signing_issuers where organisation = $1:int");
 
     private static readonly Statement ReadRequest = new(
-        $"select {Columns} from signing_requests r where r.id = $1",
-        Str
+        $"select {Columns} from signing_requests r where r.id = $1:text"
     );
 
     private static readonly Statement ReadWaiting = new(
         $"""
         select {Columns} from signing_requests r
-        where r.signer = $1 and r.state = '{SigningStates.Waiting}' and {IsSwitchedOn}
+        where r.signer = $1:int and r.state = '{SigningStates.Waiting}' and {IsSwitchedOn}
           and exists (select 1 from {OpenItems} where i.request = r.id)
         order by r.id
-        """,
-        Int
+        """
     );
 
     private static readonly Statement ReadOpenItems = new(
         $"""
         select i.case_id, i.item from {OpenItems} join signing_requests r on r.id = i.request
-        where r.id = $1 and r.state = '{SigningStates.Waiting}'
-        """,
-        Str
+        where r.id = $1:text and r.state = '{SigningStates.Waiting}'
+        """
     );
 
     private static readonly ManyStatement ReadItems = new(
         """
         select i.case_id, i.item, r.id, r.state, i.digest
-        from signing_items i join signing_requests r on r.id = i.request where i.case_id in ($keys)
-        """,
-        Case
+        from signing_items i join signing_requests r on r.id = i.request where i.case_id in ($keys:case)
+        """
     );
 
     private static readonly Statement CountHeld = new(
@@ -71,32 +66,18 @@ public sealed class SigningStore(IDatabase database)
     );
 
     private static readonly Statement AddRequest = new(
-        "insert into signing_requests (id, case_id, item, issuer, signer, state, content) values ($1, $2, $3, $4, $5, $6, $7)",
-        Str,
-        Case,
-        Int,
-        Int,
-        Int,
-        Str,
-        Str
+        "insert into signing_requests (id, case_id, item, issuer, signer, state, content) values ($1:text, $2:case, $3:int, $4:int, $5:int, $6:text, $7:text)"
     );
 
     private static readonly Statement PutItem = new(
         """
-        insert into signing_items (case_id, item, request, digest) values ($1, $2, $3, $4)
+        insert into signing_items (case_id, item, request, digest) values ($1:case, $2:int, $3:text, $4:text)
         on conflict (case_id, item) do update set request = $3, digest = $4
-        """,
-        Case,
-        Int,
-        Str,
-        Str
+        """
     );
 
     private static readonly Statement SetAnswer = new(
-        "update signing_requests set state = $2, content = $3 where id = $1",
-        Str,
-        Str,
-        Str
+        "update signing_requests set state = $2:text, content = $3:text where id = $1:text"
     );
 
     /// <summary>The organisations that have switched signing on.</summary>

@@ -18,17 +18,11 @@ public sealed class ServiceAccountStore(IDatabase database)
     private const string Select = "select id, name, organisation, rights, last_day, token_hash from service_accounts";
 
     private static readonly Statement ReadAll = new($"{Select} order by last_day desc, name, id");
-    private static readonly Statement ReadById = new($"{Select} where id = $1", Str);
-    private static readonly Statement ReadByToken = new($"{Select} where token_hash = $1", Str);
-    private static readonly Statement Revoke = new("update service_accounts set token_hash = null where id = $1", Str);
+    private static readonly Statement ReadById = new($"{Select} where id = $1:text");
+    private static readonly Statement ReadByToken = new($"{Select} where token_hash = $1:text");
+    private static readonly Statement Revoke = new("update service_accounts set token_hash = null where id = $1:text");
     private static readonly Statement Insert = new(
-        "insert into service_accounts (id, name, organisation, rights, last_day, token_hash) values ($1, $2, $3, $4, $5, $6)",
-        Str,
-        Str,
-        Int,
-        Str,
-        Day,
-        Str
+        "insert into service_accounts (id, name, organisation, rights, last_day, token_hash) values ($1:text, $2:text, $3:int, $4:text, $5:day, $6:text)"
     );
 
     public async Task<IReadOnlyList<ServiceAccount>> AllAsync() => await database.ListAsync(ReadAll.With(), Read);

@@ -20,18 +20,10 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
     private const long LongestWait = 65 * 60_000;
 
     private static readonly Statement Insert = new(
-        "insert into webhook_outbox (case_id, number, entry, connection, queued_at, due_at, state, attempts) values ($1, $2, $3, $4, $5, $6, 'queued', 0)",
-        Case,
-        Int,
-        Int,
-        Str,
-        Long,
-        Long
+        "insert into webhook_outbox (case_id, number, entry, connection, queued_at, due_at, state, attempts) values ($1:case, $2:int, $3:int, $4:text, $5:long, $6:long, 'queued', 0)"
     );
     private static readonly Statement DropUndone = new(
-        $"update webhook_outbox set state = 'dropped' where case_id = $1 and entry >= $2 and {Undelivered}",
-        Case,
-        Int
+        $"update webhook_outbox set state = 'dropped' where case_id = $1:case and entry >= $2:int and {Undelivered}"
     );
     private static readonly Statement Drop = new(
         $"update webhook_outbox set state = 'dropped' where {One} and {Undelivered}",
@@ -58,8 +50,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
         Long
     );
     private static readonly Statement ReadOfCase = new(
-        $"select {Columns} from webhook_outbox where case_id = $1 order by number",
-        Case
+        $"select {Columns} from webhook_outbox where case_id = $1:case order by number"
     );
     private static readonly Statement ReadConnections = new(
         "select distinct connection from webhook_outbox where state = 'queued'"
@@ -69,22 +60,19 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
         select w.*
         from (select {Columns} from webhook_outbox where {Undelivered} and last_answer is not null) w
         join {CaseRows.ForAnybody} c on c.id = w.case_id
-        order by w.state, w.queued_at, w.case_id, w.number limit $1
-        """,
-        Int
+        order by w.state, w.queued_at, w.case_id, w.number limit $1:int
+        """
     );
 
     private readonly Statement claim = new(
         $"""
-        update webhook_outbox set due_at = $2 + {Lease}, attempts = attempts + 1
+        update webhook_outbox set due_at = $2:long + {Lease}, attempts = attempts + 1
         where (case_id, number) = (
           select case_id, number from webhook_outbox
-          where state = 'queued' and connection = $1 and (due_at <= $2 or due_at > $2 + {LongestWait})
+          where state = 'queued' and connection = $1:text and (due_at <= $2 or due_at > $2 + {LongestWait})
           order by due_at, case_id, number limit 1{database.SkipLocked})
         returning {Columns}
-        """,
-        Str,
-        Long
+        """
     );
 
     /// <summary>The rows that share the commit of an entry.</summary>

@@ -54,15 +54,11 @@ public sealed class DueWorkStore
     );
 
     private static readonly Statement ReadCasesOf = new(
-        $"select id from {CaseRows.ForSystem} where subject_person = $1 and procedure = $2 and {CaseRows.NotDiscarded}",
-        Int,
-        Str
+        $"select id from {CaseRows.ForSystem} where subject_person = $1:int and procedure = $2:text and {CaseRows.NotDiscarded}"
     );
 
     private static readonly Statement ReadEntry = new(
-        $"select {Entries.Columns} from case_events where case_id = $1 and number = $2",
-        Case,
-        Int
+        $"select {Entries.Columns} from case_events where case_id = $1:case and number = $2:int"
     );
 
     private readonly IDatabase database;
@@ -125,8 +121,7 @@ public sealed class DueWorkStore
         CancellationToken cancel = default
     )
     {
-        var cases = new List<CaseId>();
-        await database.ReadAsync(cancel, new Query(ReadCasesOf.With(person, procedure), row => cases.Add(row.Case(0))));
+        var cases = await database.ListAsync(ReadCasesOf.With(person, procedure), row => row.Case(0), cancel);
         return
         [
             .. (await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), cases)).Values.Select(

@@ -13,9 +13,7 @@ namespace Procedures.Api.Storage.Timers;
 public sealed class OpeningStore(IDatabase database)
 {
     private static readonly Statement ReadPeriod = new(
-        $"select unit_path, subject_person from {CaseRows.ForSystem} where procedure = $1 and period = $2 and {CaseRows.NotDiscarded}",
-        Str,
-        Str
+        $"select unit_path, subject_person from {CaseRows.ForSystem} where procedure = $1:text and period = $2:text and {CaseRows.NotDiscarded}"
     );
 
     private static readonly Statement ReadNoted = new(

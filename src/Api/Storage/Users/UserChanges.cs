@@ -33,69 +33,37 @@ public sealed class UserChanges
         $"select id, name, state, email from persons where id in ({string.Join(", ", Enumerable.Range(1, StepStatements.Many).Select(number => $"${number}"))})",
         [.. Enumerable.Repeat(Int, StepStatements.Many)]
     );
-    private static readonly Statement ReadPerson = new("select name, state, cell from persons where id = $1", Int);
-    private static readonly Statement Taken = new("select user_name from accounts where user_name like $1", Str);
+    private static readonly Statement ReadPerson = new("select name, state, cell from persons where id = $1:int");
+    private static readonly Statement Taken = new("select user_name from accounts where user_name like $1:text");
 
     // need-to-know work is counted only when its holder is the one who asks
     private static readonly Statement Claimed = new(
-        $"select count(*) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.person = $1 and a.box = 'mine' and w.claimed_by = $1 and (w.{ByClass.Open} or a.person = $2)",
-        Int,
-        Int
+        $"select count(*) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.person = $1:int and a.box = 'mine' and w.claimed_by = $1 and (w.{ByClass.Open} or a.person = $2:int)"
     );
     private static readonly Statement NextPost = new("select coalesce(max(id), 0) + 1 from positions");
     private static readonly Statement AddPost = new(
-        "insert into positions (id, person, name, organisation, role, valid_from) values ($1, $2, $3, $4, $5, $6)",
-        Int,
-        Int,
-        Str,
-        Int,
-        Str,
-        Day
+        "insert into positions (id, person, name, organisation, role, valid_from) values ($1:int, $2:int, $3:text, $4:int, $5:text, $6:day)"
     );
-    private static readonly Statement EndPost = new("update positions set valid_to = $2 where id = $1", Int, Day);
-    private static readonly Statement SetOnPaper = new(
-        "update positions set on_paper = $2 where person = $1",
-        Int,
-        Flag
-    );
+    private static readonly Statement EndPost = new("update positions set valid_to = $2:day where id = $1:int");
+    private static readonly Statement SetOnPaper = new("update positions set on_paper = $2:flag where person = $1:int");
     private static readonly Statement AddAbsence = new(
-        "insert into absences (person, first_day, last_day, substitute) values ($1, $2, $3, $4)",
-        Int,
-        Day,
-        Day,
-        Int
+        "insert into absences (person, first_day, last_day, substitute) values ($1:int, $2:day, $3:day, $4:int)"
     );
     private static readonly Statement EndAbsence = new(
-        "update absences set last_day = $3 where person = $1 and first_day = $2",
-        Int,
-        Day,
-        Day
+        "update absences set last_day = $3:day where person = $1:int and first_day = $2:day"
     );
     private static readonly Statement DropAbsence = new(
-        "delete from absences where person = $1 and first_day = $2",
-        Int,
-        Day
+        "delete from absences where person = $1:int and first_day = $2:day"
     );
     private static readonly Statement AnyOrganisation = new("select 1 from organisations limit 1");
     private static readonly Statement AddOrganisation = new(
-        "insert into organisations (id, code, name, name_en, search, founded) values ($1, $2, $3, $4, $5, $6)",
-        Int,
-        Str,
-        Str,
-        Str,
-        Str,
-        Day
+        "insert into organisations (id, code, name, name_en, search, founded) values ($1:int, $2:text, $3:text, $4:text, $5:text, $6:day)"
     );
     private static readonly Statement AddRoot = new(
-        "insert into organisation_parents (organisation, valid_from) values ($1, $2)",
-        Int,
-        Day
+        "insert into organisation_parents (organisation, valid_from) values ($1:int, $2:day)"
     );
     private static readonly Statement AddType = new(
-        "insert into organisation_types (organisation, valid_from, type) values ($1, $2, $3)",
-        Int,
-        Day,
-        Str
+        "insert into organisation_types (organisation, valid_from, type) values ($1:int, $2:day, $3:text)"
     );
 
     private readonly ITransaction session;
@@ -127,14 +95,10 @@ public sealed class UserChanges
         return repeats;
     }
 
-    public async Task<(string Name, string State, OrganisationId Cell)?> PersonAsync(PersonId person)
-    {
-        (string, string, OrganisationId)? found = null;
-        await session.ReadAsync(
-            new Query(ReadPerson.With(person), row => found = (row.Text(0), row.Text(1), row.Organisation(2)))
+    public async Task<(string Name, string State, OrganisationId Cell)?> PersonAsync(PersonId person) =>
+        await session.OneAsync<(string, string, OrganisationId)?>(ReadPerson.With(person), row =>
+            (row.Text(0), row.Text(1), row.Organisation(2))
         );
-        return found;
-    }
 
     /// <summary>Returns a person's account. If there are several, it prefers an enabled one.</summary>
     public Task<Account?> AccountAsync(PersonId person) => FirstAsync(each => AccountStore.Reading(person, each));
@@ -185,12 +149,8 @@ public sealed class UserChanges
     }
 
     /// <summary>Counts the work items that a person has claimed from a queue, as far as the asking person may know.</summary>
-    public async Task<int> ClaimedAsync(PersonId person, PersonId? asking)
-    {
-        var claimed = 0;
-        await session.ReadAsync(new Query(Claimed.With(person, asking), row => claimed = (int)row.Long(0)));
-        return claimed;
-    }
+    public async Task<int> ClaimedAsync(PersonId person, PersonId? asking) =>
+        await session.OneAsync(Claimed.With(person, asking), row => (int)row.Long(0));
 
     /// <summary>Checks whether a need-to-know case or a recent removal from a post bars a person from a new post.</summary>
     public async Task<bool> IsBarredAsync(PersonId person, DateOnly from, ReferenceData current)

@@ -21,10 +21,7 @@ public sealed class UserTransactions(IDatabase database, ReferenceDataCache refe
                 await AuditLog.NextAsync(session, 0);
                 if (first is not null)
                     await first(session);
-                var version = 0L;
-                await session.ReadAsync(
-                    new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0))
-                );
+                var version = await session.OneAsync(StepStatements.ReadRegisterVersion.With(), row => row.Long(0));
                 return await act(
                     new UserChanges(session, (await referenceData.AtAsync(version, session.ReadAsync)).Directory, clock)
                 );

@@ -10,47 +10,22 @@ public sealed record Draft(JsonElement Data, int Version, Instant At);
 public sealed class DraftStore(IDatabase database, TimeProvider time)
 {
     private static readonly Statement Read = new(
-        "select data, version, at from drafts where case_id = $1 and item = $2 and person = $3",
-        Case,
-        Int,
-        Int
+        "select data, version, at from drafts where case_id = $1:case and item = $2:int and person = $3:int"
     );
     private static readonly Statement Put = new(
-        "insert into drafts (case_id, item, person, data, version, at) values ($1, $2, $3, $4, 1, $5) on conflict (case_id, item, person) do update set data = $4, version = drafts.version + 1, at = $5",
-        Case,
-        Int,
-        Int,
-        Str,
-        Long
+        "insert into drafts (case_id, item, person, data, version, at) values ($1:case, $2:int, $3:int, $4:text, 1, $5:long) on conflict (case_id, item, person) do update set data = $4, version = drafts.version + 1, at = $5"
     );
     private static readonly Statement Replace = new(
-        "update drafts set data = $4, version = version + 1, at = $5 where case_id = $1 and item = $2 and person = $3 and version = $6",
-        Case,
-        Int,
-        Int,
-        Str,
-        Long,
-        Int
+        "update drafts set data = $4:text, version = version + 1, at = $5:long where case_id = $1:case and item = $2:int and person = $3:int and version = $6:int"
     );
     private static readonly Statement Add = new(
-        "insert into drafts (case_id, item, person, data, version, at) values ($1, $2, $3, $4, 1, $5) on conflict (case_id, item, person) do nothing",
-        Case,
-        Int,
-        Int,
-        Str,
-        Long
+        "insert into drafts (case_id, item, person, data, version, at) values ($1:case, $2:int, $3:int, $4:text, 1, $5:long) on conflict (case_id, item, person) do nothing"
     );
     private static readonly Statement Drop = new(
-        "delete from drafts where case_id = $1 and item = $2 and person = $3",
-        Case,
-        Int,
-        Int
+        "delete from drafts where case_id = $1:case and item = $2:int and person = $3:int"
     );
     private static readonly Statement ReadAt = new(
-        "select at from drafts where case_id = $1 and item = $2 and person = $3",
-        Case,
-        Int,
-        Int
+        "select at from drafts where case_id = $1:case and item = $2:int and person = $3:int"
     );
 
     public async Task<Draft?> FindAsync(CaseId @case, int item, PersonId person, CancellationToken cancel = default)

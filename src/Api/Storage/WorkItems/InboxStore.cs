@@ -73,20 +73,15 @@ public sealed class InboxStore(IDatabase database)
     );
 
     private static readonly Statement SubjectName = new(
-        $"select c.subject_name from {CaseRows.ForViewer} c where c.id = $1 and exists (select 1 from work_item_assignees a where a.case_id = $1 and a.person = $2)",
-        Case,
-        Int
+        $"select c.subject_name from {CaseRows.ForViewer} c where c.id = $1:case and exists (select 1 from work_item_assignees a where a.case_id = $1 and a.person = $2:int)"
     );
 
     private static readonly ManyStatement CampaignNames = new(
-        $"select case_id, name from campaigns where case_id in ($keys) and {ByClass.Open} order by case_id, step",
-        Case
+        $"select case_id, name from campaigns where case_id in ($keys:case) and {ByClass.Open} order by case_id, step"
     );
 
     private static readonly Statement DoneBy = new(
-        "select done_by from work_items where case_id = $1 and item = $2",
-        Case,
-        Int
+        "select done_by from work_items where case_id = $1:case and item = $2:int"
     );
 
     // work that others must not know of is not counted either
@@ -179,23 +174,12 @@ public sealed class InboxStore(IDatabase database)
     }
 
     /// <summary>Checks whether the person has work waiting on a shared sheet.</summary>
-    public async Task<bool> HasAsync(ReadScope scope, SheetKey sheet, CancellationToken cancel = default)
-    {
-        var has = false;
-        await database.ReadAsync(
-            cancel,
-            new Query(OnSheet.With(scope.Person, LostBy(scope), sheet.ToString()), _ => has = true)
-        );
-        return has;
-    }
+    public async Task<bool> HasAsync(ReadScope scope, SheetKey sheet, CancellationToken cancel = default) =>
+        await database.AnyAsync(OnSheet.With(scope.Person, LostBy(scope), sheet.ToString()), cancel);
 
     /// <summary>Returns the subject's name of a case in which the person has or had work.</summary>
-    public async Task<string?> SubjectNameAsync(ReadScope scope, CaseId @case, CancellationToken cancel = default)
-    {
-        string? name = null;
-        await database.ReadAsync(cancel, new Query(SubjectName.With(@case, scope.Person), row => name = row.Text(0)));
-        return name;
-    }
+    public async Task<string?> SubjectNameAsync(ReadScope scope, CaseId @case, CancellationToken cancel = default) =>
+        await database.OneAsync(SubjectName.With(@case, scope.Person), row => row.Text(0), cancel);
 
     /// <summary>What a campaign is called; null where only a circle may know of it.</summary>
     public async Task<string?> CampaignNameAsync(CaseId launching, CancellationToken cancel = default) =>
@@ -215,12 +199,8 @@ public sealed class InboxStore(IDatabase database)
     }
 
     /// <summary>Who did a work item. Ask for one that the gate let through.</summary>
-    public async Task<PersonId?> DoneByAsync(CaseId @case, int item, CancellationToken cancel = default)
-    {
-        PersonId? by = null;
-        await database.ReadAsync(cancel, new Query(DoneBy.With(@case, item), row => by = row.PersonOrNull(0)));
-        return by;
-    }
+    public async Task<PersonId?> DoneByAsync(CaseId @case, int item, CancellationToken cancel = default) =>
+        await database.OneAsync(DoneBy.With(@case, item), row => row.PersonOrNull(0), cancel);
 
     /// <summary>How much each of these people alone has to do, and how much of it is late; confidential work is left out.</summary>
     public Task<IReadOnlyDictionary<PersonId, (int Items, int Late)>> LoadsAsync(
@@ -310,11 +290,9 @@ public sealed class InboxStore(IDatabase database)
     private static ManyStatement LoadOf(string boxes) =>
         new(
             $"""
-            select a.person, count(*), coalesce(sum(case when w.due < $1 then 1 else 0 end), 0) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item
-            where a.person in ($keys) and a.box in ({boxes}) and w.{ByClass.Open} group by a.person
-            """,
-            Int,
-            Day
+            select a.person, count(*), coalesce(sum(case when w.due < $1:day then 1 else 0 end), 0) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item
+            where a.person in ($keys:int) and a.box in ({boxes}) and w.{ByClass.Open} group by a.person
+            """
         );
 
     private static Statement OpenIn(InboxBox box) =>

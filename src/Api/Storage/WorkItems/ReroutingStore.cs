@@ -21,25 +21,17 @@ public sealed class ReroutingStore
     private const string OpenBelow = "c.unit_path >= $1 and c.unit_path < $2 and c.status in ('running', 'suspended')";
 
     private static readonly Statement Add = new(
-        "insert into reroutings (kind, organisation, people, reason) values ($1, $2, $3, $4)",
-        Str,
-        Int,
-        Str,
-        Str
+        "insert into reroutings (kind, organisation, people, reason) values ($1:text, $2:int, $3:text, $4:text)"
     );
     private static readonly Statement Read = new(
-        "select id, kind, organisation, people, reason from reroutings order by id limit $1",
-        Int
+        "select id, kind, organisation, people, reason from reroutings order by id limit $1:int"
     );
-    private static readonly Statement Remove = new("delete from reroutings where id = $1", Long);
+    private static readonly Statement Remove = new("delete from reroutings where id = $1:long");
     private static readonly Statement OfPerson = new(
-        $"select distinct case_id from work_item_assignees where person = $1 and {Current}",
-        Int
+        $"select distinct case_id from work_item_assignees where person = $1:int and {Current}"
     );
     private static readonly Statement OfPersonThrough = new(
-        $"select distinct case_id from work_item_assignees where person = $1 and {Current} and organisation = $2",
-        Int,
-        Int
+        $"select distinct case_id from work_item_assignees where person = $1:int and {Current} and organisation = $2:int"
     );
     private static readonly Statement OnBehalf = new(
         $"select distinct c.id from {CaseRows.ForSystem} c join work_item_assignees a on a.case_id = c.id where {OpenBelow} and a.how = 'on-behalf' and a.{Current}",
@@ -59,14 +51,12 @@ public sealed class ReroutingStore
         Str
     );
     private static readonly Statement AboutPerson = new(
-        $"select id from {CaseRows.ForSystem} where subject_person = $1 and status in ('running', 'suspended')",
-        Int
+        $"select id from {CaseRows.ForSystem} where subject_person = $1:int and status in ('running', 'suspended')"
     );
     private static readonly Statement EverAboutPerson = new(
-        $"select id from {CaseRows.ForSystem} where subject_person = $1",
-        Int
+        $"select id from {CaseRows.ForSystem} where subject_person = $1:int"
     );
-    private static readonly Statement CellOf = new("select cell from persons where id = $1", Int);
+    private static readonly Statement CellOf = new("select cell from persons where id = $1:int");
 
     private readonly IDatabase database;
 
@@ -82,31 +72,26 @@ public sealed class ReroutingStore
         );
 
     /// <summary>The oldest first.</summary>
-    public async Task<ImmutableArray<PendingRerouting>> PendingAsync(int limit, CancellationToken cancel)
-    {
-        var pending = ImmutableArray.CreateBuilder<PendingRerouting>();
-        await database.ReadAsync(
-            cancel,
-            new Query(Read.With(limit), row =>
-                pending.Add(
-                    new(
-                        row.Long(0),
-                        new RoutingChange(
-                            Enum.Parse<RoutingChangeKind>(row.Text(1), ignoreCase: true),
-                            row.OrganisationOrNull(2),
-                            [
-                                .. row.Text(3)
-                                    .Split(',', StringSplitOptions.RemoveEmptyEntries)
-                                    .Select(id => new PersonId(int.Parse(id, CultureInfo.InvariantCulture))),
-                            ],
-                            new Text(row.Text(4))
-                        )
+    public async Task<ImmutableArray<PendingRerouting>> PendingAsync(int limit, CancellationToken cancel) =>
+        [
+            .. await database.ListAsync(
+                Read.With(limit),
+                row => new PendingRerouting(
+                    row.Long(0),
+                    new RoutingChange(
+                        Enum.Parse<RoutingChangeKind>(row.Text(1), ignoreCase: true),
+                        row.OrganisationOrNull(2),
+                        [
+                            .. row.Text(3)
+                                .Split(',', StringSplitOptions.RemoveEmptyEntries)
+                                .Select(id => new PersonId(int.Parse(id, CultureInfo.InvariantCulture))),
+                        ],
+                        new Text(row.Text(4))
                     )
-                )
-            )
-        );
-        return pending.ToImmutable();
-    }
+                ),
+                cancel
+            ),
+        ];
 
     public Task RemoveAsync(IEnumerable<PendingRerouting> done, CancellationToken cancel) =>
         database.WriteAsync([.. done.Select(rerouting => Remove.With(rerouting.Id))], cancel);
@@ -184,8 +169,7 @@ public sealed class ReroutingStore
             async session =>
             {
                 await session.TakeNumbersAsync(schedule, 0, 1);
-                Instant? still = null;
-                await session.ReadAsync(new Query(ScheduleStore.Read.With(schedule), row => still = row.Instant(0)));
+                var still = await session.OneAsync<Instant?>(ScheduleStore.Read.With(schedule), row => row.Instant(0));
                 if (still != due)
                     return false;
                 await session.CommitAsync([ScheduleStore.Move.With(schedule, due, next), .. changes.Select(Adding)]);

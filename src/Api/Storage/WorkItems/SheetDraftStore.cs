@@ -9,49 +9,27 @@ namespace Procedures.Api.Storage.WorkItems;
 public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
 {
     private static readonly Statement Read = new(
-        "select data, version, at from sheet_drafts where person = $1 and sheet_group = $2",
-        Int,
-        Str
+        "select data, version, at from sheet_drafts where person = $1:int and sheet_group = $2:text"
     );
     private static readonly Statement Add = new(
-        "insert into sheet_drafts (person, sheet_group, data, version, at) values ($1, $2, $3, 1, $4) on conflict (person, sheet_group) do nothing",
-        Int,
-        Str,
-        Str,
-        Long
+        "insert into sheet_drafts (person, sheet_group, data, version, at) values ($1:int, $2:text, $3:text, 1, $4:long) on conflict (person, sheet_group) do nothing"
     );
     private static readonly Statement Replace = new(
-        "update sheet_drafts set data = $3, version = version + 1, at = $4 where person = $1 and sheet_group = $2 and version = $5",
-        Int,
-        Str,
-        Str,
-        Long,
-        Int
+        "update sheet_drafts set data = $3:text, version = version + 1, at = $4:long where person = $1:int and sheet_group = $2:text and version = $5:int"
     );
     private static readonly Statement Put = new(
-        "insert into sheet_drafts (person, sheet_group, data, version, at) values ($1, $2, $3, 1, $4) on conflict (person, sheet_group) do update set data = $3, version = sheet_drafts.version + 1, at = $4",
-        Int,
-        Str,
-        Str,
-        Long
+        "insert into sheet_drafts (person, sheet_group, data, version, at) values ($1:int, $2:text, $3:text, 1, $4:long) on conflict (person, sheet_group) do update set data = $3, version = sheet_drafts.version + 1, at = $4"
     );
     private static readonly Statement Drop = new(
-        "delete from sheet_drafts where person = $1 and sheet_group = $2",
-        Int,
-        Str
+        "delete from sheet_drafts where person = $1:int and sheet_group = $2:text"
     );
 
-    public async Task<Draft?> FindAsync(PersonId person, SheetKey sheet, CancellationToken cancel = default)
-    {
-        Draft? draft = null;
-        await database.ReadAsync(
-            cancel,
-            new Query(Read.With(person, sheet.ToString()), row =>
-                draft = new(JsonElement.Parse(row.DecryptedText(0)), row.Int(1), row.Instant(2))
-            )
+    public async Task<Draft?> FindAsync(PersonId person, SheetKey sheet, CancellationToken cancel = default) =>
+        await database.OneAsync<Draft?>(
+            Read.With(person, sheet.ToString()),
+            row => new(JsonElement.Parse(row.DecryptedText(0)), row.Int(1), row.Instant(2)),
+            cancel
         );
-        return draft;
-    }
 
     /// <summary>Saves a draft over the expected version. 0 expects no draft; null overwrites any version.</summary>
     /// <returns>null when another page of the same person has saved meanwhile</returns>

@@ -75,23 +75,16 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         """
         select distinct d.person, p.name, d.at from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item
         join sheet_drafts d on d.person = a.person and d.sheet_group = w.sheet_group join persons p on p.id = d.person
-        where w.sheet_group = $2 and w.state = 'open' and a.person <> $1 and d.at >= $3 order by d.at desc limit 3
-        """,
-        Int,
-        Str,
-        Long
+        where w.sheet_group = $2:text and w.state = 'open' and a.person <> $1:int and d.at >= $3:long order by d.at desc limit 3
+        """
     );
 
     private static readonly Statement Progress = new(
         $"""
         select count(distinct w.case_id), count(distinct case when w.state = 'open' then w.case_id end), min(w.opened_at), w.sheet_group
         from sub_cases s join work_items w on w.case_id = s.case_id
-        where s.parent = $1 and s.unit_path >= $2 and s.unit_path < $3 and w.sheet_group like $4 and w.{ByClass.Open} group by w.sheet_group
-        """,
-        Case,
-        Str,
-        Str,
-        Str
+        where s.parent = $1:case and s.unit_path >= $2:text and s.unit_path < $3:text and w.sheet_group like $4:text and w.{ByClass.Open} group by w.sheet_group
+        """
     );
 
     // matches a sheet and the sheets of the days to which its rows were postponed
@@ -287,17 +280,12 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         SheetKey sheet,
         Instant since,
         CancellationToken cancel = default
-    )
-    {
-        var found = new List<SheetTypist>();
-        await database.ReadAsync(
-            cancel,
-            new Query(Typists.With(but, sheet.ToString(), since), row =>
-                found.Add(new(row.Person(0), row.Text(1), row.Instant(2)))
-            )
+    ) =>
+        await database.ListAsync(
+            Typists.With(but, sheet.ToString(), since),
+            row => new SheetTypist(row.Person(0), row.Text(1), row.Instant(2)),
+            cancel
         );
-        return found;
-    }
 
     /// <summary>
     /// Returns the progress of these sheets of one campaign, in the order in which their work came. Sheets without work are left out.

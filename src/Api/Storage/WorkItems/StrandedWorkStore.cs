@@ -27,9 +27,8 @@ public sealed class StrandedWorkStore(IDatabase database)
     private static readonly Statement ReadHolders = new(
         $"""
         select a.person, coalesce((select name from persons where id = a.person), ''), a.role, a.organisation, count(*) {Stranded}
-        group by a.person, a.role, a.organisation order by count(*) desc, a.person limit $1
-        """,
-        Int
+        group by a.person, a.role, a.organisation order by count(*) desc, a.person limit $1:int
+        """
     );
 
     public async Task<bool> AnyAsync() => (await database.ListAsync(ReadAny.With(), _ => true)).Count > 0;

@@ -30,12 +30,9 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
 {
     private static readonly Statement ReadNoted = new(
         """
-        select r.person, r.id, r.valid_from, r.valid_to, r.data, r.state from records r where r.kind = $1 and r.person >= $2 and r.person <= $3 and (r.state is null or r.state = 'under-review')
+        select r.person, r.id, r.valid_from, r.valid_to, r.data, r.state from records r where r.kind = $1:text and r.person >= $2:int and r.person <= $3:int and (r.state is null or r.state = 'under-review')
         and not exists (select 1 from records n where n.person = r.person and n.kind = r.kind and n.replaces = r.id) order by r.person, r.valid_from, r.id
-        """,
-        Str,
-        Int,
-        Int
+        """
     );
     private static readonly Statement ReadLast = new(
         "select (select coalesce(max(id), 0) from records), (select coalesce(max(id), 0) from member_rows)"
@@ -58,69 +55,36 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     // a dismissed suggestion is not made again
     private static readonly Statement Put = new(
         """
-        insert into suggestions (procedure, subject_key, person, place, organisation, role, vi, en, occasion, data, since, seen) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
+        insert into suggestions (procedure, subject_key, person, place, organisation, role, vi, en, occasion, data, since, seen) values ($1:text, $2:bytes, $3:int, $4:int, $5:int, $6:text, $7:text, $8:text, $9:text, $10:text, $11:day, $12:day)
         on conflict (procedure, subject_key) do update set place = excluded.place, organisation = excluded.organisation, role = excluded.role, vi = excluded.vi, en = excluded.en, occasion = excluded.occasion, data = excluded.data, seen = excluded.seen
-        """,
-        Str,
-        Bytes,
-        Int,
-        Int,
-        Int,
-        Str,
-        Str,
-        Str,
-        Str,
-        Str,
-        Day,
-        Day
+        """
     )
     {
         PutsRow = true,
     };
     private static readonly Statement Keep = new(
-        "update suggestions set seen = $3 where procedure = $1 and seen = $2",
-        Str,
-        Day,
-        Day
+        "update suggestions set seen = $3:day where procedure = $1:text and seen = $2:day"
     );
     private static readonly Statement Drop = new(
-        "delete from suggestions where procedure = $1 and seen < $2 and dismissed_at is null",
-        Str,
-        Day
+        "delete from suggestions where procedure = $1:text and seen < $2:day and dismissed_at is null"
     );
     private static readonly Statement Read = new(
-        $"select {Columns} from suggestions s where s.organisation = $1 and s.role = $2 and s.id > $3 and coalesce(s.person, 0) <> $5 and {Waits} order by s.id limit $4",
-        Int,
-        Str,
-        Long,
-        Int,
-        Int
+        $"select {Columns} from suggestions s where s.organisation = $1:int and s.role = $2:text and s.id > $3:long and coalesce(s.person, 0) <> $5:int and {Waits} order by s.id limit $4:int"
     );
     private static readonly Statement Count = new(
-        $"select count(*) from suggestions s where s.organisation = $1 and s.role = $2 and coalesce(s.person, 0) <> $3 and {Waits}",
-        Int,
-        Str,
-        Int
+        $"select count(*) from suggestions s where s.organisation = $1:int and s.role = $2:text and coalesce(s.person, 0) <> $3:int and {Waits}"
     );
     private static readonly Statement One = new(
-        $"select {Columns} from suggestions s where s.id = $1 and {Waits}",
-        Long
+        $"select {Columns} from suggestions s where s.id = $1:long and {Waits}"
     );
     private static readonly Statement About = new(
-        $"select {Columns}, s.subject_key from suggestions s where s.procedure = $1 and s.person = $2 and {Waits}",
-        Str,
-        Int
+        $"select {Columns}, s.subject_key from suggestions s where s.procedure = $1:text and s.person = $2:int and {Waits}"
     );
     private static readonly Statement DropOne = new(
-        "delete from suggestions where id = $1 and dismissed_at is null",
-        Long
+        "delete from suggestions where id = $1:long and dismissed_at is null"
     );
     private static readonly Statement Dismiss = new(
-        "update suggestions set dismissed_at = $2, dismissed_by = $3, why = $4 where id = $1 and dismissed_at is null",
-        Long,
-        Long,
-        Int,
-        Str
+        "update suggestions set dismissed_at = $2:long, dismissed_by = $3:int, why = $4:text where id = $1:long and dismissed_at is null"
     );
 
     public Task PutAsync(
@@ -211,12 +175,8 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         return count;
     }
 
-    public async Task<StoredSuggestion?> FindAsync(long id, CancellationToken cancel)
-    {
-        StoredSuggestion? found = null;
-        await database.ReadAsync(cancel, new Query(One.With(id), row => found = Of(row)));
-        return found;
-    }
+    public async Task<StoredSuggestion?> FindAsync(long id, CancellationToken cancel) =>
+        await database.OneAsync<StoredSuggestion?>(One.With(id), Of, cancel);
 
     /// <returns>false when somebody else has answered it meanwhile</returns>
     public async Task<bool> DismissAsync(long id, Instant now, PersonId by, string why, CancellationToken cancel) =>
