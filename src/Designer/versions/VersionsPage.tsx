@@ -106,7 +106,7 @@ function List({
                   </span>
                 </td>
                 <td data-label={t('Người làm', 'Author')}>
-                  {version.author ?? t('đi kèm hệ thống', 'comes with the system')}
+                  {version.author || t('đi kèm hệ thống', 'comes with the system')}
                 </td>
                 <td data-label={t('Khi nào', 'When')}>{moment(version.at)}</td>
                 <td data-label={t('Lý do', 'Reason')}>{version.reason ?? ''}</td>
