@@ -56,7 +56,6 @@ try
     builder.Services.AddApplication(builder.Configuration);
     builder.Services.AddAccess(builder.Configuration);
     builder.Services.AddJobs(builder.Configuration);
-    builder.Services.AddSimulator();
     builder.Services.AddElsa();
     builder.Services.AddDemo();
     builder.Services.AddPortal();

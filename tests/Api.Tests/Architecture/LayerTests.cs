@@ -4,6 +4,7 @@ using Procedures.Api.Application;
 using Procedures.Api.Portal;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema;
 using Quartz;
 
@@ -54,6 +55,22 @@ public sealed class LayerTests
         string[] names = [.. services.Select(type => type.FullName!)];
         UsersOf(names, PortalLayer).ShouldBeEmpty();
         UsersOf(names, ApplicationLayer).ShouldNotBeEmpty();
+    }
+
+    [Fact]
+    public void An_endpoint_asks_the_application_and_never_a_store()
+    {
+        var stores = StorageLayer
+            .GetExportedTypes()
+            .Where(type => type.Name.EndsWith("Store", StringComparison.Ordinal));
+        string[] names =
+        [
+            .. stores.Append(typeof(IDatabase)).Append(typeof(CaseRunner)).Select(type => type.FullName!),
+        ];
+        var users = UsersOf(names, HostLayer);
+        users.Where(user => user.Contains(".Endpoints.") || user.Contains(".Elsa.")).ShouldBeEmpty();
+        // jobs and operators' commands do use stores
+        users.ShouldNotBeEmpty();
     }
 
     [Fact]

@@ -287,6 +287,5 @@ public sealed class CaseQueries(
         };
 
     /// <summary>Checks that the hashes of the case's entries still form a chain. Null if the viewer may not see the case.</summary>
-    public async Task<bool?> IsChainWholeAsync(Viewer viewer, CaseId id) =>
-        (await cases.VerifyChainAsync(viewer.ForReads(), id))?.Whole;
+    public Task<ChainReport?> VerifyAsync(Viewer viewer, CaseId id) => cases.VerifyChainAsync(viewer.ForReads(), id);
 }

@@ -11,6 +11,7 @@ internal static class CasesRegistration
     public static IServiceCollection AddCases(this IServiceCollection services) =>
         services
             .AddSingleton<Views>()
+            .AddSingleton<People>()
             .AddSingleton<OfferedActs>()
             .AddSingleton<CaseQueries>()
             .AddSingleton<ContentQueries>()

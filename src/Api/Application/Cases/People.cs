@@ -5,7 +5,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>Finds a person whom a request names by number or by sign-in name.</summary>
-public static class People
+public sealed class People(AccountStore accounts)
 {
     public static readonly Refusal Unknown = Refusal.At(
         "to",
@@ -13,7 +13,7 @@ public static class People
         new("Không có người dùng này.", "There is no such user.")
     );
 
-    public static async Task<PersonId?> FindAsync(JsonElement to, AccountStore accounts) =>
+    public async Task<PersonId?> FindAsync(JsonElement to) =>
         to.ValueKind switch
         {
             JsonValueKind.Number when to.TryGetInt32(out var id) => new PersonId(id),

@@ -20,5 +20,10 @@ public static class DesigningRegistration
             .AddSingleton<BundleExport>()
             .AddSingleton<BundleImport>()
             .AddSingleton<ScenarioReview>()
-            .AddSingleton<Simulations>();
+            .AddSingleton<Simulations>()
+            .AddSingleton<SimulatorDesk>()
+            .AddSingleton<ScenarioShelf>()
+            .AddSingleton<EditingLocks>()
+            .AddSingleton<VersionQueries>()
+            .AddSingleton<InstanceQueries>();
 }

@@ -33,4 +33,10 @@ public sealed class FileCommands(FileStore files, IConfiguration configuration)
 
     /// <summary>Returns the names of a case's files. The caller has already checked that its viewer may see the case.</summary>
     public Task<IReadOnlyDictionary<string, string>> NamesAsync(CaseId @case) => files.NamesAsync(@case);
+
+    public Task<StoredFile?> FindAsync(Viewer viewer, string id) => files.FindAsync(viewer.ForReads(), id);
+
+    /// <summary>Writes the content of a file that was found for its viewer.</summary>
+    public Task CopyToAsync(StoredFile file, Stream to, CancellationToken cancel) =>
+        files.CopyToAsync(file, to, cancel);
 }

@@ -58,38 +58,25 @@ internal static class DefinitionEndpoints
         );
         definitions.MapGet(
             "validation/is-name-unique",
-            async (string? name, string? definitionId, DefinitionVersionStore versions) =>
-                TypedResults.Ok<object>(
-                    new
-                    {
-                        isUnique = (await versions.AllAsync()).All(version =>
-                            !version.IsLatest
-                            || version.Procedure == definitionId
-                            || Folded.Of(version.Name) != Folded.Of(name)
-                        ),
-                    }
-                )
+            async (string? name, string? definitionId, VersionQueries versions) =>
+                TypedResults.Ok<object>(new { isUnique = await versions.IsNameFreeAsync(name, definitionId) })
         );
         definitions.MapGet("{definitionId}/export", Export);
         definitions.MapPost("import", Import).WithMetadata(new NoServerLimit());
         definitions.MapPut("{definitionId}/import", Import).WithMetadata(new NoServerLimit());
         definitions.MapPost("import-files", ImportFiles).WithMetadata(new NoServerLimit()).DisableAntiforgery();
-        definitions.MapPost(
-            "{definitionId}/publish",
-            async (string definitionId, Asking asking, DefinitionWork work, HttpContext http) =>
-                Result(await work.PublishAsync(definitionId, FromStudio, asking.Viewer), http)
+        definitions.MapPost("{definitionId}/publish", async (string definitionId, Asking asking, DefinitionWork work) =>
+            Result(await work.PublishAsync(definitionId, FromStudio, asking.Viewer), asking.Http)
         );
-        definitions.MapPost(
-            "{definitionId}/retract",
-            async (string definitionId, Asking asking, DefinitionWork work, HttpContext http) =>
-                Result(await work.RetractAsync(definitionId, StoppedInStudio, asking.Viewer), http)
+        definitions.MapPost("{definitionId}/retract", async (string definitionId, Asking asking, DefinitionWork work) =>
+            Result(await work.RetractAsync(definitionId, StoppedInStudio, asking.Viewer), asking.Http)
         );
         definitions.MapPost(
             "{definitionId}/revert/{version:int}",
-            async (string definitionId, int version, Asking asking, DefinitionWork work, HttpContext http) =>
+            async (string definitionId, int version, Asking asking, DefinitionWork work) =>
                 Result(
                     await work.RevertAsync(definitionId, each => each.Version == version, asking.Viewer),
-                    http,
+                    asking.Http,
                     Summary
                 )
         );
@@ -99,10 +86,8 @@ internal static class DefinitionEndpoints
         definitions.MapPost("{definitionId}/dispatch", (string definitionId, HttpContext http) =>
             ElsaProblems.Of(DefinitionRefusals.OpenedElsewhere, http)
         );
-        definitions.MapDelete(
-            "{definitionId}",
-            async (string definitionId, Asking asking, DefinitionWork work, HttpContext http) =>
-                Gone(await work.DeleteAsync(definitionId, asking.Viewer), http)
+        definitions.MapDelete("{definitionId}", async (string definitionId, Asking asking, DefinitionWork work) =>
+            Gone(await work.DeleteAsync(definitionId, asking.Viewer), asking.Http)
         );
         definitions.MapGet("subgraph/{id}", async (string id, DefinitionWork work, HttpContext http) =>
             await work.ByIdAsync(id) is { } found
@@ -121,13 +106,13 @@ internal static class DefinitionEndpoints
         var bulk = elsa.MapGroup("bulk-actions");
         bulk.MapPost(
             "publish/workflow-definitions/by-definition-ids",
-            async (BulkRequest request, Asking asking, DefinitionWork work, HttpContext http) =>
+            async (BulkRequest request, Asking asking, DefinitionWork work) =>
             {
                 var sorted = await SortAsync(request.DefinitionIds, id =>
                     work.PublishAsync(id, FromStudio, asking.Viewer)
                 );
                 return sorted.Refusal is { } refusal
-                    ? ElsaProblems.Of(refusal, http)
+                    ? ElsaProblems.Of(refusal, asking.Http)
                     : Results.Json(
                         new
                         {
@@ -158,8 +143,8 @@ internal static class DefinitionEndpoints
         );
         bulk.MapPost(
             "delete/workflow-definitions/by-definition-id",
-            (BulkRequest request, Asking asking, DefinitionWork work, HttpContext http) =>
-                DeleteAllAsync(request.DefinitionIds, id => work.DeleteAsync(id, asking.Viewer), http)
+            (BulkRequest request, Asking asking, DefinitionWork work) =>
+                DeleteAllAsync(request.DefinitionIds, id => work.DeleteAsync(id, asking.Viewer), asking.Http)
         );
         bulk.MapPost(
             "delete/workflow-definitions/by-id",
@@ -218,7 +203,7 @@ internal static class DefinitionEndpoints
     private static async Task<IResult> List(
         HttpContext http,
         DefinitionWork work,
-        DefinitionVersionStore versions,
+        VersionQueries versions,
         string? versionOptions,
         int? page,
         int? pageSize,
@@ -229,19 +214,10 @@ internal static class DefinitionEndpoints
         string? orderDirection
     )
     {
-        var options = VersionOptions.Parse(versionOptions);
-        var words = Folded.Of(searchTerm).Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        var found = (await versions.AllAsync())
-            .GroupBy(version => version.Procedure)
-            .SelectMany(group => options.Of([.. group]))
-            .Where(version =>
-                (definitionIds is not { Length: > 0 } || definitionIds.Contains(version.Procedure))
-                && (ids is not { Length: > 0 } || ids.Contains(version.Id))
-            )
-            .Where(version =>
-                Folded.Of($"{version.Name} {version.Procedure}") is var text
-                && words.All(word => text.Contains(word, StringComparison.Ordinal))
-            );
+        var found = (await versions.SearchAsync(VersionOptions.Parse(versionOptions), searchTerm)).Where(version =>
+            (definitionIds is not { Length: > 0 } || definitionIds.Contains(version.Procedure))
+            && (ids is not { Length: > 0 } || ids.Contains(version.Id))
+        );
         var down = string.Equals(orderDirection, "Descending", StringComparison.OrdinalIgnoreCase);
         DefinitionVersion[] all =
         [
@@ -302,23 +278,22 @@ internal static class DefinitionEndpoints
     /// Imports a file as the draft.
     /// An existing draft is overwritten only after confirmation: overwrite=true, or If-Match with its revision.
     /// </summary>
-    private static async Task<IResult> Import(
-        Asking asking,
-        DefinitionWork work,
-        HttpContext http,
-        bool overwrite = false
-    )
+    private static async Task<IResult> Import(Asking asking, DefinitionWork work, bool overwrite = false)
     {
         if (
-            await IncomingDefinition.ReadBodyAsync(http.Request.Body, http.Request.ContentLength, http.RequestAborted)
+            await IncomingDefinition.ReadBodyAsync(
+                asking.Http.Request.Body,
+                asking.Http.Request.ContentLength,
+                asking.Aborted
+            )
             is not { } body
         )
-            return ElsaProblems.Of(DefinitionRefusals.TooLarge, http);
+            return ElsaProblems.Of(DefinitionRefusals.TooLarge, asking.Http);
         if (!IncomingDefinition.TryRead(body, imported: true, out var incoming, out var refusal))
-            return ElsaProblems.Of(refusal, http);
+            return ElsaProblems.Of(refusal, asking.Http);
         var (notes, asked) = (incoming.Notes(), incoming.DefinitionId);
-        var result = await work.ImportAsync(incoming, SeenRevision(http), overwrite, asking.Viewer);
-        return Result(result, http, stored =>
+        var result = await work.ImportAsync(incoming, SeenRevision(asking.Http), overwrite, asking.Viewer);
+        return Result(result, asking.Http, stored =>
         {
             var answer = Whole(stored);
             if (asked is { Length: > 0 } && asked != stored.Version.Procedure)
@@ -343,34 +318,29 @@ internal static class DefinitionEndpoints
         });
     }
 
-    private static async Task<IResult> ImportFiles(
-        Asking asking,
-        DefinitionWork work,
-        HttpContext http,
-        bool overwrite = false
-    )
+    private static async Task<IResult> ImportFiles(Asking asking, DefinitionWork work, bool overwrite = false)
     {
-        if (http.Request.ContentLength > IncomingDefinition.MostBytes)
-            return ElsaProblems.Of(DefinitionRefusals.TooLarge, http);
-        if (!http.Request.HasFormContentType)
-            return ElsaProblems.Of(DefinitionRefusals.NotJson, http);
-        var form = await http.Request.ReadFormAsync(
+        if (asking.Http.Request.ContentLength > IncomingDefinition.MostBytes)
+            return ElsaProblems.Of(DefinitionRefusals.TooLarge, asking.Http);
+        if (!asking.Http.Request.HasFormContentType)
+            return ElsaProblems.Of(DefinitionRefusals.NotJson, asking.Http);
+        var form = await asking.Http.Request.ReadFormAsync(
             new FormOptions { MultipartBodyLengthLimit = IncomingDefinition.MostBytes },
-            http.RequestAborted
+            asking.Aborted
         );
         var read = new List<IncomingDefinition>();
         foreach (var file in form.Files)
         {
             await using var content = file.OpenReadStream();
-            if (await IncomingDefinition.ReadBodyAsync(content, file.Length, http.RequestAborted) is not { } json)
-                return ElsaProblems.Of(DefinitionRefusals.TooLarge, http);
+            if (await IncomingDefinition.ReadBodyAsync(content, file.Length, asking.Aborted) is not { } json)
+                return ElsaProblems.Of(DefinitionRefusals.TooLarge, asking.Http);
             if (!IncomingDefinition.TryRead(json, imported: true, out var incoming, out var refusal))
-                return ElsaProblems.Of(refusal, http);
+                return ElsaProblems.Of(refusal, asking.Http);
             read.Add(incoming);
         }
         foreach (var incoming in read)
             if ((await work.ImportAsync(incoming, null, overwrite, asking.Viewer)).Refusal is { } refusal)
-                return ElsaProblems.Of(refusal, http);
+                return ElsaProblems.Of(refusal, asking.Http);
         return TypedResults.Ok<object>(new { count = read.Count });
     }
 
@@ -413,20 +383,20 @@ internal static class DefinitionEndpoints
         TypedResults.Text(ElsaFormat.Compact(json), "application/json; charset=utf-8");
 
     /// <summary>Saves the drawing, and publishes it if asked to. Studio's save, autosave and publish all call this route.</summary>
-    private static async Task<IResult> Save(Asking asking, DefinitionWork work, HttpContext http)
+    private static async Task<IResult> Save(Asking asking, DefinitionWork work)
     {
-        var (model, publish, refusal) = await ReadAsync(http);
+        var (model, publish, refusal) = await ReadAsync(asking.Http);
         if (refusal is not null || !IncomingDefinition.TryRead(model, imported: false, out var incoming, out refusal))
-            return ElsaProblems.Of(refusal!, http);
-        var saved = await work.SaveAsync(incoming, SeenRevision(http), asking.Viewer);
+            return ElsaProblems.Of(refusal!, asking.Http);
+        var saved = await work.SaveAsync(incoming, SeenRevision(asking.Http), asking.Viewer);
         if (saved.Stored is { } draft && publish)
         {
             saved = await work.PublishAsync(draft.Version.Procedure, FromStudio, asking.Viewer);
             // publishing failed but the draft was saved, so give the editor the new revision
             if (saved.Stored is null)
-                http.Response.Headers.ETag = Revision(draft);
+                asking.Http.Response.Headers.ETag = Revision(draft);
         }
-        return Result(saved, http, stored => new JsonObject
+        return Result(saved, asking.Http, stored => new JsonObject
         {
             ["workflowDefinition"] = Whole(stored),
             ["alreadyPublished"] = publish && saved.Already,

@@ -28,9 +28,8 @@ internal static class InstanceEndpoints
         elsa.MapGet(
             "workflow-instances",
             (
-                HttpContext http,
                 Asking asking,
-                InstanceStore reads,
+                InstanceQueries reads,
                 InstanceFinder finder,
                 ReferenceDataCache referenceData,
                 int? page,
@@ -39,72 +38,47 @@ internal static class InstanceEndpoints
                 string? definitionId
             ) => List(new ListRequest(page, pageSize, searchTerm, definitionId), asking, reads, finder, referenceData)
         );
-        elsa.MapGet("workflow-instances/{id}", (string id, InstanceFinder finder, Asking asking, HttpContext http) =>
-            With(finder, asking, id, http, instance => instance.Whole())
+        elsa.MapGet("workflow-instances/{id}", (string id, InstanceFinder finder, Asking asking) =>
+            With(finder, asking, id, instance => instance.Whole())
         );
-        elsa.MapGet(
-            "workflow-instances/{id}/export",
-            (string id, InstanceFinder finder, Asking asking, HttpContext http) =>
-                With(finder, asking, id, http, instance => instance.Whole())
+        elsa.MapGet("workflow-instances/{id}/export", (string id, InstanceFinder finder, Asking asking) =>
+            With(finder, asking, id, instance => instance.Whole())
         );
-        elsa.MapGet(
-            "workflow-instances/{id}/variables",
-            (string id, InstanceFinder finder, Asking asking, HttpContext http) =>
-                With(finder, asking, id, http, _ => new JsonObject { ["items"] = new JsonArray(), ["count"] = 0 })
+        elsa.MapGet("workflow-instances/{id}/variables", (string id, InstanceFinder finder, Asking asking) =>
+            With(finder, asking, id, _ => new JsonObject { ["items"] = new JsonArray(), ["count"] = 0 })
         );
-        elsa.MapGet(
-            "workflow-instances/{id}/execution-state",
-            (string id, InstanceFinder finder, Asking asking, HttpContext http) =>
-                With(finder, asking, id, http, instance => instance.ExecutionState())
+        elsa.MapGet("workflow-instances/{id}/execution-state", (string id, InstanceFinder finder, Asking asking) =>
+            With(finder, asking, id, instance => instance.ExecutionState())
         );
         elsa.MapPost(
             "workflow-instances/{id}/journal",
-            (
-                string id,
-                int? skip,
-                int? take,
-                JournalRequest? request,
-                InstanceFinder finder,
-                Asking asking,
-                HttpContext http
-            ) => With(finder, asking, id, http, instance => Journal(instance, request?.Filter, skip ?? 0, take ?? 100))
+            (string id, int? skip, int? take, JournalRequest? request, InstanceFinder finder, Asking asking) =>
+                With(finder, asking, id, instance => Journal(instance, request?.Filter, skip ?? 0, take ?? 100))
         );
         elsa.MapGet(
             "workflow-instances/{id}/journal",
-            (string id, int? skip, int? take, InstanceFinder finder, Asking asking, HttpContext http) =>
-                With(finder, asking, id, http, instance => Journal(instance, null, skip ?? 0, take ?? 100))
+            (string id, int? skip, int? take, InstanceFinder finder, Asking asking) =>
+                With(finder, asking, id, instance => Journal(instance, null, skip ?? 0, take ?? 100))
         );
         elsa.MapGet(
             "activity-executions/list",
-            (
-                string? workflowInstanceId,
-                string? activityNodeId,
-                InstanceFinder finder,
-                Asking asking,
-                HttpContext http
-            ) =>
-                With(finder, asking, workflowInstanceId, http, instance =>
+            (string? workflowInstanceId, string? activityNodeId, InstanceFinder finder, Asking asking) =>
+                With(finder, asking, workflowInstanceId, instance =>
                     Items(instance.Records(activityNodeId, whole: true))
                 )
         );
         elsa.MapGet(
             "activity-execution-summaries/list",
-            (
-                string? workflowInstanceId,
-                string? activityNodeId,
-                InstanceFinder finder,
-                Asking asking,
-                HttpContext http
-            ) =>
-                With(finder, asking, workflowInstanceId, http, instance =>
+            (string? workflowInstanceId, string? activityNodeId, InstanceFinder finder, Asking asking) =>
+                With(finder, asking, workflowInstanceId, instance =>
                     Items(instance.Records(activityNodeId, whole: false))
                 )
         );
-        elsa.MapGet("activity-executions/by-id", (string? id, InstanceFinder finder, Asking asking, HttpContext http) =>
-            Execution(id, finder, asking, http)
+        elsa.MapGet("activity-executions/by-id", (string? id, InstanceFinder finder, Asking asking) =>
+            Execution(id, finder, asking)
         );
-        elsa.MapGet("activity-executions/{id}", (string? id, InstanceFinder finder, Asking asking, HttpContext http) =>
-            Execution(id, finder, asking, http)
+        elsa.MapGet("activity-executions/{id}", (string? id, InstanceFinder finder, Asking asking) =>
+            Execution(id, finder, asking)
         );
         elsa.MapGet("activity-executions/{id}/call-stack", (string id) => TypedResults.Ok<object>(
                 new
@@ -114,13 +88,11 @@ internal static class InstanceEndpoints
                     totalCount = 0,
                 }
             ));
-        elsa.MapPost(
-            "activity-executions/report",
-            (ReportRequest request, InstanceFinder finder, Asking asking, HttpContext http) =>
-                With(finder, asking, request.WorkflowInstanceId, http, instance => new JsonObject
-                {
-                    ["stats"] = new JsonArray([.. instance.Stats(request.ActivityNodeIds)]),
-                })
+        elsa.MapPost("activity-executions/report", (ReportRequest request, InstanceFinder finder, Asking asking) =>
+            With(finder, asking, request.WorkflowInstanceId, instance => new JsonObject
+            {
+                ["stats"] = new JsonArray([.. instance.Stats(request.ActivityNodeIds)]),
+            })
         );
         foreach (
             var act in new[]
@@ -164,7 +136,7 @@ internal static class InstanceEndpoints
     private static async Task<IResult> List(
         ListRequest request,
         Asking asking,
-        InstanceStore reads,
+        InstanceQueries reads,
         InstanceFinder finder,
         ReferenceDataCache referenceData
     )
@@ -241,18 +213,17 @@ internal static class InstanceEndpoints
         InstanceFinder finder,
         Asking asking,
         string? id,
-        HttpContext http,
         Func<Instance, JsonObject> answer
     ) =>
         await finder.FindAsync(id, asking.Viewer.ForReads()) is { } instance
             ? DefinitionEndpoints.Json(answer(instance))
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
-    private static async Task<IResult> Execution(string? id, InstanceFinder finder, Asking asking, HttpContext http) =>
+    private static async Task<IResult> Execution(string? id, InstanceFinder finder, Asking asking) =>
         await finder.FindAsync(id?.Split('.')[0], asking.Viewer.ForReads()) is { } instance
         && instance.Record(id!) is { } record
             ? DefinitionEndpoints.Json(record)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static JsonObject Items(IEnumerable<JsonObject> records)
     {
@@ -283,17 +254,13 @@ internal static class InstanceEndpoints
 }
 
 /// <summary>Finds a case to show in Studio.</summary>
-internal sealed class InstanceFinder(CaseStore cases, DefinitionVersionStore versions)
+internal sealed class InstanceFinder(InstanceQueries reads)
 {
     public async Task<Instance?> FindAsync(string? id, ReadScope scope)
     {
-        if (!Guid.TryParse(id, out var guid) || await cases.FindAsync(scope, new CaseId(guid)) is not { } found)
+        if (!Guid.TryParse(id, out var guid) || await reads.FindAsync(scope, new CaseId(guid)) is not var (found, json))
             return null;
-        return new Instance(found, await RootOfAsync(found.State.DefinitionVersion));
+        var root = json is null ? null : JsonNode.Parse(json)?["root"] as JsonObject;
+        return new Instance(found, root is null ? "Workflow1:root" : NodeIds.Root(root));
     }
-
-    private async Task<string> RootOfAsync(string version) =>
-        await versions.JsonAsync(version) is { } json && JsonNode.Parse(json)?["root"] is JsonObject root
-            ? NodeIds.Root(root)
-            : "Workflow1:root";
 }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.SignalR;
+using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Portal.Access;
@@ -39,7 +40,7 @@ internal sealed class InstanceHub(InstanceWatch watch, InstanceFinder finder, Cu
 /// Any host can commit a step, so each host polls the case's version once a second while somebody watches.
 /// </summary>
 internal sealed class InstanceWatch(
-    InstanceStore reads,
+    InstanceQueries reads,
     InstanceFinder finder,
     ReferenceDataCache referenceData,
     CaseClock clock,

@@ -44,15 +44,13 @@ internal static class StudioPage
                     $"""<elsa-workflow-definition-editor definition-id="{Encoded(id)}"></elsa-workflow-definition-editor>"""
                 )
         );
-        studio.MapGet(
-            "workflows/instances/{id}/view",
-            async (string id, InstanceFinder finder, Asking asking, HttpContext http) =>
-                await finder.FindAsync(id, asking.Viewer.ForReads()) is null
-                    ? TypedResults.NotFound()
-                    : Page(
-                        http,
-                        $"""<elsa-workflow-instance-viewer instance-id="{Encoded(id)}"></elsa-workflow-instance-viewer>"""
-                    )
+        studio.MapGet("workflows/instances/{id}/view", async (string id, InstanceFinder finder, Asking asking) =>
+            await finder.FindAsync(id, asking.Viewer.ForReads()) is null
+                ? TypedResults.NotFound()
+                : Page(
+                    asking.Http,
+                    $"""<elsa-workflow-instance-viewer instance-id="{Encoded(id)}"></elsa-workflow-instance-viewer>"""
+                )
         );
         studio
             .MapGet("{**path:file}", (string path, HttpContext http) =>

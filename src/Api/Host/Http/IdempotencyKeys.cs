@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.History;
 
@@ -35,9 +36,9 @@ internal static class IdempotencyKeys
     }
 
     /// <summary>The key of this request, if it has one; the route and the case are part of it.</summary>
-    public static Idempotency? IdempotencyOf(this HttpContext http, Viewer viewer) =>
-        http.Request.Headers[Header].ToString() is { Length: > 0 and <= LongestKey } key
-        && http.Items.TryGetValue(typeof(Idempotency), out var hash)
-            ? new Idempotency(viewer.Person, http.Request.Path.Value ?? "", key, (string)hash!)
+    public static Idempotency? Idempotency(this Asking asking) =>
+        asking.Http.Request.Headers[Header].ToString() is { Length: > 0 and <= LongestKey } key
+        && asking.Http.Items.TryGetValue(typeof(Idempotency), out var hash)
+            ? new Idempotency(asking.Viewer.Person, asking.Http.Request.Path.Value ?? "", key, (string)hash!)
             : null;
 }

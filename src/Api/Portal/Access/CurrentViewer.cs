@@ -1,8 +1,10 @@
 using System.Reflection;
 using System.Security.Claims;
+using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Portal.Shared.Http;
+using Procedures.Running;
 
 namespace Procedures.Api.Portal.Access;
 
@@ -34,15 +36,20 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
     }
 }
 
-/// <summary>Lets an endpoint take the viewer as a parameter. The policy <see cref="Policies.SignedIn"/> has already found the viewer.</summary>
-public sealed record Asking(Viewer Viewer, Language Language)
+/// <summary>The viewer and the request, as a parameter of an endpoint. <see cref="Policies.SignedIn"/> has already found the viewer.</summary>
+public sealed record Asking(Viewer Viewer, HttpContext Http)
 {
+    public Language Language { get; } = Http.Language();
+    public CancellationToken Aborted => Http.RequestAborted;
+
+    public ProblemHttpResult Refuse(Refusal refusal) => Problems.Of(refusal, Http);
+
     public static async ValueTask<Asking?> BindAsync(HttpContext http, ParameterInfo parameter)
     {
         var viewer = await http.RequestServices.GetRequiredService<CurrentViewer>().GetAsync();
         return new Asking(
             viewer ?? throw new BadHttpRequestException("signed out", StatusCodes.Status401Unauthorized),
-            http.Language()
+            http
         );
     }
 }

@@ -57,8 +57,7 @@ internal static class PostEndpoints
         Asking asking,
         AccountsInBulk bulk,
         PostQueries reads,
-        Views views,
-        HttpContext http
+        Views views
     )
     {
         var rows = request is { Rows: null, All: { } all }
@@ -75,12 +74,12 @@ internal static class PostEndpoints
             ActingUser.Of(asking.Viewer),
             request.Way ?? "",
             rows,
-            http.IdempotencyOf(asking.Viewer)
+            asking.Idempotency()
         );
         if (result.Refusal is { } refusal)
-            return Problems.Of(refusal, http);
+            return asking.Refuse(refusal);
         // passwords that are in the answer stay out of every cache on the way
-        http.Response.Headers.CacheControl = "no-store";
+        asking.Http.Response.Headers.CacheControl = "no-store";
         var context = views.Context(asking.Viewer, asking.Language);
         return TypedResults.Ok(
             new HandOutAnswer(

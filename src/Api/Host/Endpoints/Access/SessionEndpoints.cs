@@ -24,13 +24,8 @@ internal static class SessionEndpoints
     private static async Task<Ok<SessionsView>> List(Asking asking, SessionQueries sessions) =>
         TypedResults.Ok(await sessions.OwnAsync(asking.Viewer));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> End(
-        string id,
-        Asking asking,
-        Sessions sessions,
-        HttpContext http
-    ) =>
+    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, Asking asking, Sessions sessions) =>
         await sessions.EndAsync(asking.Viewer.Account, id)
             ? TypedResults.NoContent()
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 }

@@ -68,75 +68,42 @@ internal static class UserEndpoints
             .Describe("ListAuditLog", "The audit log, the newest first; sign-ins only with act=sign-ins");
         users.MapGet("{person:int}", One).Describe("GetUser", "A person's account, posts and absences");
         users
-            .MapPost(
-                "",
-                (CreateRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) =>
-                    DoAsync(
-                        new CreateAccount(new PersonId(request.Person ?? 0), request.UserName),
-                        asking,
-                        acts,
-                        reads,
-                        http
-                    )
+            .MapPost("", (CreateRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
+                DoAsync(new CreateAccount(new PersonId(request.Person ?? 0), request.UserName), asking, acts, reads)
             )
             .Describe("CreateAccount", "Create an account");
         users
             .MapPost(
                 "{person:int}/disable",
-                (
-                    int person,
-                    UserReasonRequest request,
-                    Asking asking,
-                    UserCommands acts,
-                    UserQueries reads,
-                    HttpContext http
-                ) => DoAsync(new DisableAccount(new(person), request.Reason ?? ""), asking, acts, reads, http)
+                (int person, UserReasonRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
+                    DoAsync(new DisableAccount(new(person), request.Reason ?? ""), asking, acts, reads)
             )
             .Describe("DisableAccount", "Disable an account");
         users
             .MapPost(
                 "{person:int}/enable",
-                (
-                    int person,
-                    UserReasonRequest request,
-                    Asking asking,
-                    UserCommands acts,
-                    UserQueries reads,
-                    HttpContext http
-                ) => DoAsync(new EnableAccount(new(person), request.Reason ?? ""), asking, acts, reads, http)
+                (int person, UserReasonRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
+                    DoAsync(new EnableAccount(new(person), request.Reason ?? ""), asking, acts, reads)
             )
             .Describe("EnableAccount", "Enable an account");
         users
             .MapPost(
                 "{person:int}/one-time-password",
-                (int person, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) =>
-                    DoAsync(new GiveOneTimePassword(new(person)), asking, acts, reads, http)
+                (int person, Asking asking, UserCommands acts, UserQueries reads) =>
+                    DoAsync(new GiveOneTimePassword(new(person)), asking, acts, reads)
             )
             .Describe("GiveOneTimePassword", "Give a one-time password");
         users
             .MapPost(
                 "{person:int}/subject",
-                (
-                    int person,
-                    SubjectLinkRequest request,
-                    Asking asking,
-                    UserCommands acts,
-                    UserQueries reads,
-                    HttpContext http
-                ) => DoAsync(new LinkSubject(new(person), request.Issuer, request.Sub), asking, acts, reads, http)
+                (int person, SubjectLinkRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
+                    DoAsync(new LinkSubject(new(person), request.Issuer, request.Sub), asking, acts, reads)
             )
             .Describe("LinkAccount", "Link an account to the identity provider");
         users
             .MapPost(
                 "{person:int}/posts",
-                (
-                    int person,
-                    PostRequest request,
-                    Asking asking,
-                    UserCommands acts,
-                    UserQueries reads,
-                    HttpContext http
-                ) =>
+                (int person, PostRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
                     DoAsync(
                         new GivePost(
                             new(person),
@@ -146,85 +113,47 @@ internal static class UserEndpoints
                         ),
                         asking,
                         acts,
-                        reads,
-                        http
+                        reads
                     )
             )
             .Describe("GivePost", "Give a post");
         users
             .MapPost(
                 "{person:int}/posts/{post:int}/end",
-                (
-                    int person,
-                    int post,
-                    EndRequest request,
-                    Asking asking,
-                    UserCommands acts,
-                    UserQueries reads,
-                    HttpContext http
-                ) => DoAsync(new EndPost(new(person), post, request.To ?? default), asking, acts, reads, http)
+                (int person, int post, EndRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
+                    DoAsync(new EndPost(new(person), post, request.To ?? default), asking, acts, reads)
             )
             .Describe("EndPost", "End a post");
         users
             .MapPost(
                 "{person:int}/absences",
-                (
-                    int person,
-                    AbsenceRequest request,
-                    Asking asking,
-                    UserCommands acts,
-                    UserQueries reads,
-                    HttpContext http
-                ) => DoAsync(Absence(new(person), request), asking, acts, reads, http)
+                (int person, AbsenceRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
+                    DoAsync(Absence(new(person), request), asking, acts, reads)
             )
             .Describe("NoteAbsence", "Note somebody's absence");
         users
             .MapPost(
                 "{person:int}/absences/{from}/end",
-                (
-                    int person,
-                    DateOnly from,
-                    EndRequest request,
-                    Asking asking,
-                    UserCommands acts,
-                    UserQueries reads,
-                    HttpContext http
-                ) => DoAsync(new EndAbsence(new(person), from, request.To ?? default), asking, acts, reads, http)
+                (int person, DateOnly from, EndRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
+                    DoAsync(new EndAbsence(new(person), from, request.To ?? default), asking, acts, reads)
             )
             .Describe("EndAbsence", "End somebody's absence");
 
         var own = routes.MapGroup("/api/account").RequireAuthorization(Policies.SignedIn).WithTags("Account");
-        own.MapGet("", async (Asking asking, UserQueries reads, HttpContext http) =>
-                await One(asking.Viewer.Person.Value, asking, reads, http)
-            )
+        own.MapGet("", async (Asking asking, UserQueries reads) => await One(asking.Viewer.Person.Value, asking, reads))
             .Describe("GetOwnAccount", "One's own account, posts and absences");
-        own.MapPost(
-                "absences",
-                (AbsenceRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) =>
-                    DoAsync(Absence(asking.Viewer.Person, request), asking, acts, reads, http)
+        own.MapPost("absences", (AbsenceRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
+                DoAsync(Absence(asking.Viewer.Person, request), asking, acts, reads)
             )
             .Describe("NoteOwnAbsence", "Note one's own absence");
         own.MapPost(
                 "absences/{from}/end",
-                (
-                    DateOnly from,
-                    EndRequest request,
-                    Asking asking,
-                    UserCommands acts,
-                    UserQueries reads,
-                    HttpContext http
-                ) =>
-                    DoAsync(
-                        new EndAbsence(asking.Viewer.Person, from, request.To ?? default),
-                        asking,
-                        acts,
-                        reads,
-                        http
-                    )
+                (DateOnly from, EndRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
+                    DoAsync(new EndAbsence(asking.Viewer.Person, from, request.To ?? default), asking, acts, reads)
             )
             .Describe("EndOwnAbsence", "End one's own absence");
-        own.MapPost("sign-out-everywhere", (Asking asking, UserCommands acts, TokenSessions tokens, HttpContext http) =>
-                AnewAsync(new SignOutEverywhere(asking.Viewer.Person), asking, acts, tokens, http)
+        own.MapPost("sign-out-everywhere", (Asking asking, UserCommands acts, TokenSessions tokens) =>
+                AnewAsync(new SignOutEverywhere(asking.Viewer.Person), asking, acts, tokens)
             )
             .Describe("SignOutEverywhere", "End all of one's own sessions");
         routes
@@ -237,12 +166,11 @@ internal static class UserEndpoints
     private static async Task<Results<Ok<UserView>, ProblemHttpResult>> One(
         int person,
         Asking asking,
-        UserQueries reads,
-        HttpContext http
+        UserQueries reads
     ) =>
         await reads.OneAsync(asking.Viewer, new PersonId(person), asking.Language) is { } found
             ? TypedResults.Ok(found)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static NoteAbsence Absence(PersonId person, AbsenceRequest request) =>
         new(
@@ -256,15 +184,14 @@ internal static class UserEndpoints
         UserAct act,
         Asking asking,
         UserCommands acts,
-        UserQueries reads,
-        HttpContext http
+        UserQueries reads
     )
     {
-        var result = await acts.DoAsync(ActingUser.Of(asking.Viewer), act, http.IdempotencyOf(asking.Viewer));
+        var result = await acts.DoAsync(ActingUser.Of(asking.Viewer), act, asking.Idempotency());
         if (result.Refusal is { } refusal)
-            return Problems.Of(refusal, http);
+            return asking.Refuse(refusal);
         // a password that is in the answer stays out of every cache on the way
-        http.Response.Headers.CacheControl = "no-store";
+        asking.Http.Response.Headers.CacheControl = "no-store";
         return TypedResults.Ok(
             new ActAnswer(
                 (await reads.OneAsync(asking.Viewer, act.Person, asking.Language))!,
@@ -280,14 +207,13 @@ internal static class UserEndpoints
         Asking asking,
         UserCommands acts,
         SignIns signIns,
-        TokenSessions tokens,
-        HttpContext http
+        TokenSessions tokens
     )
     {
         var act = new ChangePassword(asking.Viewer.Person, request.Old ?? "", request.New ?? "");
-        if (await signIns.LimitGuessesAsync(http, asking.Viewer, act.Old) is { } locked)
-            return Problems.Of(locked, http);
-        return await AnewAsync(act, asking, acts, tokens, http);
+        if (await signIns.LimitGuessesAsync(asking.Http, asking.Viewer, act.Old) is { } locked)
+            return asking.Refuse(locked);
+        return await AnewAsync(act, asking, acts, tokens);
     }
 
     /// <summary>Runs an act that ends all sessions, and returns a new token to the caller.</summary>
@@ -295,15 +221,14 @@ internal static class UserEndpoints
         UserAct act,
         Asking asking,
         UserCommands acts,
-        TokenSessions tokens,
-        HttpContext http
+        TokenSessions tokens
     )
     {
         var result = await acts.DoAsync(ActingUser.Of(asking.Viewer), act);
         if (result.Refusal is { } refusal)
-            return Problems.Of(refusal, http);
-        http.Response.Headers.CacheControl = "no-store";
-        var token = await tokens.KeepAsync(http, asking.Viewer, result.Account!);
+            return asking.Refuse(refusal);
+        asking.Http.Response.Headers.CacheControl = "no-store";
+        var token = await tokens.KeepAsync(asking.Http, asking.Viewer, result.Account!);
         return TypedResults.Ok(new SessionAnswer(token.AccessToken, token.ExpiresIn));
     }
 }

@@ -26,27 +26,15 @@ internal static class CampaignEndpoints
         campaigns
             .MapPost(
                 "{id}/stop",
-                (
-                    string id,
-                    string? step,
-                    Asking asking,
-                    CampaignCommands acts,
-                    CampaignQueries reads,
-                    HttpContext http
-                ) => Stop(id, step, true, asking, acts, reads, http)
+                (string id, string? step, Asking asking, CampaignCommands acts, CampaignQueries reads) =>
+                    Stop(id, step, true, asking, acts, reads)
             )
             .Describe("StopCampaign", "Stop opening the cases of a campaign");
         campaigns
             .MapPost(
                 "{id}/resume",
-                (
-                    string id,
-                    string? step,
-                    Asking asking,
-                    CampaignCommands acts,
-                    CampaignQueries reads,
-                    HttpContext http
-                ) => Stop(id, step, false, asking, acts, reads, http)
+                (string id, string? step, Asking asking, CampaignCommands acts, CampaignQueries reads) =>
+                    Stop(id, step, false, asking, acts, reads)
             )
             .Describe("ResumeCampaign", "Go on opening the cases of a campaign");
         campaigns.MapPost("{id}/milestones", Move).Describe("MoveMilestone", "Move a milestone to another day");
@@ -71,8 +59,7 @@ internal static class CampaignEndpoints
         string? step,
         int[]? unit,
         Asking asking,
-        CampaignReminders reminders,
-        HttpContext http
+        CampaignReminders reminders
     ) =>
         Guid.TryParse(id, out var found)
         && await reminders.PreviewAsync(
@@ -81,52 +68,45 @@ internal static class CampaignEndpoints
             step,
             unit ?? [],
             asking.Language,
-            http.RequestAborted
+            asking.Aborted
         )
             is { } letters
             ? TypedResults.Ok(new Page<CampaignReminderView>(letters, null))
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<RemindAnswer>, ProblemHttpResult>> Remind(
         string id,
         string? step,
         RemindRequest request,
         Asking asking,
-        CampaignReminders reminders,
-        HttpContext http
+        CampaignReminders reminders
     )
     {
         if (!Guid.TryParse(id, out var found))
-            return Problems.Of(Refusals.NotFound, http);
+            return asking.Refuse(Refusals.NotFound);
         var (sent, refusal) = await reminders.SendAsync(
             asking.Viewer,
             new CaseId(found),
             step,
             request.Units ?? [],
             request.Note,
-            http.RequestAborted
+            asking.Aborted
         );
-        return refusal is null ? TypedResults.Ok(new RemindAnswer(sent)) : Problems.Of(refusal, http);
+        return refusal is null ? TypedResults.Ok(new RemindAnswer(sent)) : asking.Refuse(refusal);
     }
 
     private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(
         OpenCaseRequest request,
         Asking asking,
         CampaignCommands acts,
-        CaseQueries reads,
-        HttpContext http
+        CaseQueries reads
     )
     {
-        var result = await acts.OpenAsync(
-            asking.Viewer,
-            request,
-            http.IdempotencyOf(asking.Viewer),
-            http.RequestAborted
-        );
+        var result = await acts.OpenAsync(asking.Viewer, request, asking.Idempotency(), asking.Aborted);
         if (result.Refusal is { } refusal)
             return Problems.Of(
                 refusal,
-                http,
+                asking.Http,
                 result.Other is { } other && await reads.CaseAsync(asking.Viewer, other, asking.Language) is { } open
                     ? new Dictionary<string, object?>
                     {
@@ -141,15 +121,11 @@ internal static class CampaignEndpoints
             );
         return await reads.CaseAsync(asking.Viewer, result.Case!.Value, asking.Language) is { } opened
             ? TypedResults.Created($"/api/campaigns/{opened.Id}", opened)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
     }
 
-    private static async Task<Ok<Page<CampaignListView>>> List(
-        Asking asking,
-        CampaignQueries reads,
-        string? cursor,
-        HttpContext http
-    ) => TypedResults.Ok(await reads.ListAsync(asking.Viewer, cursor, asking.Language, http.RequestAborted));
+    private static async Task<Ok<Page<CampaignListView>>> List(Asking asking, CampaignQueries reads, string? cursor) =>
+        TypedResults.Ok(await reads.ListAsync(asking.Viewer, cursor, asking.Language, asking.Aborted));
 
     private static async Task<Results<Ok<BoardView>, ProblemHttpResult>> Board(
         string id,
@@ -162,8 +138,7 @@ internal static class CampaignEndpoints
         string? only,
         string? procedure,
         Asking asking,
-        CampaignQueries reads,
-        HttpContext http
+        CampaignQueries reads
     ) =>
         Guid.TryParse(id, out var found)
         && await reads.BoardAsync(
@@ -174,11 +149,11 @@ internal static class CampaignEndpoints
             cursor,
             asking.Language,
             new UnitFilter(kind, area, mark) { Only = only, Procedure = procedure },
-            http.RequestAborted
+            asking.Aborted
         )
             is { } board
             ? TypedResults.Ok(board)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<Page<SubCaseView>>, ProblemHttpResult>> SubCases(
         string id,
@@ -192,8 +167,7 @@ internal static class CampaignEndpoints
         string? only,
         string? procedure,
         Asking asking,
-        CampaignQueries reads,
-        HttpContext http
+        CampaignQueries reads
     ) =>
         Guid.TryParse(id, out var found)
         && await reads.SubCasesAsync(
@@ -207,11 +181,11 @@ internal static class CampaignEndpoints
                 new(kind, area, mark) { Only = only, Procedure = procedure }
             ),
             asking.Language,
-            http.RequestAborted
+            asking.Aborted
         )
             is { } page
             ? TypedResults.Ok(page)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     /// <summary>
     /// The original route for exporting the board. It is the same as <c>/api/lists/campaign/excel</c>, the route that all lists have.
@@ -220,19 +194,19 @@ internal static class CampaignEndpoints
         string id,
         string? purpose,
         Asking asking,
-        TakenLists lists,
-        HttpContext http
+        TakenLists lists
     ) =>
         ListEndpoints.AnswerAsync(
             BoardList.Campaign,
             new([
                 KeyValuePair.Create(BoardList.Campaign, (string?)id),
-                .. http.Request.Query.Select(pair => KeyValuePair.Create(pair.Key, (string?)pair.Value.ToString())),
+                .. asking.Http.Request.Query.Select(pair =>
+                    KeyValuePair.Create(pair.Key, (string?)pair.Value.ToString())
+                ),
             ]),
             purpose,
             asking,
-            lists,
-            http
+            lists
         );
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Move(
@@ -240,10 +214,9 @@ internal static class CampaignEndpoints
         string? step,
         MilestoneMoveRequest request,
         Asking asking,
-        CampaignCommands acts,
-        HttpContext http
+        CampaignCommands acts
     ) =>
-        !Guid.TryParse(id, out var found) ? Problems.Of(Refusals.NotFound, http)
+        !Guid.TryParse(id, out var found) ? asking.Refuse(Refusals.NotFound)
         : await acts.MoveAsync(
             asking.Viewer,
             new CaseId(found),
@@ -251,10 +224,10 @@ internal static class CampaignEndpoints
             request.Milestone,
             request.To,
             request.Reason,
-            http.RequestAborted
+            asking.Aborted
         )
             is { } refusal
-            ? Problems.Of(refusal, http)
+            ? asking.Refuse(refusal)
         : TypedResults.NoContent();
 
     private static async Task<Results<Ok<BoardView>, ProblemHttpResult>> Stop(
@@ -263,14 +236,13 @@ internal static class CampaignEndpoints
         bool stop,
         Asking asking,
         CampaignCommands acts,
-        CampaignQueries reads,
-        HttpContext http
+        CampaignQueries reads
     )
     {
         if (!Guid.TryParse(id, out var found))
-            return Problems.Of(Refusals.NotFound, http);
-        if (await acts.StopAsync(asking.Viewer, new CaseId(found), step, stop, http.RequestAborted) is { } refusal)
-            return Problems.Of(refusal, http);
-        return await Board(id, step, null, null, null, null, null, null, null, asking, reads, http);
+            return asking.Refuse(Refusals.NotFound);
+        if (await acts.StopAsync(asking.Viewer, new CaseId(found), step, stop, asking.Aborted) is { } refusal)
+            return asking.Refuse(refusal);
+        return await Board(id, step, null, null, null, null, null, null, null, asking, reads);
     }
 }

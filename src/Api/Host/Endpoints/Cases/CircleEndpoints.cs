@@ -24,31 +24,26 @@ internal static class CircleEndpoints
         string id,
         string? cursor,
         Asking asking,
-        CircleQueries circles,
-        HttpContext http
+        CircleQueries circles
     ) =>
         CaseEndpoints.Id(id) is { } @case
         && await circles.FindAsync(asking.Viewer, @case, cursor, asking.Language) is { } circle
             ? TypedResults.Ok(circle)
-            : Problems.Of(Refusal.NoSuchCase, http);
+            : asking.Refuse(Refusal.NoSuchCase);
 
     private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> Ask(
         string id,
         AskRequest request,
         Asking asking,
-        CircleQueries circles,
-        HttpContext http
+        CircleQueries circles
     )
     {
         if (CaseEndpoints.Id(id) is not { } @case)
-            return Problems.Of(Refusal.NoSuchCase, http);
-        if (
-            (await circles.AskAsync(asking.Viewer, @case, request.Reason, http.IdempotencyOf(asking.Viewer))).Refusal is
-            { } refusal
-        )
-            return Problems.Of(refusal, http);
+            return asking.Refuse(Refusal.NoSuchCase);
+        if ((await circles.AskAsync(asking.Viewer, @case, request.Reason, asking.Idempotency())).Refusal is { } refusal)
+            return asking.Refuse(refusal);
         return await circles.FindAsync(asking.Viewer, @case, null, asking.Language) is { } circle
             ? TypedResults.Ok(circle)
-            : Problems.Of(Refusal.NoSuchCase, http);
+            : asking.Refuse(Refusal.NoSuchCase);
     }
 }

@@ -67,8 +67,7 @@ internal static class CorrectionEndpoints
         string step,
         StepCorrectionRequest body,
         Asking asking,
-        CorrectionCommands corrections,
-        HttpContext http
+        CorrectionCommands corrections
     )
     {
         var (preview, refusal) = await corrections.PreviewAsync(
@@ -79,7 +78,7 @@ internal static class CorrectionEndpoints
             body.Reason,
             asking.Language
         );
-        return refusal is null ? TypedResults.Ok(preview!) : Problems.Of(refusal, http);
+        return refusal is null ? TypedResults.Ok(preview!) : asking.Refuse(refusal);
     }
 
     private static async Task<Results<Ok<StepCorrectionAnswer>, ProblemHttpResult>> Correct(
@@ -87,8 +86,7 @@ internal static class CorrectionEndpoints
         string step,
         StepCorrectionRequest body,
         Asking asking,
-        CorrectionCommands corrections,
-        HttpContext http
+        CorrectionCommands corrections
     )
     {
         var result = await corrections.CorrectAsync(
@@ -97,11 +95,11 @@ internal static class CorrectionEndpoints
             step,
             body.Data,
             body.Reason,
-            http.IdempotencyOf(asking.Viewer)
+            asking.Idempotency()
         );
         return result is RunResult.Done done
             ? TypedResults.Ok(new StepCorrectionAnswer(done.Answer.Outcome!))
-            : Problems.Of(CaseCommands.Result(result).Refusal!, http);
+            : asking.Refuse(CaseCommands.Result(result).Refusal!);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Answer(
@@ -109,8 +107,7 @@ internal static class CorrectionEndpoints
         string step,
         CorrectionAnswerRequest body,
         Asking asking,
-        CorrectionCommands corrections,
-        HttpContext http
+        CorrectionCommands corrections
     ) =>
         Written(
             await corrections.AnswerAsync(
@@ -119,9 +116,9 @@ internal static class CorrectionEndpoints
                 step,
                 body.Agrees,
                 body.Reason,
-                http.IdempotencyOf(asking.Viewer)
+                asking.Idempotency()
             ),
-            http
+            asking.Http
         );
 
     private static async Task<Results<NoContent, ProblemHttpResult>> CorrectPaper(
@@ -129,18 +126,11 @@ internal static class CorrectionEndpoints
         string paper,
         PaperCorrectionRequest body,
         Asking asking,
-        CorrectionCommands corrections,
-        HttpContext http
+        CorrectionCommands corrections
     ) =>
         Written(
-            await corrections.CorrectPaperAsync(
-                asking.Viewer,
-                IdOf(id),
-                paper,
-                body,
-                http.IdempotencyOf(asking.Viewer)
-            ),
-            http
+            await corrections.CorrectPaperAsync(asking.Viewer, IdOf(id), paper, body, asking.Idempotency()),
+            asking.Http
         );
 
     private static Results<NoContent, ProblemHttpResult> Written(RunResult result, HttpContext http) =>

@@ -15,15 +15,13 @@ internal static class UndoEndpoints
     public static void MapUndoing(this RouteGroupBuilder cases)
     {
         cases
-            .MapGet("{id}/discard", (string id, Asking asking, UndoCommands undoing, HttpContext http) =>
-                Preview(id, null, asking, undoing, http)
+            .MapGet("{id}/discard", (string id, Asking asking, UndoCommands undoing) =>
+                Preview(id, null, asking, undoing)
             )
             .Describe("PreviewDiscard", "What discarding a case would void");
         cases
-            .MapPost(
-                "{id}/discard",
-                (string id, UndoRequest body, Asking asking, UndoCommands undoing, HttpContext http) =>
-                    Undo(id, null, body, asking, undoing, http)
+            .MapPost("{id}/discard", (string id, UndoRequest body, Asking asking, UndoCommands undoing) =>
+                Undo(id, null, body, asking, undoing)
             )
             .Describe("DiscardCase", "Give a case up, so that it counts nowhere");
         cases
@@ -36,14 +34,13 @@ internal static class UndoEndpoints
         string id,
         string? step,
         Asking asking,
-        UndoCommands undoing,
-        HttpContext http
+        UndoCommands undoing
     )
     {
         if (CaseEndpoints.Id(id) is not { } @case)
-            return Problems.Of(Refusal.NoSuchCase, http);
+            return asking.Refuse(Refusal.NoSuchCase);
         var (preview, refusal) = await undoing.PreviewAsync(asking.Viewer, @case, step, asking.Language);
-        return refusal is null ? TypedResults.Ok(preview!) : Problems.Of(refusal, http);
+        return refusal is null ? TypedResults.Ok(preview!) : asking.Refuse(refusal);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Undo(
@@ -51,13 +48,12 @@ internal static class UndoEndpoints
         string? step,
         UndoRequest body,
         Asking asking,
-        UndoCommands undoing,
-        HttpContext http
+        UndoCommands undoing
     )
     {
         if (CaseEndpoints.Id(id) is not { } @case)
-            return Problems.Of(Refusal.NoSuchCase, http);
-        var result = await undoing.DoAsync(asking.Viewer, @case, step, body.Reason, http.IdempotencyOf(asking.Viewer));
-        return result.Refusal is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
+            return asking.Refuse(Refusal.NoSuchCase);
+        var result = await undoing.DoAsync(asking.Viewer, @case, step, body.Reason, asking.Idempotency());
+        return result.Refusal is { } refusal ? asking.Refuse(refusal) : TypedResults.NoContent();
     }
 }

@@ -39,36 +39,34 @@ internal static class BundleEndpoints
         BundleExport bundles,
         HttpContext http
     ) =>
-        CheckEndpoints.Read(request.Definition, out var document) is { } refusal
+        SentDrawing.Read(request.Definition, out var document) is { } refusal
             ? Problems.Of(refusal, http)
             : TypedResults.Ok(await bundles.OfAsync(document!, http.RequestAborted));
 
     private static async Task<Results<Ok<BundlePreview>, ProblemHttpResult>> Preview(
         BundlePreviewRequest request,
         BundleImport bundles,
-        Asking asking,
-        HttpContext http
+        Asking asking
     )
     {
         var (items, refusal) = await bundles.PreviewAsync(
             request.DefinitionId ?? "",
             request.Bundle,
             asking.Language,
-            http.RequestAborted
+            asking.Aborted
         );
-        return refusal is null ? TypedResults.Ok(new BundlePreview(items!)) : Problems.Of(refusal, http);
+        return refusal is null ? TypedResults.Ok(new BundlePreview(items!)) : asking.Refuse(refusal);
     }
 
     private static async Task<Results<Ok<BundleImported>, ProblemHttpResult>> Import(
         BundleImportRequest request,
         BundleImport bundles,
-        Asking asking,
-        HttpContext http
+        Asking asking
     )
     {
         var json = request.Definition?.GetRawText() ?? "{}";
         if (!IncomingDefinition.TryRead(json, imported: true, out var drawing, out var unread))
-            return Problems.Of(unread, http);
+            return asking.Refuse(unread);
         var (imported, refusal) = await bundles.ImportAsync(
             drawing,
             request.Bundle,
@@ -76,8 +74,8 @@ internal static class BundleEndpoints
             request.Overwrite ?? false,
             asking.Viewer,
             asking.Language,
-            http.RequestAborted
+            asking.Aborted
         );
-        return refusal is null ? TypedResults.Ok(imported) : Problems.Of(refusal, http);
+        return refusal is null ? TypedResults.Ok(imported) : asking.Refuse(refusal);
     }
 }

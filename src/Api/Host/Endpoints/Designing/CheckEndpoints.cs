@@ -24,19 +24,6 @@ internal static class CheckEndpoints
 
     public sealed record CheckAnswer(IReadOnlyList<CheckView> Problems);
 
-    public static readonly Refusal TooManySteps = new(
-        "too-many-steps",
-        "Quy trình có quá nhiều bước (tối đa 10.000) nên không kiểm tra được.",
-        "The procedure has too many steps (10,000 at most) to be checked."
-    );
-    public static readonly Refusal NoDefinition = new(
-        "no-definition",
-        "Thiếu quy trình cần kiểm tra.",
-        "The procedure to look at is missing."
-    );
-
-    private const int MostSteps = 10_000;
-
     public static void MapChecks(this IEndpointRouteBuilder routes) =>
         routes
             .MapPost("/api/designer/checks", Run)
@@ -53,35 +40,10 @@ internal static class CheckEndpoints
         HttpContext http
     )
     {
-        if (Read(request.Definition, out var document) is { } refused)
+        if (SentDrawing.Read(request.Definition, out var document) is { } refused)
             return Problems.Of(refused, http);
         var facts = referenceData.CheckFacts(clock.Today) with { Connections = connections.Ids };
         return TypedResults.Ok(new CheckAnswer([.. DefinitionChecks.Run(document!, facts).Select(CheckView.Of)]));
-    }
-
-    /// <summary>Reads the drawing of a request, or returns why it cannot be read.</summary>
-    public static Refusal? Read(JsonElement? definition, out WorkflowDocument? document)
-    {
-        document = null;
-        if (definition is not { ValueKind: JsonValueKind.Object } drawn)
-            return NoDefinition;
-        if (
-            drawn.TryGetProperty("root", out var root)
-            && root.ValueKind == JsonValueKind.Object
-            && root.TryGetProperty("activities", out var steps)
-            && steps.ValueKind == JsonValueKind.Array
-            && steps.GetArrayLength() > MostSteps
-        )
-            return TooManySteps;
-        try
-        {
-            document = WorkflowDocument.Parse(drawn.GetRawText());
-            return null;
-        }
-        catch (DefinitionException unread)
-        {
-            return new Refusal("unreadable", unread.Problem.Sentence.Vi, unread.Problem.Sentence.En);
-        }
     }
 }
 

@@ -29,17 +29,13 @@ internal static class DesignerEndpoints
             .MapGet("patterns", (Patterns patterns) => TypedResults.Ok(new Page<PatternView>(patterns.All, null)))
             .Describe("ListPatterns", "Patterns to begin a procedure from");
         designer
-            .MapPost(
-                "procedures/{id}/stop",
-                async (string id, StopRequest request, Asking asking, Retiring retiring, HttpContext http) =>
-                    Answer(await retiring.StopAsync(id, request.Reason, ActingUser.Of(asking.Viewer)), http)
+            .MapPost("procedures/{id}/stop", async (string id, StopRequest request, Asking asking, Retiring retiring) =>
+                Answer(await retiring.StopAsync(id, request.Reason, ActingUser.Of(asking.Viewer)), asking.Http)
             )
             .Describe("RetireProcedure", "Stop using a procedure");
         designer
-            .MapPost(
-                "procedures/{id}/use-again",
-                async (string id, Asking asking, Retiring retiring, HttpContext http) =>
-                    Answer(await retiring.UseAgainAsync(id, ActingUser.Of(asking.Viewer)), http)
+            .MapPost("procedures/{id}/use-again", async (string id, Asking asking, Retiring retiring) =>
+                Answer(await retiring.UseAgainAsync(id, ActingUser.Of(asking.Viewer)), asking.Http)
             )
             .Describe("UseProcedureAgain", "Take a procedure back into use");
         designer.MapEditing();

@@ -66,10 +66,6 @@ internal static class EditingEndpoints
 
     public sealed record LockRequest(bool TakeOver = false);
 
-    public sealed record LockHolder(string Name);
-
-    public sealed record LockView(LockHolder Holder, bool Mine, DateTimeOffset Until);
-
     private const int PageSize = 50;
 
     public static void MapEditing(this RouteGroupBuilder designer)
@@ -79,22 +75,18 @@ internal static class EditingEndpoints
         designer.MapPost("deadline", Preview).Describe("TryDeadline", "Count a deadline on real dates");
         var procedure = designer.MapGroup("procedures/{id}");
         procedure
-            .MapPut("lock", async (string id, LockRequest? request, Asking asking, DefinitionLockStore locks) =>
-                TypedResults.Ok(
-                    Of(await locks.TakeAsync(id, asking.Viewer.Person, asking.Viewer.Name, request?.TakeOver == true))
-                )
+            .MapPut("lock", async (string id, LockRequest? request, Asking asking, EditingLocks locks) =>
+                TypedResults.Ok(await locks.TakeAsync(asking.Viewer, id, request?.TakeOver == true))
             )
             .Describe("LockProcedure", "Take or renew the lock for editing");
         procedure
-            .MapDelete("lock", async (string id, Asking asking, DefinitionLockStore locks) =>
+            .MapDelete("lock", async (string id, Asking asking, EditingLocks locks) =>
             {
-                await locks.ReleaseAsync(id, asking.Viewer.Person);
+                await locks.ReleaseAsync(asking.Viewer, id);
                 return TypedResults.NoContent();
             })
             .Describe("UnlockProcedure", "Give the lock for editing back");
     }
-
-    private static LockView Of(DefinitionLock held) => new(new LockHolder(held.Name), held.Mine, held.Until.InVietnam);
 
     /// <summary>Searches units by the words of their names, ignoring diacritics. Without words, returns all units in tree order.</summary>
     private static Ok<Page<UnitView>> Units(
@@ -135,7 +127,6 @@ internal static class EditingEndpoints
         Asking asking,
         ReferenceDataCache referenceData,
         Views views,
-        HttpContext http,
         string? role,
         string? of,
         int? unit,
@@ -146,14 +137,12 @@ internal static class EditingEndpoints
         var directory = current.Directory;
         var context = views.Context(asking.Viewer, asking.Language);
         if (role is null || !directory.Roles.IsKnown(role))
-            return Problems.Of(
-                Refusal.At("role", "unknown-role", new("Không có chức danh này.", "There is no such post.")),
-                http
+            return asking.Refuse(
+                Refusal.At("role", "unknown-role", new("Không có chức danh này.", "There is no such post."))
             );
         if (of is not null && !Places.IsKnown(of))
-            return Problems.Of(
-                Refusal.At("of", "unknown-place", new("Không có nơi này.", "There is no such place.")),
-                http
+            return asking.Refuse(
+                Refusal.At("of", "unknown-place", new("Không có nơi này.", "There is no such place."))
             );
         OrganisationId[] cells =
         [
@@ -162,7 +151,7 @@ internal static class EditingEndpoints
                 .Where(id => OrganisationTypes.IsCell(directory.TypeAt(id, context.Today))),
         ];
         if (cells.Length == 0 || (unit is { } asked && directory.Find(new OrganisationId(asked)) is null))
-            return Problems.Of(Refusals.NotFound, http);
+            return asking.Refuse(Refusals.NotFound);
         var shown = unit is { } given ? new OrganisationId(given) : cells[0];
         var held = new Dictionary<OrganisationId, bool>();
         var place = PlaceAt(of ?? Places.Cell, shown);

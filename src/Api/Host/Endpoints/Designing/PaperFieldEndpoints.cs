@@ -29,7 +29,7 @@ internal static class PaperFieldEndpoints
         HttpContext http
     )
     {
-        if (CheckEndpoints.Read(request.Definition, out var document) is { } refused)
+        if (SentDrawing.Read(request.Definition, out var document) is { } refused)
             return Problems.Of(refused, http);
         var definition = document!.ToDefinition();
         if (definition.Papers.FirstOrDefault(paper => paper.Of is [var step] && step == request.Step) is not { } paper)

@@ -48,35 +48,32 @@ internal static class ProcedureEndpoints
         string id,
         Asking asking,
         ProcedureDescriptions descriptions,
-        HttpContext http,
         bool draft = false
     ) =>
-        await descriptions.OfAsync(asking.Viewer, id, draft, http.RequestAborted) is { } description
+        await descriptions.OfAsync(asking.Viewer, id, draft, asking.Aborted) is { } description
             ? await PaperFiles.DownloadAsync<DescriptionPaper>(
-                http,
+                asking.Http,
                 description.Title,
                 new() { [nameof(DescriptionPaper.Description)] = description }
             )
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<ProcedureView>, ProblemHttpResult>> One(
         string id,
         Asking asking,
         ProcedureQueries reads,
-        int? organisation,
-        HttpContext http
+        int? organisation
     ) =>
         await reads.OneAsync(asking.Viewer, id, asking.Language, organisation) is { } found
             ? TypedResults.Ok(found)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static Results<Ok<FlowchartView>, ProblemHttpResult> Drawing(
         string id,
         Asking asking,
-        ProcedureQueries reads,
-        HttpContext http
+        ProcedureQueries reads
     ) =>
         reads.Flowchart(asking.Viewer, id, asking.Language) is { } found
             ? TypedResults.Ok(found)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 }

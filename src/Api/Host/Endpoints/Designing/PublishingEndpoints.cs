@@ -24,18 +24,6 @@ internal static class PublishingEndpoints
         Dictionary<string, string>? Mapping
     );
 
-    public sealed record VersionView(
-        string Id,
-        int Version,
-        string State,
-        string Author,
-        DateTimeOffset At,
-        string? Reason,
-        int Cases,
-        int Open,
-        int Revision
-    );
-
     /// <param name="Files">the names of the scenarios, as the preview gives them</param>
     public sealed record ScenarioUpdateRequest(int? Revision, string[]? Files);
 
@@ -69,8 +57,7 @@ internal static class PublishingEndpoints
         string id,
         PreviewRequest request,
         Asking asking,
-        PublishingWork work,
-        HttpContext http
+        PublishingWork work
     )
     {
         var drawing = request.Definition is { ValueKind: JsonValueKind.Object } given ? given.GetRawText() : null;
@@ -80,17 +67,16 @@ internal static class PublishingEndpoints
             Sorted(request.Mapping),
             asking.Viewer,
             asking.Language,
-            http.RequestAborted
+            asking.Aborted
         );
-        return refusal is null ? TypedResults.Ok(view!) : Problems.Of(refusal, http);
+        return refusal is null ? TypedResults.Ok(view!) : asking.Refuse(refusal);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> UpdateScenarios(
         string id,
         ScenarioUpdateRequest request,
         Asking asking,
-        PublishingWork work,
-        HttpContext http
+        PublishingWork work
     )
     {
         var refusal = await work.UpdateScenariosAsync(
@@ -98,9 +84,9 @@ internal static class PublishingEndpoints
             request.Revision,
             request.Files ?? [],
             asking.Viewer,
-            http.RequestAborted
+            asking.Aborted
         );
-        return refusal is null ? TypedResults.NoContent() : Problems.Of(refusal, http);
+        return refusal is null ? TypedResults.NoContent() : asking.Refuse(refusal);
     }
 
     private static async Task<Results<Ok<Page<ChangeView>>, ProblemHttpResult>> Changes(
@@ -119,8 +105,7 @@ internal static class PublishingEndpoints
         string id,
         PublishRequest request,
         Asking asking,
-        PublishingWork work,
-        HttpContext http
+        PublishingWork work
     )
     {
         var (view, refusal) = await work.PublishAsync(
@@ -132,7 +117,7 @@ internal static class PublishingEndpoints
             asking.Viewer,
             asking.Language
         );
-        return refusal is null ? TypedResults.Ok(view!) : Problems.Of(refusal, http);
+        return refusal is null ? TypedResults.Ok(view!) : asking.Refuse(refusal);
     }
 
     /// <summary>Returns no content for a procedure that was never published here: a draft, or a shipped procedure.</summary>
@@ -142,62 +127,33 @@ internal static class PublishingEndpoints
     private static async Task<Results<Ok<UndoneView>, ProblemHttpResult>> Undo(
         string id,
         Asking asking,
-        PublishingWork work,
-        HttpContext http
+        PublishingWork work
     )
     {
         var (view, refusal) = await work.UndoAsync(id, asking.Viewer, asking.Language);
-        return refusal is null ? TypedResults.Ok(view!) : Problems.Of(refusal, http);
+        return refusal is null ? TypedResults.Ok(view!) : asking.Refuse(refusal);
     }
 
     private static async Task<Results<Ok<Page<VersionView>>, ProblemHttpResult>> Versions(
         string id,
         Asking asking,
-        DefinitionVersionStore versions,
-        PublicationStore publications,
-        HttpContext http
-    )
-    {
-        var all = await versions.OfAsync(id);
-        if (all.IsEmpty)
-            return Problems.Of(Refusals.NotFound, http);
-        var counts = await publications.CountAsync(id, asking.Viewer.ForReads());
-        return TypedResults.Ok(
-            new Page<VersionView>(
-                [
-                    .. all.Select(version =>
-                    {
-                        var (cases, open) = counts.TryGetValue(version.Id, out var counted) ? counted : (0, 0);
-                        return new VersionView(
-                            version.Id,
-                            version.Version,
-                            version.State,
-                            version.AuthorName,
-                            (version.PublishedAt ?? version.SavedAt).InVietnam,
-                            version.Reason,
-                            cases,
-                            open,
-                            version.Revision
-                        );
-                    }),
-                ],
-                null
-            )
-        );
-    }
+        VersionQueries versions
+    ) =>
+        await versions.OfAsync(asking.Viewer, id) is { Length: > 0 } all
+            ? TypedResults.Ok(new Page<VersionView>(all, null))
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<RestoreAnswer>, ProblemHttpResult>> Restore(
         string id,
         string versionId,
         Asking asking,
-        DefinitionWork work,
-        HttpContext http
+        DefinitionWork work
     )
     {
         var result = await work.RevertAsync(id, version => version.Id == versionId, asking.Viewer);
         return result.Stored is { Version: var draft }
             ? TypedResults.Ok(new RestoreAnswer(draft.Id, draft.Version, draft.Revision))
-            : Problems.Of(result.Refusal!, http);
+            : asking.Refuse(result.Refusal!);
     }
 
     private static ImmutableSortedDictionary<string, string> Sorted(Dictionary<string, string>? mapping) =>

@@ -36,8 +36,7 @@ internal static class ListEndpoints
         string list,
         TakeListRequest request,
         Asking asking,
-        TakenLists lists,
-        HttpContext http
+        TakenLists lists
     ) =>
         AnswerAsync(
             list,
@@ -52,8 +51,7 @@ internal static class ListEndpoints
             ),
             request.Purpose,
             asking,
-            lists,
-            http
+            lists
         );
 
     public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> AnswerAsync(
@@ -61,12 +59,11 @@ internal static class ListEndpoints
         ListFilter filter,
         string? purpose,
         Asking asking,
-        TakenLists lists,
-        HttpContext http
+        TakenLists lists
     )
     {
-        var (file, refusal) = await MakeAsync(list, filter, purpose, asking, lists, http);
-        return file is not null ? file : Problems.Of(refusal!, http);
+        var (file, refusal) = await MakeAsync(list, filter, purpose, asking, lists);
+        return file is not null ? file : asking.Refuse(refusal!);
     }
 
     /// <summary>Exports a list with the filter from the URL, as on the list's own page. An intermediate page asks for missing input.</summary>
@@ -75,11 +72,10 @@ internal static class ListEndpoints
         [FromForm] string? purpose,
         Asking asking,
         TakenLists lists,
-        SealedWords words,
-        HttpContext http
+        SealedWords words
     )
     {
-        var (file, refusal) = await MakeAsync(list, http.Request.Query.FilterOf(words), purpose, asking, lists, http);
+        var (file, refusal) = await MakeAsync(list, asking.Http.Request.Query.FilterOf(words), purpose, asking, lists);
         if (file is not null)
             return file;
         if (refusal == Refusals.NotFound)
@@ -90,8 +86,8 @@ internal static class ListEndpoints
             Addresses.With(
                 $"/lists/{Uri.EscapeDataString(list)}/excel",
                 [
-                    .. http
-                        .Request.Query.Where(pair => pair.Key != ListAddresses.Wrong)
+                    .. asking
+                        .Http.Request.Query.Where(pair => pair.Key != ListAddresses.Wrong)
                         .Select(pair => (pair.Key, (string?)pair.Value.ToString())),
                     (ListAddresses.Wrong, wrong),
                 ]
@@ -104,13 +100,12 @@ internal static class ListEndpoints
         ListFilter filter,
         string? purpose,
         Asking asking,
-        TakenLists lists,
-        HttpContext http
+        TakenLists lists
     )
     {
-        http.Response.Headers.CacheControl = "private, no-store";
+        asking.Http.Response.Headers.CacheControl = "private, no-store";
         return SheetAnswers.DownloadAsync(to =>
-            lists.WriteAsync(asking.Viewer, list, filter, purpose, asking.Language, to, http.RequestAborted)
+            lists.WriteAsync(asking.Viewer, list, filter, purpose, asking.Language, to, asking.Aborted)
         );
     }
 }

@@ -43,13 +43,12 @@ internal static class FigureEndpoints
         string? period,
         string? by,
         Asking asking,
-        FigureQueries figures,
-        HttpContext http
+        FigureQueries figures
     ) =>
-        await figures.BoardAsync(asking.Viewer, new FigureQuery(unit, period, by), asking.Language, http.RequestAborted)
+        await figures.BoardAsync(asking.Viewer, new FigureQuery(unit, period, by), asking.Language, asking.Aborted)
             is { } board
             ? TypedResults.Ok(board)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<FigureListView>, ProblemHttpResult>> List(
         string figure,
@@ -58,8 +57,7 @@ internal static class FigureEndpoints
         bool? missing,
         string? cursor,
         Asking asking,
-        FigureLists lists,
-        HttpContext http
+        FigureLists lists
     ) =>
         await lists.OfAsync(
             asking.Viewer,
@@ -69,26 +67,21 @@ internal static class FigureEndpoints
             missing == true,
             cursor,
             asking.Language,
-            cancel: http.RequestAborted
+            cancel: asking.Aborted
         )
             is { } list
             ? TypedResults.Ok(list)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
-    private static async Task<Results<Ok<HomeView>, ProblemHttpResult>> Home(
-        Asking asking,
-        HomeQueries home,
-        HttpContext http
-    ) =>
-        await home.OfAsync(asking.Viewer, asking.Language, http.RequestAborted) is { } view
+    private static async Task<Results<Ok<HomeView>, ProblemHttpResult>> Home(Asking asking, HomeQueries home) =>
+        await home.OfAsync(asking.Viewer, asking.Language, asking.Aborted) is { } view
             ? TypedResults.Ok(view)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Write(
         FigureEntryRequest request,
         Asking asking,
-        FigureEntries entries,
-        HttpContext http
+        FigureEntries entries
     )
     {
         if (
@@ -96,7 +89,7 @@ internal static class FigureEndpoints
             || FormPeriods.Parse(request.Period) is not { } period
             || request.Figure is not { Length: > 0 and <= 60 }
         )
-            return Problems.Of(Refusals.BadRequest, http);
+            return asking.Refuse(Refusals.BadRequest);
         return
             await entries.AddAsync(
                 asking.Viewer,
@@ -106,10 +99,10 @@ internal static class FigureEndpoints
                 period,
                 request.Number,
                 request.Source ?? "",
-                http.RequestAborted
+                asking.Aborted
             )
                 is { } refusal
-            ? Problems.Of(refusal, http)
+            ? asking.Refuse(refusal)
             : TypedResults.NoContent();
     }
 }

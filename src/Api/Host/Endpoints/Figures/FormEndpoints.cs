@@ -56,47 +56,43 @@ internal static class FormEndpoints
         int? unit,
         string? period,
         Asking asking,
-        FormQueries forms,
-        HttpContext http
+        FormQueries forms
     ) =>
         Asked(unit, period, asking, forms) is var (at, of)
-        && await forms.OfAsync(asking.Viewer, at, of, asking.Language, http.RequestAborted) is { } found
+        && await forms.OfAsync(asking.Viewer, at, of, asking.Language, asking.Aborted) is { } found
             ? TypedResults.Ok(found)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelOfApi(
         FormFileRequest request,
         Asking asking,
         FormQueries forms,
-        FormFiles files,
-        HttpContext http
-    ) => ExcelAsync(request.Unit, request.Period, asking, forms, files, http);
+        FormFiles files
+    ) => ExcelAsync(request.Unit, request.Period, asking, forms, files);
 
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelOfPage(
         [FromForm] int? unit,
         [FromForm] string? period,
         Asking asking,
         FormQueries forms,
-        FormFiles files,
-        HttpContext http
-    ) => ExcelAsync(unit, period, asking, forms, files, http);
+        FormFiles files
+    ) => ExcelAsync(unit, period, asking, forms, files);
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelAsync(
         int? unit,
         string? period,
         Asking asking,
         FormQueries forms,
-        FormFiles files,
-        HttpContext http
+        FormFiles files
     )
     {
         if (Asked(unit, period, asking, forms) is not var (at, of))
-            return Problems.Of(Refusals.NotFound, http);
-        http.Response.Headers.CacheControl = "private, no-store";
+            return asking.Refuse(Refusals.NotFound);
+        asking.Http.Response.Headers.CacheControl = "private, no-store";
         var (file, refusal) = await SheetAnswers.DownloadAsync(to =>
-            files.WriteAsync(asking.Viewer, at, of, to, http.RequestAborted)
+            files.WriteAsync(asking.Viewer, at, of, to, asking.Aborted)
         );
-        return file is not null ? file : Problems.Of(refusal!, http);
+        return file is not null ? file : asking.Refuse(refusal!);
     }
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Report(
@@ -104,46 +100,42 @@ internal static class FormEndpoints
         string? period,
         Asking asking,
         FormQueries forms,
-        HalfYearPapers papers,
-        HttpContext http
+        HalfYearPapers papers
     ) =>
         Asked(unit, period, asking, forms) is var (at, of)
-        && await papers.PrintAsync(asking.Viewer, at, of, http.RequestAborted) is { } html
-            ? PaperFiles.Download(http, $"Số liệu {of.Name.Vi}", [new(html)])
-            : Problems.Of(Refusals.NotFound, http);
+        && await papers.PrintAsync(asking.Viewer, at, of, asking.Aborted) is { } html
+            ? PaperFiles.Download(asking.Http, $"Số liệu {of.Name.Vi}", [new(html)])
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<LockAnswer>, ProblemHttpResult>> Lock(
         FormLockRequest request,
         Asking asking,
         FormQueries forms,
-        LockCommands acts,
-        HttpContext http
+        LockCommands acts
     )
     {
         if (Asked(request.Unit, request.Period, asking, forms) is not var (at, of))
-            return Problems.Of(Refusals.NotFound, http);
+            return asking.Refuse(Refusals.NotFound);
         var (units, refusal) = await acts.LockAsync(
             asking.Viewer,
             at,
             of,
             request.ForThoseBelow,
-            http.IdempotencyOf(asking.Viewer),
-            http.RequestAborted
+            asking.Idempotency(),
+            asking.Aborted
         );
-        return refusal is null ? TypedResults.Ok(new LockAnswer(units)) : Problems.Of(refusal, http);
+        return refusal is null ? TypedResults.Ok(new LockAnswer(units)) : asking.Refuse(refusal);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Reopen(
         ReopenRequest request,
         Asking asking,
         FormQueries forms,
-        LockCommands acts,
-        HttpContext http
+        LockCommands acts
     ) =>
-        Asked(request.Unit, request.Period, asking, forms) is not var (at, of) ? Problems.Of(Refusals.NotFound, http)
-        : await acts.ReopenAsync(asking.Viewer, at, of, request.Reason, http.IdempotencyOf(asking.Viewer))
-            is { } refusal
-            ? Problems.Of(refusal, http)
+        Asked(request.Unit, request.Period, asking, forms) is not var (at, of) ? asking.Refuse(Refusals.NotFound)
+        : await acts.ReopenAsync(asking.Viewer, at, of, request.Reason, asking.Idempotency()) is { } refusal
+            ? asking.Refuse(refusal)
         : TypedResults.NoContent();
 
     /// <summary>Resolves the requested organisation and period. Returns null if there are no such forms.</summary>

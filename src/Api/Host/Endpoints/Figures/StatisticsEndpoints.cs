@@ -19,9 +19,9 @@ internal static class StatisticsEndpoints
             .WithTags("Statistics");
         statistics.MapGet("steps", Steps).Describe("GetStepStatistics", "How long the steps of a procedure take");
         statistics
-            .MapGet("discipline", async (Asking asking, DisciplineFigures figures, HttpContext http) =>
+            .MapGet("discipline", async (Asking asking, DisciplineFigures figures) =>
                 new Page<DisciplineHalfYear>(
-                    await figures.OfProvinceAsync(asking.Viewer, asking.Language, http.RequestAborted),
+                    await figures.OfProvinceAsync(asking.Viewer, asking.Language, asking.Aborted),
                     null
                 )
             )
@@ -34,16 +34,15 @@ internal static class StatisticsEndpoints
         int? organisation,
         string? period,
         Asking asking,
-        StepStatistics reads,
-        HttpContext http
+        StepStatistics reads
     ) =>
         await reads.OfAsync(
             asking.Viewer,
             new(procedure, version, organisation, period),
             asking.Language,
-            http.RequestAborted
+            asking.Aborted
         )
             is { } found
             ? TypedResults.Ok(found)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 }

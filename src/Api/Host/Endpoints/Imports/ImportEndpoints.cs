@@ -48,61 +48,37 @@ internal static class ImportEndpoints
         imports
             .MapPost(
                 "{number:int}/answers",
-                async (
-                    int number,
-                    AnswersRequest request,
-                    Asking asking,
-                    ImportCommands acts,
-                    ImportQueries reads,
-                    HttpContext http
-                ) =>
+                async (int number, AnswersRequest request, Asking asking, ImportCommands acts, ImportQueries reads) =>
                     await AnswerAsync(
                         number,
                         await acts.AnswerAsync(asking.Viewer, number, request.Answers ?? []),
                         asking,
-                        reads,
-                        http
+                        reads
                     )
             )
             .Describe("AnswerImport", "Answer the questions of an import");
         imports
             .MapPost(
                 "{number:int}/confirm",
-                async (
-                    int number,
-                    ConfirmRequest request,
-                    Asking asking,
-                    ImportCommands acts,
-                    ImportQueries reads,
-                    HttpContext http
-                ) =>
+                async (int number, ConfirmRequest request, Asking asking, ImportCommands acts, ImportQueries reads) =>
                     await AnswerAsync(
                         number,
                         (await acts.ConfirmAsync(asking.Viewer, number, request.Version)).Refusal,
                         asking,
-                        reads,
-                        http
+                        reads
                     )
             )
             .Describe("ConfirmImport", "Write an import into the register");
         imports
-            .MapPost(
-                "{number:int}/undo",
-                async (int number, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http) =>
-                    await AnswerAsync(
-                        number,
-                        (await acts.UndoAsync(asking.Viewer, number)).Refusal,
-                        asking,
-                        reads,
-                        http
-                    )
+            .MapPost("{number:int}/undo", async (int number, Asking asking, ImportCommands acts, ImportQueries reads) =>
+                await AnswerAsync(number, (await acts.UndoAsync(asking.Viewer, number)).Refusal, asking, reads)
             )
             .Describe("UndoImport", "Take a confirmed import back");
         imports
             .MapPost(
                 "{number:int}/leave",
-                async (int number, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http) =>
-                    await AnswerAsync(number, await acts.LeaveAsync(asking.Viewer, number), asking, reads, http)
+                async (int number, Asking asking, ImportCommands acts, ImportQueries reads) =>
+                    await AnswerAsync(number, await acts.LeaveAsync(asking.Viewer, number), asking, reads)
             )
             .Describe("LeaveImport", "Give an import up");
     }
@@ -111,11 +87,10 @@ internal static class ImportEndpoints
         string? kind,
         Asking asking,
         ImportCommands acts,
-        ImportQueries reads,
-        HttpContext http
+        ImportQueries reads
     ) =>
-        KindOf(kind) is not { } asked ? Problems.Of(UnknownKind, http)
-        : !acts.May(asking.Viewer, asked) ? Problems.Of(Refusal.NotAllowed, http)
+        KindOf(kind) is not { } asked ? asking.Refuse(UnknownKind)
+        : !acts.May(asking.Viewer, asked) ? asking.Refuse(Refusal.NotAllowed)
         : TypedResults.Ok(
             new Page<ImportView>([.. await reads.ListAsync(asking.Viewer, asked, asking.Language)], null)
         );
@@ -125,23 +100,22 @@ internal static class ImportEndpoints
         string? name,
         Asking asking,
         ImportCommands acts,
-        ImportQueries reads,
-        HttpContext http
+        ImportQueries reads
     )
     {
         if (KindOf(kind) is not { } asked)
-            return Problems.Of(UnknownKind, http);
-        if (http.Request.ContentLength > ListFiles.MaxBytes)
-            return Problems.Of(ImportCommands.TooLarge, http);
+            return asking.Refuse(UnknownKind);
+        if (asking.Http.Request.ContentLength > ListFiles.MaxBytes)
+            return asking.Refuse(ImportCommands.TooLarge);
         var (number, refusal) = await acts.UploadAsync(
             asking.Viewer,
             asked,
-            http.Request.Body,
+            asking.Http.Request.Body,
             name ?? "tep",
-            http.RequestAborted
+            asking.Aborted
         );
         return refusal is not null
-            ? Problems.Of(refusal, http)
+            ? asking.Refuse(refusal)
             : TypedResults.Created(
                 $"/api/imports/{number}",
                 (await reads.OneAsync(asking.Viewer, number, asking.Language))!
@@ -151,34 +125,31 @@ internal static class ImportEndpoints
     private static Task<Results<Ok<ImportView>, ProblemHttpResult>> One(
         int number,
         Asking asking,
-        ImportQueries reads,
-        HttpContext http
-    ) => AnswerAsync(number, null, asking, reads, http);
+        ImportQueries reads
+    ) => AnswerAsync(number, null, asking, reads);
 
     private static async Task<Results<Ok<Page<ImportRowView>>, ProblemHttpResult>> Rows(
         int number,
         string? state,
         string? cursor,
         Asking asking,
-        ImportQueries reads,
-        HttpContext http
+        ImportQueries reads
     ) =>
         await reads.RowsAsync(asking.Viewer, number, state, cursor, asking.Language) is { } page
             ? TypedResults.Ok(page)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     /// <summary>Returns the lines with errors as a workbook, which the user can correct and upload again.</summary>
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Errors(
         int number,
         Asking asking,
-        ImportCommands acts,
-        HttpContext http
+        ImportCommands acts
     )
     {
         using var made = new MemoryStream();
-        if (!await acts.WriteErrorsAsync(asking.Viewer, number, made, asking.Language, http.RequestAborted))
-            return Problems.Of(Refusals.NotFound, http);
-        http.Response.Headers.CacheControl = "private, no-store";
+        if (!await acts.WriteErrorsAsync(asking.Viewer, number, made, asking.Language, asking.Aborted))
+            return asking.Refuse(Refusals.NotFound);
+        asking.Http.Response.Headers.CacheControl = "private, no-store";
         return TypedResults.File(made.ToArray(), SheetWriter.ContentType, $"dong-loi-{number}.xlsx");
     }
 
@@ -186,12 +157,11 @@ internal static class ImportEndpoints
         int number,
         Refusal? refusal,
         Asking asking,
-        ImportQueries reads,
-        HttpContext http
+        ImportQueries reads
     ) =>
-        refusal is not null ? Problems.Of(refusal, http)
+        refusal is not null ? asking.Refuse(refusal)
         : await reads.OneAsync(asking.Viewer, number, asking.Language) is { } found ? TypedResults.Ok(found)
-        : Problems.Of(Refusals.NotFound, http);
+        : asking.Refuse(Refusals.NotFound);
 
     private static ListKind? KindOf(string? kind) =>
         kind switch

@@ -29,8 +29,7 @@ internal static class MemberListEndpoints
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Take(
         MemberListRequest request,
         Asking asking,
-        TakenLists lists,
-        HttpContext http
+        TakenLists lists
     ) =>
         ListEndpoints.AnswerAsync(
             MemberList.Members,
@@ -41,7 +40,6 @@ internal static class MemberListEndpoints
             ]),
             request.Purpose,
             asking,
-            lists,
-            http
+            lists
         );
 }

@@ -28,47 +28,37 @@ internal static class LeadingEndpoints
     private static async Task<Results<Ok<UnitPageView>, ProblemHttpResult>> Unit(
         int id,
         Asking asking,
-        UnitQueries units,
-        HttpContext http
+        UnitQueries units
     ) =>
         await units.PageAsync(asking.Viewer, id, asking.Language) is { } view
             ? TypedResults.Ok(view)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<LateListView>, ProblemHttpResult>> Late(
         int? organisation,
         int? holder,
         string? cursor,
         Asking asking,
-        LateQueries late,
-        HttpContext http
+        LateQueries late
     )
     {
         if (late.FilterFor(asking.Viewer, organisation) is not { } ofUnit)
-            return Problems.Of(Refusals.NotFound, http);
+            return asking.Refuse(Refusals.NotFound);
         var filter = ofUnit with { Holder = holder is { } id ? new PersonId(id) : null };
         return TypedResults.Ok(await late.ListAsync(asking.Viewer, filter, cursor, asking.Language));
     }
 
-    private static async Task<Results<Ok<Brief>, ProblemHttpResult>> Brief(
-        Asking asking,
-        Briefs briefs,
-        HttpContext http
-    ) =>
+    private static async Task<Results<Ok<Brief>, ProblemHttpResult>> Brief(Asking asking, Briefs briefs) =>
         await briefs.OfAsync(asking.Viewer, asking.Language) is { } brief
             ? TypedResults.Ok(brief)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
-    private static async Task<Results<FileStreamHttpResult, NotFound>> BriefAsFile(
-        Asking asking,
-        Briefs briefs,
-        HttpContext http
-    )
+    private static async Task<Results<FileStreamHttpResult, NotFound>> BriefAsFile(Asking asking, Briefs briefs)
     {
         if (await briefs.OfAsync(asking.Viewer, asking.Language) is not { } brief)
             return TypedResults.NotFound();
         return await PaperFiles.DownloadAsync<BriefPaper>(
-            http,
+            asking.Http,
             $"{brief.Unit} {brief.Week}",
             new() { [nameof(BriefPaper.Brief)] = brief }
         );

@@ -24,12 +24,11 @@ internal static class OutboxEndpoints
     private static async Task<Results<Ok<SentAgainView>, ProblemHttpResult>> SendAgain(
         SendAgainRequest request,
         Asking asking,
-        OutboxCommands outbox,
-        HttpContext http
+        OutboxCommands outbox
     )
     {
         var (view, refusal) = await outbox.SendAgainAsync(asking.Viewer, request);
-        return refusal is null ? TypedResults.Ok(view) : Problems.Of(refusal, http);
+        return refusal is null ? TypedResults.Ok(view) : asking.Refuse(refusal);
     }
 
     private static async Task<Ok<Page<EnvelopeView>>> List(

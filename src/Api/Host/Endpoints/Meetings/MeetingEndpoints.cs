@@ -21,8 +21,7 @@ internal static class MeetingEndpoints
         int? year,
         int? organisation,
         Asking asking,
-        MeetingFigures figures,
-        HttpContext http
+        MeetingFigures figures
     ) =>
         TypedResults.Ok(
             await figures.OfAsync(
@@ -30,7 +29,7 @@ internal static class MeetingEndpoints
                 Math.Clamp(year ?? asking.Viewer.Today.Year, 1, 9998),
                 asking.Language,
                 organisation is { } unit ? new OrganisationId(unit) : null,
-                http.RequestAborted
+                asking.Aborted
             )
         );
 }

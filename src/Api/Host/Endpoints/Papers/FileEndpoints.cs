@@ -31,32 +31,36 @@ internal static class FileEndpoints
     private static async Task<Results<Created<StoredFile>, ProblemHttpResult>> Upload(
         Asking asking,
         FileCommands files,
-        HttpContext http,
         string? name
     )
     {
-        if (http.Request.ContentLength > files.MaxBytes)
-            return Problems.Of(Refusals.TooLarge(files.MaxBytes), http);
-        if (http.Request.ContentLength == 0)
-            return Problems.Of(Empty, http);
+        if (asking.Http.Request.ContentLength > files.MaxBytes)
+            return asking.Refuse(Refusals.TooLarge(files.MaxBytes));
+        if (asking.Http.Request.ContentLength == 0)
+            return asking.Refuse(Empty);
         var asked = name
             ?? (
-                http.Request.Headers["X-File-Name"].ToString() is { Length: > 0 } header
+                asking.Http.Request.Headers["X-File-Name"].ToString() is { Length: > 0 } header
                     ? Uri.UnescapeDataString(header)
                     : "tep"
             );
-        var (file, refusal) = await files.SaveAsync(asking.Viewer, http.Request.Body, asked, http.RequestAborted);
-        return file is null ? Problems.Of(refusal!, http) : TypedResults.Created($"/api/files/{file.Id}", file);
+        var (file, refusal) = await files.SaveAsync(asking.Viewer, asking.Http.Request.Body, asked, asking.Aborted);
+        return file is null ? asking.Refuse(refusal!) : TypedResults.Created($"/api/files/{file.Id}", file);
     }
 
     private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Download(
         string id,
         Asking asking,
-        FileStore files,
+        FileCommands files
+    ) => Send(await files.FindAsync(asking.Viewer, id), files, asking.Http);
+
+    internal static Results<PushStreamHttpResult, ProblemHttpResult> Send(
+        StoredFile? file,
+        FileCommands files,
         HttpContext http
     )
     {
-        if (await files.FindAsync(asking.Viewer.ForReads(), id) is not { } file)
+        if (file is null)
             return Problems.Of(Refusals.NotFound, http);
         http.Response.Headers.CacheControl = "private, no-store";
         http.Response.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'";

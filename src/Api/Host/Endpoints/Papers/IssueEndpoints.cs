@@ -37,19 +37,18 @@ internal static class IssueEndpoints
         IssuePapersRequest request,
         Asking asking,
         IssueCommands commands,
-        IssueQueries queries,
-        HttpContext http
+        IssueQueries queries
     )
     {
         var items = request.Items ?? [];
         if (await commands.IssueAsync(asking.Viewer, items, request.Date ?? asking.Viewer.Today) is { } refusal)
-            return Problems.Of(refusal, http);
+            return asking.Refuse(refusal);
         WorkItemKey[] issued = [.. items.Select(item => WorkItemKey.Parse(item, null))];
         return TypedResults.Ok(await queries.IssuedAsync(asking.Viewer, issued, asking.Language));
     }
 
-    private static async Task<IResult> Pdf(string? items, Asking asking, IssueQueries queries, HttpContext http) =>
+    private static async Task<IResult> Pdf(string? items, Asking asking, IssueQueries queries) =>
         await queries.PdfAsync(asking.Viewer, PickedItems.Read(items)) is { } pdf
-            ? PaperFiles.Download(http, pdf)
-            : PaperFileEndpoints.NotFound(http);
+            ? PaperFiles.Download(asking.Http, pdf)
+            : PaperFileEndpoints.NotFound(asking.Http);
 }

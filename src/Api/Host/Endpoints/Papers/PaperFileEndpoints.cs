@@ -43,17 +43,11 @@ internal static class PaperFileEndpoints
         templates.MapPost("pdf", OfTemplate).WithMetadata(PaperFormat.Pdf);
     }
 
-    private static async Task<IResult> OfCase(
-        string id,
-        string paper,
-        Asking asking,
-        PaperQueries papers,
-        HttpContext http
-    ) =>
+    private static async Task<IResult> OfCase(string id, string paper, Asking asking, PaperQueries papers) =>
         CaseEndpoints.Id(id) is { } @case
         && await papers.OneAsync(asking.Viewer, @case, paper, asking.Language) is { } printed
-            ? PaperFiles.Download(http, printed.FileName, [printed.ForFile()])
-            : NotFound(http);
+            ? PaperFiles.Download(asking.Http, printed.FileName, [printed.ForFile()])
+            : NotFound(asking.Http);
 
     /// <summary>A paper that can be signed is always the same file.</summary>
     private static async Task<IResult> PdfOfCase(
@@ -61,40 +55,33 @@ internal static class PaperFileEndpoints
         string paper,
         Asking asking,
         PaperQueries papers,
-        SignedFiles signing,
-        HttpContext http
+        SignedFiles signing
     ) =>
         CaseEndpoints.Id(id) is { } @case && await signing.OriginalAsync(asking.Viewer, @case, paper) is { } original
-            ? PaperFiles.Download(http, original)
-            : await OfCase(id, paper, asking, papers, http);
+            ? PaperFiles.Download(asking.Http, original)
+            : await OfCase(id, paper, asking, papers);
 
-    private static async Task<IResult> CaseFile(string id, Asking asking, PaperPdfs pdfs, HttpContext http) =>
+    private static async Task<IResult> CaseFile(string id, Asking asking, PaperPdfs pdfs) =>
         CaseEndpoints.Id(id) is { } @case && await pdfs.CaseFileAsync(asking.Viewer, @case) is { } file
-            ? PaperFiles.Download(http, file)
-            : NotFound(http);
+            ? PaperFiles.Download(asking.Http, file)
+            : NotFound(asking.Http);
 
     internal static IResult NotFound(HttpContext http) =>
         http.IsApi() ? Problems.Of(Refusals.NotFound, http) : TypedResults.NotFound();
 
     /// <summary>Returns the papers that a step would issue with the values typed so far.</summary>
-    private static async Task<IResult> OfDraft(
-        string id,
-        Asking asking,
-        PaperQueries papers,
-        WorkItemCommands acts,
-        HttpContext http
-    )
+    private static async Task<IResult> OfDraft(string id, Asking asking, PaperQueries papers, WorkItemCommands acts)
     {
         if (!WorkItemKey.TryParse(id, out var key) || await acts.DraftedAsync(asking.Viewer, key) is not { } drafted)
             return TypedResults.NotFound();
         var printed = (await papers.PreviewAsync(asking.Viewer, key, drafted, asking.Language)).Papers;
         return printed.Count == 0
             ? TypedResults.NotFound()
-            : PaperFiles.Download(http, printed[0].FileName, [.. printed.Select(paper => paper.ForFile())]);
+            : PaperFiles.Download(asking.Http, printed[0].FileName, [.. printed.Select(paper => paper.ForFile())]);
     }
 
     /// <summary>Returns the printed pack that is taken to a meeting.</summary>
-    private static async Task<IResult> OfMeeting(string id, Asking asking, WorkItemQueries work, HttpContext http)
+    private static async Task<IResult> OfMeeting(string id, Asking asking, WorkItemQueries work)
     {
         if (
             !WorkItemKey.TryParse(id, out var key)
@@ -103,7 +90,7 @@ internal static class PaperFileEndpoints
         )
             return TypedResults.NotFound();
         return await PaperFiles.DownloadAsync<MeetingPack>(
-            http,
+            asking.Http,
             $"{item.Step.Name} {item.Case.Organisation.Name}",
             new() { [nameof(MeetingPack.Item)] = item }
         );
@@ -117,8 +104,7 @@ internal static class PaperFileEndpoints
         IFormCollection form,
         string? key,
         Asking asking,
-        TemplateTrials trials,
-        HttpContext http
+        TemplateTrials trials
     )
     {
         var text = form[FieldPath.Name(FieldPath.Under(OverrideSheet.Prefix, TemplateKind.Html))].ToString();
@@ -128,10 +114,10 @@ internal static class PaperFileEndpoints
             text,
             CaseEndpoints.Id(form["on"].ToString()),
             asking.Language,
-            http.RequestAborted
+            asking.Aborted
         );
         return tried.Html is { } html
-            ? PaperFiles.Download(http, key is null ? "" : trials.NameOf(key, asking.Language), [new(html)])
+            ? PaperFiles.Download(asking.Http, key is null ? "" : trials.NameOf(key, asking.Language), [new(html)])
             : TypedResults.NoContent();
     }
 }

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
@@ -60,7 +61,7 @@ internal static class PaperRegisterEndpoints
         papers.MapGet("", Page).Describe("ListPapers", "A page of a book of papers");
         papers.MapGet("books", Books).Describe("ListPaperBooks", "The books of papers of an issuer");
         papers
-            .MapPost("note", (NoteRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+            .MapPost("note", (NoteRequest of, Asking asking, PaperCommands acts) =>
                 AnswerAsync(
                     acts.NoteAsync(
                         asking.Viewer,
@@ -77,41 +78,35 @@ internal static class PaperRegisterEndpoints
                             of.Remark,
                             of.Sure
                         ),
-                        http.IdempotencyOf(asking.Viewer)
+                        asking.Idempotency()
                     ),
-                    http
+                    asking.Http
                 )
             )
             .Describe("NotePaper", "Note what became of numbers");
         papers
-            .MapPost("hold", (HoldRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+            .MapPost("hold", (HoldRequest of, Asking asking, PaperCommands acts) =>
                 AnswerAsync(
                     acts.HoldAsync(
                         asking.Viewer,
                         Place(of.Organisation, of.Series, null),
                         of.Reason,
-                        http.IdempotencyOf(asking.Viewer)
+                        asking.Idempotency()
                     ),
-                    http
+                    asking.Http
                 )
             )
             .Describe("HoldPaperNumber", "Hold the next number");
         papers
-            .MapPost("cancel", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+            .MapPost("cancel", (NumberRequest of, Asking asking, PaperCommands acts) =>
                 AnswerAsync(
-                    acts.CancelAsync(
-                        asking.Viewer,
-                        Place(of),
-                        of.Number ?? "",
-                        of.Reason,
-                        http.IdempotencyOf(asking.Viewer)
-                    ),
-                    http
+                    acts.CancelAsync(asking.Viewer, Place(of), of.Number ?? "", of.Reason, asking.Idempotency()),
+                    asking.Http
                 )
             )
             .Describe("CancelPaper", "Cancel a paper that has not gone out");
         papers
-            .MapPost("correct", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+            .MapPost("correct", (NumberRequest of, Asking asking, PaperCommands acts) =>
                 AnswerAsync(
                     acts.CorrectAsync(
                         asking.Viewer,
@@ -119,51 +114,33 @@ internal static class PaperRegisterEndpoints
                         of.Number ?? "",
                         new(of.About, of.Recipients, of.KeptAt, of.Reason),
                         of.Version,
-                        http.IdempotencyOf(asking.Viewer)
+                        asking.Idempotency()
                     ),
-                    http
+                    asking.Http
                 )
             )
             .Describe("CorrectPaperLine", "Correct a line of a book");
         papers
-            .MapPost("revoke", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+            .MapPost("revoke", (NumberRequest of, Asking asking, PaperCommands acts) =>
                 AnswerAsync(
-                    acts.RevokeAsync(
-                        asking.Viewer,
-                        Place(of),
-                        of.Number ?? "",
-                        of.By,
-                        http.IdempotencyOf(asking.Viewer)
-                    ),
-                    http
+                    acts.RevokeAsync(asking.Viewer, Place(of), of.Number ?? "", of.By, asking.Idempotency()),
+                    asking.Http
                 )
             )
             .Describe("RevokePaper", "Note that another paper revokes one");
         papers
-            .MapPost("drop", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+            .MapPost("drop", (NumberRequest of, Asking asking, PaperCommands acts) =>
                 AnswerAsync(
-                    acts.DropAsync(
-                        asking.Viewer,
-                        Place(of),
-                        of.Number ?? "",
-                        of.Reason,
-                        http.IdempotencyOf(asking.Viewer)
-                    ),
-                    http
+                    acts.DropAsync(asking.Viewer, Place(of), of.Number ?? "", of.Reason, asking.Idempotency()),
+                    asking.Http
                 )
             )
             .Describe("DropPaperLine", "Drop a line that was written by mistake");
         papers
-            .MapPost("scan", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+            .MapPost("scan", (NumberRequest of, Asking asking, PaperCommands acts) =>
                 AnswerAsync(
-                    acts.AttachAsync(
-                        asking.Viewer,
-                        Place(of),
-                        of.Number ?? "",
-                        of.File,
-                        http.IdempotencyOf(asking.Viewer)
-                    ),
-                    http
+                    acts.AttachAsync(asking.Viewer, Place(of), of.Number ?? "", of.File, asking.Idempotency()),
+                    asking.Http
                 )
             )
             .Describe("AttachPaperScan", "Attach the scan of a paper from elsewhere");
@@ -173,14 +150,10 @@ internal static class PaperRegisterEndpoints
         files.MapGet("word", Printed);
         files.MapGet("pdf", Printed).WithMetadata(PaperFormat.Pdf);
         papers
-            .MapPost("close", (CloseRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
+            .MapPost("close", (CloseRequest of, Asking asking, PaperCommands acts) =>
                 AnswerAsync(
-                    acts.CloseAsync(
-                        asking.Viewer,
-                        Place(of.Organisation, of.Series, of.Book),
-                        http.IdempotencyOf(asking.Viewer)
-                    ),
-                    http
+                    acts.CloseAsync(asking.Viewer, Place(of.Organisation, of.Series, of.Book), asking.Idempotency()),
+                    asking.Http
                 )
             )
             .Describe("ClosePaperBook", "Close a book of papers");
@@ -197,8 +170,7 @@ internal static class PaperRegisterEndpoints
         string? cursor,
         int? size,
         Asking asking,
-        PaperRegisterQueries reads,
-        HttpContext http
+        PaperRegisterQueries reads
     ) =>
         await reads.PageAsync(
             asking.Viewer,
@@ -206,11 +178,11 @@ internal static class PaperRegisterEndpoints
             cursor,
             size ?? 50,
             asking.Language,
-            http.RequestAborted
+            asking.Aborted
         )
             is { } found
             ? TypedResults.Ok(found)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Scan(
         int? organisation,
@@ -219,19 +191,11 @@ internal static class PaperRegisterEndpoints
         string? number,
         Asking asking,
         PaperRegisterQueries reads,
-        FileStore files,
-        HttpContext http
+        FileCommands files
     )
     {
-        if (
-            await reads.ScanAsync(asking.Viewer, new(organisation, series, book), number ?? "", http.RequestAborted)
-            is not { } file
-        )
-            return Problems.Of(Refusals.NotFound, http);
-        http.Response.Headers.CacheControl = "private, no-store";
-        http.Response.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'";
-        http.Response.ContentLength = file.Size;
-        return TypedResults.Stream(body => files.CopyToAsync(file, body, http.RequestAborted), file.Type, file.Name);
+        var file = await reads.ScanAsync(asking.Viewer, new(organisation, series, book), number ?? "", asking.Aborted);
+        return FileEndpoints.Send(file, files, asking.Http);
     }
 
     /// <summary>The book as it is printed, as a Word file.</summary>
@@ -242,15 +206,11 @@ internal static class PaperRegisterEndpoints
         string? from,
         string? to,
         Asking asking,
-        PaperRegisterQueries reads,
-        HttpContext http
+        PaperRegisterQueries reads
     )
     {
         var query = new PaperQuery(organisation, series, book);
-        if (
-            await reads.PageAsync(asking.Viewer, query, null, 1, Language.Vietnamese, http.RequestAborted)
-            is not { } found
-        )
+        if (await reads.PageAsync(asking.Viewer, query, null, 1, Language.Vietnamese, asking.Aborted) is not { } found)
             return TypedResults.NotFound();
         var (first, last) = (PostedForm.ParseDate(from), PostedForm.ParseDate(to));
         var lines = await reads
@@ -263,11 +223,11 @@ internal static class PaperRegisterEndpoints
                 },
                 descending: false,
                 Language.Vietnamese,
-                http.RequestAborted
+                asking.Aborted
             )
-            .ToListAsync(http.RequestAborted);
+            .ToListAsync(asking.Aborted);
         return await PaperFiles.DownloadAsync<PrintedBook>(
-            http,
+            asking.Http,
             $"Sổ văn bản đi {found.Book.Name}",
             new()
             {
@@ -283,12 +243,11 @@ internal static class PaperRegisterEndpoints
     private static async Task<Results<Ok<IReadOnlyList<PaperBookName>>, ProblemHttpResult>> Books(
         int? organisation,
         Asking asking,
-        PaperRegisterQueries reads,
-        HttpContext http
+        PaperRegisterQueries reads
     ) =>
-        await reads.ChosenAsync(asking.Viewer, new(organisation), http.RequestAborted) is { } chosen
-            ? TypedResults.Ok(await reads.BooksAsync(chosen.Issuer, asking.Language, http.RequestAborted))
-            : Problems.Of(Refusals.NotFound, http);
+        await reads.ChosenAsync(asking.Viewer, new(organisation), asking.Aborted) is { } chosen
+            ? TypedResults.Ok(await reads.BooksAsync(chosen.Issuer, asking.Language, asking.Aborted))
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<PaperActAnswer>, ProblemHttpResult>> AnswerAsync(
         Task<(PaperActAnswer? Answer, Refusal? Refusal)> act,

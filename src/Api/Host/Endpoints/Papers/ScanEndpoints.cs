@@ -22,25 +22,18 @@ internal static class ScanEndpoints
         cases
             .MapPost(
                 "{id}/scans/{of}",
-                (string id, string of, AddScansRequest body, Asking asking, ScanCommands acts, HttpContext http) =>
+                (string id, string of, AddScansRequest body, Asking asking, ScanCommands acts) =>
                     Done(
-                        acts.AddAsync(
-                            asking.Viewer,
-                            CaseEndpoints.Id(id),
-                            of,
-                            body.Files ?? [],
-                            http.IdempotencyOf(asking.Viewer)
-                        ),
+                        acts.AddAsync(asking.Viewer, CaseEndpoints.Id(id), of, body.Files ?? [], asking.Idempotency()),
                         id,
-                        asking,
-                        http
+                        asking
                     )
             )
             .Describe("AddScans", "Attach scans to a paper");
         cases
             .MapPost(
                 "{id}/scans/{of}/take-off",
-                (string id, string of, TakeOffRequest body, Asking asking, ScanCommands acts, HttpContext http) =>
+                (string id, string of, TakeOffRequest body, Asking asking, ScanCommands acts) =>
                     Done(
                         acts.TakeOffAsync(
                             asking.Viewer,
@@ -48,11 +41,10 @@ internal static class ScanEndpoints
                             of,
                             body.File ?? "",
                             body.Reason ?? "",
-                            http.IdempotencyOf(asking.Viewer)
+                            asking.Idempotency()
                         ),
                         id,
-                        asking,
-                        http
+                        asking
                     )
             )
             .Describe("TakeOffScan", "Take a scan off a paper");
@@ -61,14 +53,13 @@ internal static class ScanEndpoints
     private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> Done(
         Task<ActResult> act,
         string id,
-        Asking asking,
-        HttpContext http
+        Asking asking
     ) =>
-        (await act).Refusal is { } refusal ? Problems.Of(refusal, http)
-        : await http
-            .RequestServices.GetRequiredService<CaseQueries>()
+        (await act).Refusal is { } refusal ? asking.Refuse(refusal)
+        : await asking
+            .Http.RequestServices.GetRequiredService<CaseQueries>()
             .CaseAsync(asking.Viewer, CaseEndpoints.Id(id)!.Value, asking.Language)
             is { } after
             ? TypedResults.Ok(after)
-        : Problems.Of(Refusal.NoSuchCase, http);
+        : asking.Refuse(Refusal.NoSuchCase);
 }

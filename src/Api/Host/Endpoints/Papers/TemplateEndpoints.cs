@@ -22,8 +22,8 @@ internal static class TemplateEndpoints
             .WithTags("Rules");
         templates.MapPost("try", Try).Describe("TryTemplate", "Print a paper with a template that is being written");
         templates
-            .MapGet("cases", (string key, Asking asking, TemplateTrials trials, HttpContext http) =>
-                trials.CasesAsync(asking.Viewer, key, http.RequestAborted)
+            .MapGet("cases", (string key, Asking asking, TemplateTrials trials) =>
+                trials.CasesAsync(asking.Viewer, key, asking.Aborted)
             )
             .Describe("ListTemplateCases", "Cases on which a template can be tried");
     }
@@ -32,15 +32,14 @@ internal static class TemplateEndpoints
         string key,
         TemplateTrialRequest request,
         Asking asking,
-        TemplateTrials trials,
-        HttpContext http
+        TemplateTrials trials
     )
     {
         CaseId? on = Guid.TryParse(request.Case, out var id) ? new CaseId(id) : null;
         return on is null && !string.IsNullOrEmpty(request.Case)
-            ? Problems.Of(Refusals.NotFound, http)
+            ? asking.Refuse(Refusals.NotFound)
             : TypedResults.Ok(
-                await trials.OfAsync(asking.Viewer, key, request.Text, on, asking.Language, http.RequestAborted)
+                await trials.OfAsync(asking.Viewer, key, request.Text, on, asking.Language, asking.Aborted)
             );
     }
 }

@@ -27,19 +27,18 @@ internal static class RatingEndpoints
         string? only,
         string? by,
         Asking asking,
-        RatingFigures figures,
-        HttpContext http
+        RatingFigures figures
     ) =>
         await figures.OfAsync(
             asking.Viewer,
             QueryOf(asking, year, @object, unit, only),
             by ?? RatingFigures.ByUnit,
             asking.Language,
-            http.RequestAborted
+            asking.Aborted
         )
             is { } view
             ? TypedResults.Ok(view)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<Page<RatingView>>, ProblemHttpResult>> List(
         int? year,
@@ -50,8 +49,7 @@ internal static class RatingEndpoints
         bool? underReview,
         string? cursor,
         Asking asking,
-        RatingLists lists,
-        HttpContext http
+        RatingLists lists
     ) =>
         await lists.OfAsync(
             asking.Viewer,
@@ -60,30 +58,29 @@ internal static class RatingEndpoints
             underReview ?? false,
             cursor,
             asking.Language,
-            http.RequestAborted
+            asking.Aborted
         )
             is { } page
             ? TypedResults.Ok(page)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<Page<DueAwardView>>, ProblemHttpResult>> Due(
         int? year,
         int? unit,
         string? cursor,
         Asking asking,
-        RatingLists lists,
-        HttpContext http
+        RatingLists lists
     ) =>
         await lists.DueAsync(
             asking.Viewer,
             QueryOf(asking, year, null, unit, null),
             cursor,
             asking.Language,
-            http.RequestAborted
+            asking.Aborted
         )
             is { } page
             ? TypedResults.Ok(page)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     /// <summary>Without a year: that of the case clock.</summary>
     private static RatingQuery QueryOf(Asking asking, int? year, string? @object, int? unit, string? only) =>

@@ -28,12 +28,11 @@ internal static class RecordEndpoints
         int id,
         string? period,
         Asking asking,
-        RecordQueries records,
-        HttpContext http
+        RecordQueries records
     ) =>
-        await records.BooksAsync(asking.Viewer, id, period, asking.Language, http.RequestAborted) is { } books
+        await records.BooksAsync(asking.Viewer, id, period, asking.Language, asking.Aborted) is { } books
             ? TypedResults.Ok(books)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<RecordListView>, ProblemHttpResult>> List(
         int id,
@@ -42,16 +41,10 @@ internal static class RecordEndpoints
         int? figure,
         int? cursor,
         Asking asking,
-        RecordQueries records,
-        HttpContext http
+        RecordQueries records
     ) =>
-        await records.ListAsync(
-            asking.Viewer,
-            new(id, record, period, figure, cursor),
-            asking.Language,
-            http.RequestAborted
-        )
+        await records.ListAsync(asking.Viewer, new(id, record, period, figure, cursor), asking.Language, asking.Aborted)
             is { } list
             ? TypedResults.Ok(list)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 }

@@ -58,29 +58,27 @@ internal static class OrganisationEndpoints
     private static async Task<Results<Ok<OrganisationView>, ProblemHttpResult>> One(
         int id,
         Asking asking,
-        OrganisationQueries reads,
-        HttpContext http
+        OrganisationQueries reads
     ) =>
         await reads.CountedAsync(asking.Viewer, new OrganisationId(id), asking.Language) is { } found
             ? TypedResults.Ok(found)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<MemberPageView>, ProblemHttpResult>> Member(
         int id,
         Asking asking,
         MemberQueries reads,
         RatingStories ratings,
-        MemberSanctions sanctions,
-        HttpContext http
+        MemberSanctions sanctions
     ) =>
         await reads.MemberAsync(asking.Viewer, new PersonId(id), asking.Language) is { } found
             ? TypedResults.Ok(
                 await sanctions.WithAsync(
                     asking.Viewer,
-                    await ratings.WithAsync(asking.Viewer, found, asking.Language, http.RequestAborted),
+                    await ratings.WithAsync(asking.Viewer, found, asking.Language, asking.Aborted),
                     asking.Language,
-                    http.RequestAborted
+                    asking.Aborted
                 )
             )
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 }

@@ -29,9 +29,8 @@ internal static class ProposalEndpoints
                     Dictionary<string, JsonElement> body,
                     Asking asking,
                     ProposalCommands acts,
-                    MemberQueries reads,
-                    HttpContext http
-                ) => Propose("report-death", id, body, asking, acts, reads, http)
+                    MemberQueries reads
+                ) => Propose("report-death", id, body, asking, acts, reads)
             )
             .Describe("ReportDeath", "Report a member's death to the officer who confirms it")
             .RequireAuthorization(Policies.SignedIn)
@@ -44,9 +43,8 @@ internal static class ProposalEndpoints
                     Dictionary<string, JsonElement> body,
                     Asking asking,
                     ProposalCommands acts,
-                    MemberQueries reads,
-                    HttpContext http
-                ) => Propose("correct", id, body, asking, acts, reads, http)
+                    MemberQueries reads
+                ) => Propose("correct", id, body, asking, acts, reads)
             )
             .Describe("ProposeMemberCorrection", "Propose a correction of a member's record")
             .RequireAuthorization(Policies.SignedIn)
@@ -65,9 +63,8 @@ internal static class ProposalEndpoints
                 async Task<Results<Ok<ProposalAnswer>, ProblemHttpResult>> (
                     long id,
                     Asking asking,
-                    ProposalCommands acts,
-                    HttpContext http
-                ) => Answer(await acts.AcceptAsync(asking.Viewer, id, http.IdempotencyOf(asking.Viewer)), asking, http)
+                    ProposalCommands acts
+                ) => Answer(await acts.AcceptAsync(asking.Viewer, id, asking.Idempotency()), asking)
             )
             .Describe("AcceptProposal", "Correct the register as proposed");
         proposals
@@ -77,11 +74,10 @@ internal static class ProposalEndpoints
                     long id,
                     DeclineRequest request,
                     Asking asking,
-                    ProposalCommands acts,
-                    HttpContext http
+                    ProposalCommands acts
                 ) =>
                     await acts.DeclineAsync(asking.Viewer, id, request.Reason) is { } refusal
-                        ? Problems.Of(refusal, http)
+                        ? asking.Refuse(refusal)
                         : TypedResults.NoContent()
             )
             .Describe("DeclineProposal", "Decline a proposed correction");
@@ -93,25 +89,20 @@ internal static class ProposalEndpoints
         Dictionary<string, JsonElement> body,
         Asking asking,
         ProposalCommands acts,
-        MemberQueries reads,
-        HttpContext http
+        MemberQueries reads
     )
     {
         if (await reads.SeenAsync(asking.Viewer, new PersonId(id)) is not { } seen)
-            return Problems.Of(Refusals.NotFound, http);
+            return asking.Refuse(Refusals.NotFound);
         var form = new RegisterForm(RegisterEndpoints.Given(body));
         var act = form.Member(kind, seen, asking.Viewer.Today)!;
         return form.Refusal is { } unread
-            ? Problems.Of(unread, http)
-            : Answer(await acts.ProposeAsync(asking.Viewer, act), asking, http);
+            ? asking.Refuse(unread)
+            : Answer(await acts.ProposeAsync(asking.Viewer, act), asking);
     }
 
-    private static Results<Ok<ProposalAnswer>, ProblemHttpResult> Answer(
-        RegisterActResult result,
-        Asking asking,
-        HttpContext http
-    ) =>
+    private static Results<Ok<ProposalAnswer>, ProblemHttpResult> Answer(RegisterActResult result, Asking asking) =>
         result.Refusal is { } refusal
-            ? Problems.Of(refusal, http)
+            ? asking.Refuse(refusal)
             : TypedResults.Ok(new ProposalAnswer(result.Person?.Value ?? 0, result.Detail.In(asking.Language)));
 }

@@ -42,9 +42,8 @@ internal static class RegisterEndpoints
                     bool? preview,
                     Asking asking,
                     RegisterCommands acts,
-                    OrganisationQueries reads,
-                    HttpContext http
-                ) => OrganisationAsync(0, "add", body, preview, asking, acts, reads, http)
+                    OrganisationQueries reads
+                ) => OrganisationAsync(0, "add", body, preview, asking, acts, reads)
             )
             .Describe("AddOrganisation", "Add an organisation");
         organisations
@@ -59,9 +58,8 @@ internal static class RegisterEndpoints
                     bool? preview,
                     Asking asking,
                     RegisterCommands acts,
-                    MemberStore reads,
-                    HttpContext http
-                ) => MemberAsync(0, "add", body, preview, asking, acts, reads, http)
+                    MemberQueries reads
+                ) => MemberAsync(0, "add", body, preview, asking, acts, reads)
             )
             .Describe("AddMember", "Add a person to the register");
         members
@@ -79,12 +77,11 @@ internal static class RegisterEndpoints
         bool? preview,
         Asking asking,
         RegisterCommands acts,
-        OrganisationQueries reads,
-        HttpContext http
+        OrganisationQueries reads
     )
     {
         if (act != "add" && reads.One(asking.Viewer, new(id), asking.Language) is null)
-            return Problems.Of(Refusals.NotFound, http);
+            return asking.Refuse(Refusals.NotFound);
         var form = new RegisterForm(Given(body));
         return await AnswerAsync(
             form.Organisation(
@@ -96,8 +93,7 @@ internal static class RegisterEndpoints
             form,
             preview,
             asking,
-            acts,
-            http
+            acts
         );
     }
 
@@ -108,18 +104,14 @@ internal static class RegisterEndpoints
         bool? preview,
         Asking asking,
         RegisterCommands acts,
-        MemberStore reads,
-        HttpContext http
+        MemberQueries reads
     )
     {
-        var seen =
-            act == "add"
-                ? Blank.Member
-                : (await reads.FindAsync(asking.Viewer.ForReads(), new(id), asking.Viewer.Today))?.Record;
+        var seen = act == "add" ? Blank.Member : await reads.SeenAsync(asking.Viewer, new(id));
         if (seen is null)
-            return Problems.Of(Refusals.NotFound, http);
+            return asking.Refuse(Refusals.NotFound);
         var form = new RegisterForm(Given(body));
-        return await AnswerAsync(form.Member(act, seen, asking.Viewer.Today)!, form, preview, asking, acts, http);
+        return await AnswerAsync(form.Member(act, seen, asking.Viewer.Today)!, form, preview, asking, acts);
     }
 
     private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> AnswerAsync(
@@ -127,18 +119,17 @@ internal static class RegisterEndpoints
         RegisterForm form,
         bool? preview,
         Asking asking,
-        RegisterCommands acts,
-        HttpContext http
+        RegisterCommands acts
     )
     {
         if (form.Refusal is { } unread)
-            return Problems.Of(unread, http);
+            return asking.Refuse(unread);
         var result =
             preview == true
                 ? await acts.PreviewAsync(asking.Viewer, act)
-                : await acts.DoAsync(asking.Viewer, act, http.IdempotencyOf(asking.Viewer));
+                : await acts.DoAsync(asking.Viewer, act, asking.Idempotency());
         return result.Refusal is { } refusal
-            ? Problems.Of(refusal, http)
+            ? asking.Refuse(refusal)
             : TypedResults.Ok(
                 new RegisterActAnswer(
                     Known(result.Person?.Value),

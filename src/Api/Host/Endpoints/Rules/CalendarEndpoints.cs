@@ -41,53 +41,48 @@ internal static class CalendarEndpoints
         Asking asking,
         CalendarCommands calendars,
         CaseClock clock,
-        HttpContext http,
         int? year,
         int? organisation
     ) =>
         await calendars.YearAsync(asking.Viewer, year ?? clock.Today.Year, organisation, asking.Language) is { } view
             ? TypedResults.Ok(view)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<CalendarPreview>, ProblemHttpResult>> Preview(
         CalendarRequest request,
         Asking asking,
-        CalendarCommands calendars,
-        HttpContext http
+        CalendarCommands calendars
     )
     {
         var (preview, refusal) = await calendars.PreviewAsync(asking.Viewer, request, asking.Language);
-        return preview is null ? Problems.Of(refusal!, http) : TypedResults.Ok(preview);
+        return preview is null ? asking.Refuse(refusal!) : TypedResults.Ok(preview);
     }
 
     private static async Task<Results<Accepted<CalendarChangeView>, ProblemHttpResult>> Enter(
         CalendarRequest request,
         Asking asking,
-        CalendarCommands calendars,
-        HttpContext http
-    ) => Answer(await calendars.EnterAsync(asking.Viewer, request, asking.Language), http);
+        CalendarCommands calendars
+    ) => Answer(await calendars.EnterAsync(asking.Viewer, request, asking.Language), asking.Http);
 
     private static async Task<Results<Accepted<CalendarChangeView>, ProblemHttpResult>> Remove(
         string day,
         int? organisation,
         string? reason,
         Asking asking,
-        CalendarCommands calendars,
-        HttpContext http
+        CalendarCommands calendars
     ) =>
         DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var on)
-            ? Answer(await calendars.RemoveAsync(asking.Viewer, organisation, on, reason, asking.Language), http)
-            : Problems.Of(Refusals.NotFound, http);
+            ? Answer(await calendars.RemoveAsync(asking.Viewer, organisation, on, reason, asking.Language), asking.Http)
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<CalendarChangeView>, ProblemHttpResult>> Change(
         string id,
         Asking asking,
-        CalendarCommands calendars,
-        HttpContext http
+        CalendarCommands calendars
     ) =>
         await calendars.ChangeAsync(id, asking.Language) is { } change
             ? TypedResults.Ok(change)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static Results<Accepted<CalendarChangeView>, ProblemHttpResult> Answer(
         (CalendarChangeView? Change, Procedures.Running.Refusal? Refusal) answer,

@@ -95,12 +95,11 @@ internal static class OverrideEndpoints
         string kind,
         string key,
         Asking asking,
-        OverrideQueries own,
-        HttpContext http
+        OverrideQueries own
     ) =>
         await own.FindAsync(asking.Viewer, kind, key, asking.Language) is { } thing
             ? TypedResults.Ok(thing)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static Results<Ok<OverrideFormView>, ProblemHttpResult> Form(
         string kind,
@@ -109,8 +108,7 @@ internal static class OverrideEndpoints
         Asking asking,
         OverrideCommands acts,
         Views views,
-        CaseClock clock,
-        HttpContext http
+        CaseClock clock
     ) =>
         OwnKinds.Find(kind) is { } known && acts.Form(known, key, "", from ?? clock.Today) is var (fields, filled)
             ? TypedResults.Ok(
@@ -119,19 +117,18 @@ internal static class OverrideEndpoints
                     filled
                 )
             )
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<OverridePreview>, ProblemHttpResult>> Preview(
         string kind,
         string key,
         OverrideRequest request,
         Asking asking,
-        OverridePreviews previews,
-        HttpContext http
+        OverridePreviews previews
     )
     {
         var (preview, refusal) = await previews.OfAsync(asking.Viewer, kind, key, "", request, asking.Language);
-        return preview is null ? Problems.Of(refusal!, http) : TypedResults.Ok(preview);
+        return preview is null ? asking.Refuse(refusal!) : TypedResults.Ok(preview);
     }
 
     private static async Task<Results<Ok<OverrideDetailView>, ProblemHttpResult>> Enter(
@@ -140,11 +137,10 @@ internal static class OverrideEndpoints
         OverrideRequest request,
         Asking asking,
         OverrideCommands acts,
-        OverrideQueries own,
-        HttpContext http
+        OverrideQueries own
     ) =>
         await acts.EnterAsync(asking.Viewer, kind, key, "", request) is { Refusal: { } refusal }
-            ? Problems.Of(refusal, http)
+            ? asking.Refuse(refusal)
             : TypedResults.Ok((await own.FindAsync(asking.Viewer, kind, key, asking.Language))!);
 
     /// <param name="variant">one of the kind's variants, where it has some</param>
@@ -154,8 +150,7 @@ internal static class OverrideEndpoints
         OverrideRequest request,
         Asking asking,
         OverrideCommands acts,
-        OverrideQueries own,
-        HttpContext http
+        OverrideQueries own
     )
     {
         var (key, refusal) = await acts.EnterAsync(asking.Viewer, kind, null, variant ?? "", request);
@@ -164,7 +159,7 @@ internal static class OverrideEndpoints
                 $"/api/rules/{kind}/{Uri.EscapeDataString(key!)}",
                 (await own.FindAsync(asking.Viewer, kind, key!, asking.Language))!
             )
-            : Problems.Of(refusal, http);
+            : asking.Refuse(refusal);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Keep(
@@ -172,18 +167,16 @@ internal static class OverrideEndpoints
         string key,
         int entry,
         Asking asking,
-        OverrideCommands acts,
-        HttpContext http
+        OverrideCommands acts
     ) =>
         await acts.KeepAsync(asking.Viewer, kind, key, entry) is { } refusal
-            ? Problems.Of(refusal, http)
+            ? asking.Refuse(refusal)
             : TypedResults.NoContent();
 
     private static async Task<Results<Ok<IReadOnlyList<OverrideLineView>>, ProblemHttpResult>> PreviewImport(
         OverrideFileRequest request,
         Asking asking,
-        OverrideExchange exchange,
-        HttpContext http
+        OverrideExchange exchange
     )
     {
         var (lines, refusal) = await exchange.PreviewAsync(
@@ -192,14 +185,13 @@ internal static class OverrideEndpoints
             request.Text ?? "",
             asking.Language
         );
-        return lines is null ? Problems.Of(refusal!, http) : TypedResults.Ok(lines);
+        return lines is null ? asking.Refuse(refusal!) : TypedResults.Ok(lines);
     }
 
     private static async Task<Results<Ok<OverridesImported>, ProblemHttpResult>> Take(
         OverrideFileRequest request,
         Asking asking,
-        OverrideExchange exchange,
-        HttpContext http
+        OverrideExchange exchange
     )
     {
         var (taken, refusal) = await exchange.TakeAsync(
@@ -209,6 +201,6 @@ internal static class OverrideEndpoints
             request.Chosen,
             request.Reason
         );
-        return refusal is null ? TypedResults.Ok(new OverridesImported(taken)) : Problems.Of(refusal, http);
+        return refusal is null ? TypedResults.Ok(new OverridesImported(taken)) : asking.Refuse(refusal);
     }
 }

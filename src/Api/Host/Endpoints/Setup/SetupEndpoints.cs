@@ -57,30 +57,27 @@ internal static class SetupEndpoints
     private static async Task<Results<Ok<MailTrialView>, ProblemHttpResult>> Try(
         TrialRequest request,
         Asking asking,
-        MailTrial trial,
-        HttpContext http
+        MailTrial trial
     )
     {
         var (answer, refusal) = await trial.SendAsync(asking.Viewer, request.Address, asking.Language);
-        return refusal is null ? TypedResults.Ok(answer!) : Problems.Of(refusal, http);
+        return refusal is null ? TypedResults.Ok(answer!) : asking.Refuse(refusal);
     }
 
     private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> Books(
         int organisation,
         Asking asking,
-        PaperBookCommands acts,
-        HttpContext http
+        PaperBookCommands acts
     ) =>
         await acts.ListAsync(new(organisation), asking.Language) is { } found
             ? TypedResults.Ok(found)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> SetBooks(
         int organisation,
         PaperBooksRequest request,
         Asking asking,
-        PaperBookCommands acts,
-        HttpContext http
+        PaperBookCommands acts
     ) =>
         await acts.SetAsync(
             ActingUser.Of(asking.Viewer),
@@ -88,18 +85,17 @@ internal static class SetupEndpoints
             request.Last ?? new Dictionary<string, int>()
         )
             is { } refusal
-            ? Problems.Of(refusal, http)
+            ? asking.Refuse(refusal)
             : TypedResults.Ok((await acts.ListAsync(new(organisation), asking.Language))!);
 
     private static async Task<Results<Ok<IReadOnlyList<SwitchView>>, ProblemHttpResult>> SwitchOn(
         SwitchRequest request,
         Asking asking,
-        SwitchCommands acts,
-        HttpContext http
+        SwitchCommands acts
     ) =>
         await acts.SwitchOnAsync(ActingUser.Of(asking.Viewer), request.Procedures ?? [], request.Number, request.Date)
             is { } refusal
-            ? Problems.Of(refusal, http)
+            ? asking.Refuse(refusal)
             : TypedResults.Ok(acts.List(asking.Language));
 
     private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Preview(
@@ -108,28 +104,26 @@ internal static class SetupEndpoints
         bool? fromNextPeriod,
         int[]? pilots,
         Asking asking,
-        FirstDayCommands acts,
-        HttpContext http
+        FirstDayCommands acts
     )
     {
         var isChosen = fromNextPeriod is not null || pilots is { Length: > 0 };
         var choice = isChosen ? new FirstDayChoice(fromNextPeriod ?? false, pilots ?? []) : null;
         return await acts.PreviewAsync(procedure, day, asking.Language, choice) is { } found
             ? TypedResults.Ok(found)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
     }
 
     private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Set(
         string procedure,
         FirstDayRequest request,
         Asking asking,
-        FirstDayCommands acts,
-        HttpContext http
+        FirstDayCommands acts
     )
     {
         var choice = new FirstDayChoice(request.FromNextPeriod, request.Pilots ?? []);
         return await acts.SetAsync(ActingUser.Of(asking.Viewer), procedure, request.Day, choice) is { } refusal
-            ? Problems.Of(refusal, http)
+            ? asking.Refuse(refusal)
             : TypedResults.Ok((await acts.PreviewAsync(procedure, request.Day, asking.Language))!);
     }
 }

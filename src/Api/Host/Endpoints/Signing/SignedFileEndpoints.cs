@@ -35,27 +35,25 @@ internal static class SignedFileEndpoints
         string id,
         string paper,
         Asking asking,
-        PaperStatusQueries queries,
-        HttpContext http
+        PaperStatusQueries queries
     ) =>
         CaseEndpoints.Id(id) is { } @case
         && await queries.OfAsync(asking.Viewer, @case, paper, asking.Language) is { } view
             ? TypedResults.Ok(view)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<PaperStatusView>, ProblemHttpResult>> Upload(
         string id,
         string paper,
         Asking asking,
         SignedFiles files,
-        PaperStatusQueries queries,
-        HttpContext http
+        PaperStatusQueries queries
     )
     {
         var refusal = CaseEndpoints.Id(id) is { } @case
-            ? await files.UploadAsync(asking.Viewer, @case, paper, http.Request.Body)
+            ? await files.UploadAsync(asking.Viewer, @case, paper, asking.Http.Request.Body)
             : Refusals.NotFound;
-        return refusal is null ? await Status(id, paper, asking, queries, http) : Problems.Of(refusal, http);
+        return refusal is null ? await Status(id, paper, asking, queries) : asking.Refuse(refusal);
     }
 
     private static async Task<IResult> Download(
@@ -63,10 +61,9 @@ internal static class SignedFileEndpoints
         string paper,
         string file,
         Asking asking,
-        SignedFiles files,
-        HttpContext http
+        SignedFiles files
     ) =>
         CaseEndpoints.Id(id) is { } @case && await files.SignedAsync(asking.Viewer, @case, paper, file) is { } pdf
-            ? PaperFiles.Download(http, pdf)
-            : PaperFileEndpoints.NotFound(http);
+            ? PaperFiles.Download(asking.Http, pdf)
+            : PaperFileEndpoints.NotFound(asking.Http);
 }

@@ -38,20 +38,22 @@ internal static class SigningEndpoints
     private static async Task<Results<Ok<SigningSwitchView>, ProblemHttpResult>> ReadSwitch(
         int id,
         Asking asking,
-        SigningSwitch signing,
-        HttpContext http
+        SigningSwitch signing
     ) =>
         await signing.ReadAsync(asking.Viewer, new(id), asking.Language) is { } view
             ? TypedResults.Ok(view)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Switch(
         int id,
         SwitchSigningRequest request,
         Asking asking,
-        SigningSwitch signing,
-        HttpContext http
-    ) => Done(request.On is { } on ? await signing.SetAsync(asking.Viewer, new(id), on) : Refusals.BadRequest, http);
+        SigningSwitch signing
+    ) =>
+        Done(
+            request.On is { } on ? await signing.SetAsync(asking.Viewer, new(id), on) : Refusals.BadRequest,
+            asking.Http
+        );
 
     private static async Task<Ok<PapersToApproveView>> Waiting(Asking asking, ApprovalQueries queries) =>
         TypedResults.Ok(await queries.WaitingAsync(asking.Viewer, asking.Language));
@@ -59,33 +61,29 @@ internal static class SigningEndpoints
     private static async Task<Results<Ok<DraftToReadView>, ProblemHttpResult>> Read(
         string id,
         Asking asking,
-        ApprovalQueries queries,
-        HttpContext http
+        ApprovalQueries queries
     ) =>
         await queries.ReadAsync(asking.Viewer, id, asking.Language) is { } view
             ? TypedResults.Ok(view)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Submit(
         SubmitPapersRequest request,
         Asking asking,
-        SubmitCommands commands,
-        HttpContext http
-    ) => Done(await commands.SubmitAsync(asking.Viewer, request.Items ?? []), http);
+        SubmitCommands commands
+    ) => Done(await commands.SubmitAsync(asking.Viewer, request.Items ?? []), asking.Http);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Approve(
         ApprovePapersRequest request,
         Asking asking,
-        ApprovalCommands commands,
-        HttpContext http
-    ) => Done(await commands.ApproveAsync(asking.Viewer, request.Items ?? []), http);
+        ApprovalCommands commands
+    ) => Done(await commands.ApproveAsync(asking.Viewer, request.Items ?? []), asking.Http);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Return(
         ReturnPapersRequest request,
         Asking asking,
-        ApprovalCommands commands,
-        HttpContext http
-    ) => Done(await commands.ReturnAsync(asking.Viewer, request.Items ?? [], request.Reason), http);
+        ApprovalCommands commands
+    ) => Done(await commands.ReturnAsync(asking.Viewer, request.Items ?? [], request.Reason), asking.Http);
 
     private static Results<NoContent, ProblemHttpResult> Done(Refusal? refusal, HttpContext http) =>
         refusal is null ? TypedResults.NoContent() : Problems.Of(refusal, http);

@@ -35,14 +35,13 @@ internal static class SittingEndpoints
     private static async Task<Results<FileStreamHttpResult, NotFound>> PackAsFile(
         Guid id,
         Asking asking,
-        SittingPacks packs,
-        HttpContext http
+        SittingPacks packs
     )
     {
         if (await packs.OfAsync(asking.Viewer, new(id)) is not { } pack)
             return TypedResults.NotFound();
         return await PaperFiles.DownloadAsync<SittingPack>(
-            http,
+            asking.Http,
             $"Tài liệu họp {pack.Agenda.Case.Number}",
             new() { [nameof(SittingPack.Pack)] = pack }
         );
@@ -51,32 +50,29 @@ internal static class SittingEndpoints
     private static async Task<Results<Ok<SittingAgendaView>, ProblemHttpResult>> Agenda(
         Guid id,
         Asking asking,
-        SittingQueries sittings,
-        HttpContext http
+        SittingQueries sittings
     ) =>
         await sittings.AgendaAsync(asking.Viewer, new(id), asking.Language) is { } agenda
             ? TypedResults.Ok(agenda)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<WaitingVotesView>, ProblemHttpResult>> Waiting(
         Guid id,
         Asking asking,
-        SittingQueries sittings,
-        HttpContext http
+        SittingQueries sittings
     ) =>
         await sittings.WaitingAsync(asking.Viewer, new(id), asking.Language) is { } waiting
             ? TypedResults.Ok(waiting)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<SittingAgendaView>, ProblemHttpResult>> Add(
         Guid id,
         AddItemsRequest request,
         Asking asking,
         SittingCommands commands,
-        SittingQueries sittings,
-        HttpContext http
+        SittingQueries sittings
     ) =>
         await commands.AddAsync(asking.Viewer, new(id), request) is { } refusal
-            ? Problems.Of(refusal, http)
-            : await Agenda(id, asking, sittings, http);
+            ? asking.Refuse(refusal)
+            : await Agenda(id, asking, sittings);
 }

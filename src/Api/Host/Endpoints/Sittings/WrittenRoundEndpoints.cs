@@ -17,54 +17,18 @@ internal static class WrittenRoundEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Work items");
         round
-            .MapPost(
-                "",
-                (
-                    string id,
-                    AskInWritingRequest request,
-                    Asking asking,
-                    WrittenRounds rounds,
-                    WorkItemQueries work,
-                    CaseQueries cases,
-                    HttpContext http
-                ) =>
-                    WorkItemEndpoints.Act(id, asking, work, cases, http, (viewer, key, idempotency) =>
-                        rounds.AskAsync(viewer, key, request, idempotency)
-                    )
+            .MapPost("", ([AsParameters] OnWorkItem on, AskInWritingRequest request, WrittenRounds rounds) =>
+                on.DoAsync((viewer, key, idempotency) => rounds.AskAsync(viewer, key, request, idempotency))
             )
             .Describe("AskInWriting", "Ask the members of a committee for a vote in writing");
         round
-            .MapPost(
-                "answer",
-                (
-                    string id,
-                    WrittenAnswerRequest request,
-                    Asking asking,
-                    WrittenRounds rounds,
-                    WorkItemQueries work,
-                    CaseQueries cases,
-                    HttpContext http
-                ) =>
-                    WorkItemEndpoints.Act(id, asking, work, cases, http, (viewer, key, idempotency) =>
-                        rounds.AnswerAsync(viewer, key, request, idempotency)
-                    )
+            .MapPost("answer", ([AsParameters] OnWorkItem on, WrittenAnswerRequest request, WrittenRounds rounds) =>
+                on.DoAsync((viewer, key, idempotency) => rounds.AnswerAsync(viewer, key, request, idempotency))
             )
             .Describe("AnswerInWriting", "Answer a question that was asked in writing");
         round
-            .MapPost(
-                "stop",
-                (
-                    string id,
-                    StopAskingRequest request,
-                    Asking asking,
-                    WrittenRounds rounds,
-                    WorkItemQueries work,
-                    CaseQueries cases,
-                    HttpContext http
-                ) =>
-                    WorkItemEndpoints.Act(id, asking, work, cases, http, (viewer, key, idempotency) =>
-                        rounds.StopAsync(viewer, key, request, idempotency)
-                    )
+            .MapPost("stop", ([AsParameters] OnWorkItem on, StopAskingRequest request, WrittenRounds rounds) =>
+                on.DoAsync((viewer, key, idempotency) => rounds.StopAsync(viewer, key, request, idempotency))
             )
             .Describe("StopAskingInWriting", "Stop asking in writing");
     }

@@ -37,16 +37,15 @@ internal static partial class ClockEndpoints
         Asking asking,
         DemoMode demo,
         CaseClock clock,
-        [FromServices] IClockAdvance advance,
-        HttpContext http
+        [FromServices] IClockAdvance advance
     )
     {
         if (!demo.On || !clock.IsMovable)
-            return Problems.Of(Refusals.NotFound, http);
+            return asking.Refuse(Refusals.NotFound);
         // read the clock once: it keeps running, and "today" must mean this exact moment
         var now = clock.Now;
         if (Target(request.Advance, request.To, now) is not { } to)
-            return Problems.Of(
+            return asking.Refuse(
                 Refusal.At(
                     request.To is null ? "advance" : "to",
                     "invalid",
@@ -54,20 +53,18 @@ internal static partial class ClockEndpoints
                         "Đề nghị ghi khoảng thời gian như P3D, P1M hoặc ngày như 2027-01-05.",
                         "Give a period such as P3D or P1M, or a day such as 2027-01-05."
                     )
-                ),
-                http
+                )
             );
         if (to < now)
-            return Problems.Of(
+            return asking.Refuse(
                 Refusal.At(
                     request.To is null ? "advance" : "to",
                     "clock-goes-forward",
                     new("Đồng hồ chỉ đi tới, không quay lại.", "The clock goes forward only.")
-                ),
-                http
+                )
             );
         if (to.Day > clock.Today.AddYears(MostYears))
-            return Problems.Of(
+            return asking.Refuse(
                 Refusal.At(
                     request.To is null ? "advance" : "to",
                     "invalid",
@@ -75,10 +72,9 @@ internal static partial class ClockEndpoints
                         $"Ngày quá xa. Mỗi lần tối đa {MostYears} năm.",
                         $"That day is too far. At most {MostYears} years at a time."
                     )
-                ),
-                http
+                )
             );
-        var run = await advance.MoveToAsync(to, http.RequestAborted);
+        var run = await advance.MoveToAsync(to, asking.Aborted);
         return TypedResults.Ok(
             new ClockAnswer(
                 run.Now.InVietnam,

@@ -45,25 +45,23 @@ internal static class ApprovalEndpoints
         string? act,
         string? cursor,
         Asking asking,
-        UserQueries users,
-        HttpContext http
+        UserQueries users
     ) =>
         await users.ConcerningAsync(asking.Viewer, act, cursor, asking.Language) is { } entries
             ? TypedResults.Ok(entries)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<ApprovalAnswer>, ProblemHttpResult>> Approve(
         int number,
         Asking asking,
-        RequestCommands requests,
-        HttpContext http
+        RequestCommands requests
     )
     {
         var result = await requests.ApproveAsync(asking.Viewer, number);
         if (result.Refusal is { } refusal)
-            return Problems.Of(refusal, http);
+            return asking.Refuse(refusal);
         // passwords stay out of every cache on the way
-        http.Response.Headers.CacheControl = "no-store";
+        asking.Http.Response.Headers.CacheControl = "no-store";
         var accounts = result.Accounts?.People ?? [];
         return TypedResults.Ok(
             new ApprovalAnswer([
@@ -81,20 +79,18 @@ internal static class ApprovalEndpoints
         int number,
         DeclineApprovalRequest request,
         Asking asking,
-        RequestCommands requests,
-        HttpContext http
+        RequestCommands requests
     ) =>
         await requests.DeclineAsync(asking.Viewer, number, request.Reason) is { } refusal
-            ? Problems.Of(refusal, http)
+            ? asking.Refuse(refusal)
             : TypedResults.NoContent();
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Withdraw(
         int number,
         Asking asking,
-        RequestCommands requests,
-        HttpContext http
+        RequestCommands requests
     ) =>
         await requests.WithdrawAsync(asking.Viewer, number) is { } refusal
-            ? Problems.Of(refusal, http)
+            ? asking.Refuse(refusal)
             : TypedResults.NoContent();
 }

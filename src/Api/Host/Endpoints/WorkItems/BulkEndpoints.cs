@@ -5,9 +5,10 @@ using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.Access;
 
 namespace Procedures.Api.Host.Endpoints.WorkItems;
+
+using Answer = Results<Ok<BulkView>, ProblemHttpResult>;
 
 /// <summary>Acts on many work items at once over HTTP. The response lists the result of each, in the order of the request.</summary>
 internal static class BulkEndpoints
@@ -19,92 +20,42 @@ internal static class BulkEndpoints
 
     public static void MapBulk(this RouteGroupBuilder items)
     {
-        items
-            .MapPost(
-                "complete",
-                async Task<Results<Ok<BulkView>, ProblemHttpResult>> (
-                    CompleteManyRequest request,
-                    Asking asking,
-                    BulkCommands acts,
-                    HttpContext http
-                ) =>
-                    Fits(request.Items?.Count)
-                        ? TypedResults.Ok(
-                            await acts.CompleteAsync(
-                                asking.Viewer,
-                                request,
-                                http.IdempotencyOf(asking.Viewer),
-                                asking.Language
-                            )
-                        )
-                        : Problems.Of(BulkCommands.TooMany, http)
-            )
-            .Describe("CompleteManyWorkItems", "Complete several work items");
-        items
-            .MapPost(
-                "claim",
-                async Task<Results<Ok<BulkView>, ProblemHttpResult>> (
-                    ReleaseRequest request,
-                    Asking asking,
-                    BulkCommands acts,
-                    HttpContext http
-                ) =>
-                    Fits(request.Items?.Count)
-                        ? TypedResults.Ok(
-                            await acts.ClaimAsync(
-                                asking.Viewer,
-                                request.Items!,
-                                http.IdempotencyOf(asking.Viewer),
-                                asking.Language
-                            )
-                        )
-                        : Problems.Of(BulkCommands.TooMany, http)
-            )
-            .Describe("ClaimManyWorkItems", "Claim several work items");
-        items
-            .MapPost(
-                "release",
-                async Task<Results<Ok<BulkView>, ProblemHttpResult>> (
-                    ReleaseRequest request,
-                    Asking asking,
-                    BulkCommands acts,
-                    HttpContext http
-                ) =>
-                    Fits(request.Items?.Count)
-                        ? TypedResults.Ok(
-                            await acts.ReleaseAsync(
-                                asking.Viewer,
-                                request.Items!,
-                                http.IdempotencyOf(asking.Viewer),
-                                asking.Language
-                            )
-                        )
-                        : Problems.Of(BulkCommands.TooMany, http)
-            )
-            .Describe("ReleaseManyWorkItems", "Give several work items back");
+        items.MapPost("complete", Complete).Describe("CompleteManyWorkItems", "Complete several work items");
+        items.MapPost("claim", Claim).Describe("ClaimManyWorkItems", "Claim several work items");
+        items.MapPost("release", Release).Describe("ReleaseManyWorkItems", "Give several work items back");
         items.MapPost("hand-over", HandOver).Describe("HandOverWorkItems", "Hand several work items to a colleague");
     }
 
-    private static async Task<Results<Ok<BulkView>, ProblemHttpResult>> HandOver(
-        HandOverRequest request,
-        Asking asking,
-        BulkCommands acts,
-        AccountStore accounts,
-        HttpContext http
-    ) =>
-        !Fits(request.Items?.Count) ? Problems.Of(BulkCommands.TooMany, http)
-        : await People.FindAsync(request.To, accounts) is { } to
+    private static async Task<Answer> Complete(CompleteManyRequest request, Asking asking, BulkCommands acts) =>
+        Fits(request.Items?.Count)
+            ? TypedResults.Ok(await acts.CompleteAsync(asking.Viewer, request, asking.Idempotency(), asking.Language))
+            : asking.Refuse(BulkCommands.TooMany);
+
+    private static async Task<Answer> Claim(ReleaseRequest request, Asking asking, BulkCommands acts) =>
+        Fits(request.Items?.Count)
             ? TypedResults.Ok(
-                await acts.HandOverAsync(
-                    asking.Viewer,
-                    request.Items!,
-                    to,
-                    request.Reason,
-                    http.IdempotencyOf(asking.Viewer),
-                    asking.Language
-                )
+                await acts.ClaimAsync(asking.Viewer, request.Items!, asking.Idempotency(), asking.Language)
             )
-        : Problems.Of(People.Unknown, http);
+            : asking.Refuse(BulkCommands.TooMany);
+
+    private static async Task<Answer> Release(ReleaseRequest request, Asking asking, BulkCommands acts) =>
+        Fits(request.Items?.Count)
+            ? TypedResults.Ok(
+                await acts.ReleaseAsync(asking.Viewer, request.Items!, asking.Idempotency(), asking.Language)
+            )
+            : asking.Refuse(BulkCommands.TooMany);
+
+    private static async Task<Answer> HandOver(HandOverRequest request, Asking asking, BulkCommands acts, People people)
+    {
+        if (!Fits(request.Items?.Count))
+            return asking.Refuse(BulkCommands.TooMany);
+        if (await people.FindAsync(request.To) is not { } to)
+            return asking.Refuse(People.Unknown);
+        var key = asking.Idempotency();
+        return TypedResults.Ok(
+            await acts.HandOverAsync(asking.Viewer, request.Items!, to, request.Reason, key, asking.Language)
+        );
+    }
 
     private static bool Fits(int? count) => count is > 0 and <= PickedItems.Most;
 }

@@ -21,9 +21,9 @@ internal static class SuggestionEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Suggestions");
         suggestions
-            .MapGet("", async (string? cursor, Asking asking, SuggestedWork reads, HttpContext http) =>
+            .MapGet("", async (string? cursor, Asking asking, SuggestedWork reads) =>
                 TypedResults.Ok(
-                    await reads.WaitingAsync(asking.Viewer, cursor, asking.Language, cancel: http.RequestAborted)
+                    await reads.WaitingAsync(asking.Viewer, cursor, asking.Language, cancel: asking.Aborted)
                 )
             )
             .Describe("ListSuggestions", "Cases that are suggested to the caller");
@@ -35,11 +35,10 @@ internal static class SuggestionEndpoints
                     long id,
                     DismissRequest request,
                     Asking asking,
-                    SuggestedWork acts,
-                    HttpContext http
+                    SuggestedWork acts
                 ) =>
-                    await acts.DismissAsync(asking.Viewer, id, request.Reason, http.RequestAborted) is { } refusal
-                        ? Problems.Of(refusal, http)
+                    await acts.DismissAsync(asking.Viewer, id, request.Reason, asking.Aborted) is { } refusal
+                        ? asking.Refuse(refusal)
                         : TypedResults.NoContent()
             )
             .Describe("DismissSuggestion", "Dismiss a suggestion with a reason");
@@ -49,15 +48,14 @@ internal static class SuggestionEndpoints
         long id,
         Asking asking,
         SuggestedWork acts,
-        CaseQueries reads,
-        HttpContext http
+        CaseQueries reads
     )
     {
-        var result = await acts.OpenAsync(asking.Viewer, id, http.IdempotencyOf(asking.Viewer), http.RequestAborted);
+        var result = await acts.OpenAsync(asking.Viewer, id, asking.Idempotency(), asking.Aborted);
         if (result.Refusal is { } refusal)
-            return Problems.Of(refusal, http);
+            return asking.Refuse(refusal);
         return await reads.CaseAsync(asking.Viewer, result.Case!.Value, asking.Language) is { } opened
             ? TypedResults.Created($"/api/cases/{opened.Id}", opened)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
     }
 }

@@ -7,13 +7,14 @@ using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.WorkItems;
+
+using Answer = Results<Ok<WorkItemView>, Ok<CaseView>, NoContent, ProblemHttpResult>;
 
 /// <summary>Work items over HTTP: the boxes, one item with its form, and what its people do with it.</summary>
 internal static class WorkItemEndpoints
@@ -102,87 +103,12 @@ internal static class WorkItemEndpoints
         items.MapGet("{id}", One).Describe("GetWorkItem", "A work item with its form");
         items.MapPost("{id}/complete", Complete).Describe("CompleteWorkItem", "Complete a work item");
         items.MapPut("{id}/draft", SaveDraft).Describe("SaveDraft", "Save what is typed into a work item");
+        items.MapPost("{id}/claim", Claim).Describe("ClaimWorkItem", "Claim a work item");
+        items.MapPost("{id}/release", Release).Describe("ReleaseWorkItem", "Give a claimed work item back");
+        items.MapPost("{id}/take-back", TakeBack).Describe("TakeBackWorkItem", "Take back one's own last completion");
+        items.MapPost("{id}/void", Void).Describe("VoidPart", "Void a finished part of a step");
         items
-            .MapPost(
-                "{id}/claim",
-                (
-                    string id,
-                    Asking asking,
-                    WorkItemCommands acts,
-                    WorkItemQueries reads,
-                    CaseQueries cases,
-                    HttpContext http
-                ) =>
-                    Act(id, asking, reads, cases, http, (viewer, key, idempotency) =>
-                        acts.ClaimAsync(viewer, key, idempotency)
-                    )
-            )
-            .Describe("ClaimWorkItem", "Claim a work item");
-        items
-            .MapPost(
-                "{id}/release",
-                (
-                    string id,
-                    Asking asking,
-                    WorkItemCommands acts,
-                    WorkItemQueries reads,
-                    CaseQueries cases,
-                    HttpContext http
-                ) =>
-                    Act(id, asking, reads, cases, http, (viewer, key, idempotency) =>
-                        acts.ReleaseAsync(viewer, key, idempotency)
-                    )
-            )
-            .Describe("ReleaseWorkItem", "Give a claimed work item back");
-        items
-            .MapPost(
-                "{id}/take-back",
-                (
-                    string id,
-                    Asking asking,
-                    WorkItemCommands acts,
-                    WorkItemQueries reads,
-                    CaseQueries cases,
-                    HttpContext http
-                ) =>
-                    Act(id, asking, reads, cases, http, (viewer, key, idempotency) =>
-                        acts.TakeBackAsync(viewer, key, idempotency)
-                    )
-            )
-            .Describe("TakeBackWorkItem", "Take back one's own last completion");
-        items
-            .MapPost(
-                "{id}/void",
-                (
-                    string id,
-                    VoidRequest request,
-                    Asking asking,
-                    WorkItemCommands acts,
-                    WorkItemQueries reads,
-                    CaseQueries cases,
-                    HttpContext http
-                ) =>
-                    Act(id, asking, reads, cases, http, (viewer, key, idempotency) =>
-                        acts.VoidPartAsync(viewer, key, request.Part, request.Reason, idempotency)
-                    )
-            )
-            .Describe("VoidPart", "Void a finished part of a step");
-        items
-            .MapPost(
-                "{id}/put-off",
-                (
-                    string id,
-                    PutOffRequest request,
-                    Asking asking,
-                    WorkItemCommands acts,
-                    WorkItemQueries reads,
-                    CaseQueries cases,
-                    HttpContext http
-                ) =>
-                    Act(id, asking, reads, cases, http, (viewer, key, idempotency) =>
-                        acts.PutOffAsync(viewer, key, request, idempotency)
-                    )
-            )
+            .MapPost("{id}/put-off", PutOff)
             .Describe("PutOffWorkItem", "Put a row of a shared sheet off to another day");
         items.MapGet("sheets/{sheet}", Sheet).Describe("GetSharedSheet", "A shared sheet with its rows");
         items.MapPost("{id}/delegate", Delegate).Describe("DelegateWorkItem", "Lend a work item to a colleague");
@@ -192,13 +118,12 @@ internal static class WorkItemEndpoints
     private static async Task<Results<Ok<BulkCompletionView>, ProblemHttpResult>> Sheet(
         string sheet,
         Asking asking,
-        BulkCompletionQueries reads,
-        HttpContext http
+        BulkCompletionQueries reads
     ) =>
         SheetKey.Read(sheet) is { } key
         && await reads.ReadAsync(asking.Viewer, key, [], asking.Language) is { Rows.Count: > 0 } found
             ? TypedResults.Ok(found)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Ok<InboxView>> Box(
         [AsParameters] InboxFilter filter,
@@ -209,34 +134,32 @@ internal static class WorkItemEndpoints
     private static async Task<Results<Ok<WorkItemView>, ProblemHttpResult>> One(
         string id,
         Asking asking,
-        WorkItemQueries reads,
-        HttpContext http
+        WorkItemQueries reads
     ) =>
         WorkItemKey.TryParse(id, out var key)
         && await reads.WorkItemAsync(asking.Viewer, key, asking.Language) is { } found
             ? TypedResults.Ok(found)
-            : Problems.Of(Refusals.NotFound, http);
+            : asking.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<CompleteAnswer>, NoContent, ProblemHttpResult>> Complete(
         string id,
         CompleteRequest request,
         Asking asking,
         AgendaCommands agenda,
-        CaseQueries reads,
-        HttpContext http
+        CaseQueries reads
     )
     {
         if (!WorkItemKey.TryParse(id, out var key))
-            return Problems.Of(Refusals.NotFound, http);
+            return asking.Refuse(Refusals.NotFound);
         var (result, unrecorded) = await agenda.CompleteAsync(
             asking.Viewer,
             key,
             request,
             asking.Language,
-            http.IdempotencyOf(asking.Viewer)
+            asking.Idempotency()
         );
         if (result.Refusal is { } refusal)
-            return Problems.Of(refusal, http);
+            return asking.Refuse(refusal);
         // the viewer's access to a restricted case may have ended with this step
         if (await reads.CaseAsync(asking.Viewer, key.Case, asking.Language) is not { } after)
             return TypedResults.NoContent();
@@ -258,52 +181,66 @@ internal static class WorkItemEndpoints
         string id,
         DraftRequest request,
         Asking asking,
-        WorkItemCommands acts,
-        HttpContext http
+        WorkItemCommands acts
     )
     {
         if (!WorkItemKey.TryParse(id, out var key))
-            return Problems.Of(Refusals.NotFound, http);
+            return asking.Refuse(Refusals.NotFound);
         var saving = await acts.SaveDraftAsync(asking.Viewer, key, request);
         return saving.Saved is { } saved
             ? TypedResults.Ok(new DraftAnswer(saved.Version, saved.At.InVietnam))
-            : Problems.Of(saving.Refusal!, http);
+            : asking.Refuse(saving.Refusal!);
     }
 
-    private static async Task<Results<Ok<WorkItemView>, Ok<CaseView>, NoContent, ProblemHttpResult>> Delegate(
-        string id,
-        DelegateRequest request,
-        Asking asking,
-        WorkItemCommands acts,
-        WorkItemQueries reads,
-        CaseQueries cases,
-        AccountStore accounts,
-        HttpContext http
-    ) =>
-        await People.FindAsync(request.To, accounts) is { } to
-            ? await Act(id, asking, reads, cases, http, (viewer, key, idempotency) =>
-                acts.DelegateAsync(viewer, key, to, request.Reason, idempotency)
-            )
-            : Problems.Of(People.Unknown, http);
+    private static Task<Answer> Claim([AsParameters] OnWorkItem on, WorkItemCommands acts) =>
+        on.DoAsync(acts.ClaimAsync);
 
+    private static Task<Answer> Release([AsParameters] OnWorkItem on, WorkItemCommands acts) =>
+        on.DoAsync(acts.ReleaseAsync);
+
+    private static Task<Answer> TakeBack([AsParameters] OnWorkItem on, WorkItemCommands acts) =>
+        on.DoAsync(acts.TakeBackAsync);
+
+    private static Task<Answer> Void([AsParameters] OnWorkItem on, VoidRequest request, WorkItemCommands acts) =>
+        on.DoAsync(
+            (viewer, key, idempotency) => acts.VoidPartAsync(viewer, key, request.Part, request.Reason, idempotency)
+        );
+
+    private static Task<Answer> PutOff([AsParameters] OnWorkItem on, PutOffRequest request, WorkItemCommands acts) =>
+        on.DoAsync((viewer, key, idempotency) => acts.PutOffAsync(viewer, key, request, idempotency));
+
+    private static async Task<Answer> Delegate(
+        [AsParameters] OnWorkItem on,
+        DelegateRequest request,
+        WorkItemCommands acts,
+        People people
+    ) =>
+        await people.FindAsync(request.To) is { } to
+            ? await on.DoAsync(
+                (viewer, key, idempotency) => acts.DelegateAsync(viewer, key, to, request.Reason, idempotency)
+            )
+            : on.Asking.Refuse(People.Unknown);
+}
+
+/// <summary>The work item that a route names, with what every act on it needs.</summary>
+internal sealed record OnWorkItem(
+    [FromRoute(Name = "id")] string Id,
+    Asking Asking,
+    [FromServices] WorkItemQueries Items,
+    [FromServices] CaseQueries Cases
+)
+{
     /// <summary>Runs the act and returns the updated work item. Returns the case if the item no longer exists (it was taken back).</summary>
-    internal static async Task<Results<Ok<WorkItemView>, Ok<CaseView>, NoContent, ProblemHttpResult>> Act(
-        string id,
-        Asking asking,
-        WorkItemQueries reads,
-        CaseQueries cases,
-        HttpContext http,
-        Func<Viewer, WorkItemKey, Idempotency?, Task<ActResult>> act
-    )
+    public async Task<Answer> DoAsync(Func<Viewer, WorkItemKey, Idempotency?, Task<ActResult>> act)
     {
-        if (!WorkItemKey.TryParse(id, out var key))
-            return Problems.Of(Refusals.NotFound, http);
-        var result = await act(asking.Viewer, key, http.IdempotencyOf(asking.Viewer));
+        if (!WorkItemKey.TryParse(Id, out var key))
+            return Asking.Refuse(Refusals.NotFound);
+        var result = await act(Asking.Viewer, key, Asking.Idempotency());
         if (result.Refusal is { } refusal)
-            return Problems.Of(refusal, http);
-        if (await reads.WorkItemAsync(asking.Viewer, key, asking.Language) is { } item)
+            return Asking.Refuse(refusal);
+        if (await Items.WorkItemAsync(Asking.Viewer, key, Asking.Language) is { } item)
             return TypedResults.Ok(item);
-        return await cases.CaseAsync(asking.Viewer, key.Case, asking.Language) is { } @case
+        return await Cases.CaseAsync(Asking.Viewer, key.Case, Asking.Language) is { } @case
             ? TypedResults.Ok(@case)
             : TypedResults.NoContent();
     }

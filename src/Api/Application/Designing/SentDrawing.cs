@@ -1,0 +1,47 @@
+using System.Text.Json;
+using Procedures.Definitions;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Designing;
+
+/// <summary>A drawing that the designer sends without saving it.</summary>
+public static class SentDrawing
+{
+    private static readonly Refusal TooManySteps = new(
+        "too-many-steps",
+        "Quy trình có quá nhiều bước (tối đa 10.000) nên không kiểm tra được.",
+        "The procedure has too many steps (10,000 at most) to be checked."
+    );
+    private static readonly Refusal NoDefinition = new(
+        "no-definition",
+        "Thiếu quy trình cần kiểm tra.",
+        "The procedure to look at is missing."
+    );
+
+    private const int MostSteps = 10_000;
+
+    /// <summary>Reads the drawing of a request, or returns why it cannot be read.</summary>
+    public static Refusal? Read(JsonElement? definition, out WorkflowDocument? document)
+    {
+        document = null;
+        if (definition is not { ValueKind: JsonValueKind.Object } drawn)
+            return NoDefinition;
+        if (
+            drawn.TryGetProperty("root", out var root)
+            && root.ValueKind == JsonValueKind.Object
+            && root.TryGetProperty("activities", out var steps)
+            && steps.ValueKind == JsonValueKind.Array
+            && steps.GetArrayLength() > MostSteps
+        )
+            return TooManySteps;
+        try
+        {
+            document = WorkflowDocument.Parse(drawn.GetRawText());
+            return null;
+        }
+        catch (DefinitionException unread)
+        {
+            return new Refusal("unreadable", unread.Problem.Sentence.Vi, unread.Problem.Sentence.En);
+        }
+    }
+}

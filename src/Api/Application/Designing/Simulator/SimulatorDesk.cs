@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Simulation;
+
+namespace Procedures.Api.Application.Designing.Simulator;
+
+/// <summary>Finds the drawing under test, runs a scenario through it, and shows the result.</summary>
+public sealed class SimulatorDesk(
+    Simulations simulations,
+    DefinitionStore definitions,
+    ReferenceDataCache referenceData,
+    MailAddresses addresses,
+    PaperPress press
+)
+{
+    private static readonly Refusal Empty = new(
+        "no-steps",
+        "Quy trình chưa có bước nào để chạy thử.",
+        "The procedure has no steps to try."
+    );
+
+    /// <summary>The drawing from the designer or a stored version, with the problems found while reading it.</summary>
+    public sealed record Tried(Definition Definition, ImmutableArray<DefinitionProblem> Problems);
+
+    public async Task<(Tried? Tried, Refusal? Refusal)> DefinitionAsync(
+        string procedure,
+        JsonElement? drawn,
+        string? version,
+        CancellationToken cancel
+    )
+    {
+        if (drawn is { ValueKind: JsonValueKind.Object })
+            return SentDrawing.Read(drawn, out var document) is { } refused ? (null, refused) : Read(document!);
+        if (version is null)
+            return referenceData.Current.Definitions.LatestDrawn(procedure) is { } latest
+                ? (new(latest, []), null)
+                : (null, Refusals.NotFound);
+        return await definitions.JsonAsync(version, cancel) is { } json
+            ? Read(WorkflowDocument.Parse(json))
+            : (null, Refusals.NotFound);
+    }
+
+    private static (Tried? Tried, Refusal? Refusal) Read(WorkflowDocument document)
+    {
+        var definition = document.ToDefinition();
+        return definition.Nodes.Count == 0 ? (null, Empty) : (new(definition, document.Problems), null);
+    }
+
+    public Task<(Simulations.Simulation? Simulation, Refusal? Refusal)> RunAsync(
+        Scenario scenario,
+        ScenarioCase variant,
+        Tried tried,
+        CancellationToken cancel
+    ) => simulations.RunAsync(scenario with { Procedure = tried.Definition.Id }, variant, tried.Definition, cancel);
+
+    public SimulationView Show(Simulations.Simulation simulation, Tried tried, Viewer viewer, Language language) =>
+        new SimulationViews(
+            simulation.Run,
+            tried.Definition,
+            simulation.UserNames,
+            viewer,
+            language,
+            addresses,
+            referenceData.Current,
+            press
+        ).Show(tried.Problems);
+}

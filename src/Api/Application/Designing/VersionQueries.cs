@@ -1,0 +1,60 @@
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Designing;
+
+namespace Procedures.Api.Application.Designing;
+
+public sealed record VersionView(
+    string Id,
+    int Version,
+    string State,
+    string Author,
+    DateTimeOffset At,
+    string? Reason,
+    int Cases,
+    int Open,
+    int Revision
+);
+
+/// <summary>Lists the versions of procedures.</summary>
+public sealed class VersionQueries(DefinitionVersionStore versions, PublicationStore publications)
+{
+    /// <summary>The versions of one procedure, each with the cases that the viewer may count.</summary>
+    public async Task<VersionView[]> OfAsync(Viewer viewer, string procedure)
+    {
+        var counts = await publications.CountAsync(procedure, viewer.ForReads());
+        return [.. (await versions.OfAsync(procedure)).Select(ViewOf)];
+
+        VersionView ViewOf(DefinitionVersion version)
+        {
+            var (cases, open) = counts.GetValueOrDefault(version.Id);
+            var at = (version.PublishedAt ?? version.SavedAt).InVietnam;
+            return new(
+                version.Id,
+                version.Version,
+                version.State,
+                version.AuthorName,
+                at,
+                version.Reason,
+                cases,
+                open,
+                version.Revision
+            );
+        }
+    }
+
+    /// <summary>Finds the versions whose name or procedure holds all the words, with or without diacritics.</summary>
+    public async Task<IEnumerable<DefinitionVersion>> SearchAsync(VersionOptions options, string? typed)
+    {
+        var words = Folded.Of(typed).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        return (await versions.AllAsync())
+            .GroupBy(version => version.Procedure)
+            .SelectMany(group => options.Of([.. group]))
+            .Where(version => words.All(Folded.Of($"{version.Name} {version.Procedure}").Contains));
+    }
+
+    /// <summary>Checks that no other procedure has this name.</summary>
+    public async Task<bool> IsNameFreeAsync(string? name, string? procedure) =>
+        (await versions.AllAsync()).All(version =>
+            !version.IsLatest || version.Procedure == procedure || Folded.Of(version.Name) != Folded.Of(name)
+        );
+}
