@@ -50,7 +50,7 @@ internal sealed partial record Answer(int Status, string Text, string Told)
                 headers.Append(CultureInfo.InvariantCulture, $"{name}: {string.Join(',', values)}\n");
         var type = answer.Content.Headers.ContentType?.MediaType ?? "";
         var text =
-            type == SheetWriter.ContentType ? await SheetOf(answer)
+            type == Workbook.ContentType ? await SheetOf(answer)
             : type == PdfFile.ContentType ? await Poppler.TextAsync(await answer.Content.ReadAsByteArrayAsync())
             : type == FileTypes.Docx ? await PartOf(answer, "word/document.xml")
             : type.Contains("text", StringComparison.Ordinal) || type.Contains("json", StringComparison.Ordinal)

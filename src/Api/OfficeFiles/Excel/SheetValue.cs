@@ -50,12 +50,12 @@ public readonly record struct SheetValue
     internal string? Excel => Number?.ToString(CultureInfo.InvariantCulture);
 }
 
-/// <summary>The display format of a number. The values are the indexes of the workbook's styles.</summary>
+/// <summary>The display format of a number.</summary>
 internal enum SheetStyle
 {
-    Plain = 0,
-    Day = 3,
-    Moment = 6,
+    Plain,
+    Day,
+    Moment,
 }
 
 /// <param name="Width">in characters</param>

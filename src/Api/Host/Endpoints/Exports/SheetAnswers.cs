@@ -29,7 +29,7 @@ internal static class SheetAnswers
         {
             (name, refusal) = await write(file);
             file.Position = 0;
-            return name is null ? (null, refusal) : (TypedResults.File(file, SheetWriter.ContentType, name), null);
+            return name is null ? (null, refusal) : (TypedResults.File(file, Workbook.ContentType, name), null);
         }
         finally
         {

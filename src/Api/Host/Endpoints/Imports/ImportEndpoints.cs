@@ -150,7 +150,7 @@ internal static class ImportEndpoints
         if (!await acts.WriteErrorsAsync(asking.Viewer, number, made, asking.Language, asking.Aborted))
             return asking.Refuse(Refusals.NotFound);
         asking.Http.Response.Headers.CacheControl = "private, no-store";
-        return TypedResults.File(made.ToArray(), SheetWriter.ContentType, $"dong-loi-{number}.xlsx");
+        return TypedResults.File(made.ToArray(), Workbook.ContentType, $"dong-loi-{number}.xlsx");
     }
 
     private static async Task<Results<Ok<ImportView>, ProblemHttpResult>> AnswerAsync(

@@ -36,7 +36,7 @@ internal static class RowFileEndpoints
         using var file = new MemoryStream();
         var (name, refusal) = await export.WriteAsync(asking.Viewer, key, typed, asking.Language, file);
         return refusal is null
-            ? TypedResults.File(file.ToArray(), SheetWriter.ContentType, name)
+            ? TypedResults.File(file.ToArray(), Workbook.ContentType, name)
             : Problems.Of(refusal, http);
     }
 }

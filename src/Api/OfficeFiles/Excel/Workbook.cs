@@ -1,0 +1,101 @@
+using System.IO.Compression;
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace Procedures.Api.OfficeFiles.Excel;
+
+/// <summary>Streams an Excel file, one sheet after the other. It holds no rows in memory, so the whole province takes a second.</summary>
+public sealed partial class Workbook(Stream to) : IDisposable
+{
+    public const string ContentType = SheetTypes + ".sheet";
+
+    internal const string Namespace = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
+    private const string SheetTypes = "application/vnd.openxmlformats-officedocument.spreadsheetml";
+    private const string Relations = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+    private const string Package = "http://schemas.openxmlformats.org/package/2006";
+
+    private readonly ZipArchive zip = new(to, ZipArchiveMode.Create, leaveOpen: true);
+    private readonly List<CellStyle> styles = [new()];
+    private readonly List<Worksheet> sheets = [];
+
+    /// <summary>Begins a sheet, and ends the one before it.</summary>
+    public Worksheet Add(string name, SheetSetup setup)
+    {
+        sheets.LastOrDefault()?.End();
+        var entry = zip.CreateEntry($"xl/worksheets/sheet{sheets.Count + 1}.xml", CompressionLevel.Fastest);
+        sheets.Add(new Worksheet(this, entry.Open(), Allowed(name), setup));
+        return sheets[^1];
+    }
+
+    /// <summary>Returns the number by which cells name a style.</summary>
+    public int NumberOf(CellStyle style)
+    {
+        if (!styles.Contains(style))
+            styles.Add(style);
+        return styles.IndexOf(style);
+    }
+
+    internal int Quoted(int style) => NumberOf(styles[style] with { IsQuoted = true });
+
+    /// <summary>Completes the workbook; without it the file cannot be opened.</summary>
+    public void Dispose()
+    {
+        sheets[^1].End();
+        var tabs = ForSheets((sheet, n) => $"""<sheet name="{Xml(sheet.Name)}" sheetId="{n}" r:id="sheet{n}"/>""");
+        var names = ForSheets((sheet, n) => sheet.DefinedNames(n - 1));
+        Part(
+            "xl/workbook.xml",
+            $"""<workbook xmlns="{Namespace}" xmlns:r="{Relations}"><sheets>{tabs}</sheets><definedNames>{names}</definedNames></workbook>"""
+        );
+        Part("xl/styles.xml", StyleSheet.Of(styles));
+
+        var toSheets = ForSheets((_, n) => Relation($"sheet{n}", "worksheet", $"worksheets/sheet{n}.xml"));
+        RelationsPart("xl/_rels/workbook.xml.rels", toSheets + Relation("styles", "styles", "styles.xml"));
+        RelationsPart("_rels/.rels", Relation("book", "officeDocument", "xl/workbook.xml"));
+
+        var sheetTypes = ForSheets((_, n) => TypeOf($"worksheets/sheet{n}", "worksheet"));
+        Part(
+            "[Content_Types].xml",
+            $"""
+            <Types xmlns="{Package}/content-types">
+            <Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>
+            <Default Extension="xml" ContentType="application/xml"/>
+            {TypeOf("workbook", "sheet.main")}{sheetTypes}{TypeOf("styles", "styles")}
+            </Types>
+            """
+        );
+        zip.Dispose();
+    }
+
+    internal static string Xml(string text) => System.Security.SecurityElement.Escape(text);
+
+    private string ForSheets(Func<Worksheet, int, string> xml) =>
+        string.Concat(sheets.Select((sheet, i) => xml(sheet, i + 1)));
+
+    private static string Relation(string id, string type, string target) =>
+        $"""<Relationship Id="{id}" Type="{Relations}/{type}" Target="{target}"/>""";
+
+    private static string TypeOf(string part, string type) =>
+        $"""<Override PartName="/xl/{part}.xml" ContentType="{SheetTypes}.{type}+xml"/>""";
+
+    private void RelationsPart(string entry, string relations) =>
+        Part(entry, $"""<Relationships xmlns="{Package}/relationships">{relations}</Relationships>""");
+
+    private void Part(string entry, string xml)
+    {
+        using var part = new StreamWriter(zip.CreateEntry(entry).Open(), new UTF8Encoding(false));
+        part.Write("""<?xml version="1.0" encoding="UTF-8" standalone="yes"?>""");
+        part.Write(xml);
+    }
+
+    /// <summary>Excel refuses a name that is empty, too long, or begins or ends with an apostrophe.</summary>
+    private static string Allowed(string name)
+    {
+        const int LongestName = 31;
+        var allowed = Spelling.Cut(SheetName().Replace(name, " "), LongestName).Trim(' ', '\'');
+        return allowed.Length > 0 ? allowed : "Danh sách";
+    }
+
+    [GeneratedRegex(@"[\[\]:*?/\\\p{C}]", RegexOptions.CultureInvariant)]
+    private static partial Regex SheetName();
+}

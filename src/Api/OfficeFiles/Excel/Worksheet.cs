@@ -1,0 +1,157 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using System.Xml;
+using static System.FormattableString;
+
+namespace Procedures.Api.OfficeFiles.Excel;
+
+/// <summary>The shape of a sheet. It is printed on A4, one page wide.</summary>
+/// <param name="Widths">of the columns, in characters</param>
+/// <param name="HeaderRow">counted from 1; it is frozen, and repeats on each printed page</param>
+public sealed record SheetSetup(IReadOnlyList<double> Widths, int HeaderRow)
+{
+    /// <summary>A list has a filter and is printed in landscape. A form is printed upright, with a margin for binding.</summary>
+    public bool IsList { get; init; }
+}
+
+/// <summary>A sheet that is being written. Rows come from the top, and their cells from the left. Columns are counted from 0.</summary>
+public sealed partial class Worksheet
+{
+    private const int LongestText = 32_767;
+
+    private readonly Workbook book;
+    private readonly XmlWriter xml;
+    private readonly SheetSetup setup;
+    private readonly string[] letters;
+    private readonly char[] beginning = new char[128];
+    private readonly List<string> merged = [];
+    private int row;
+
+    internal Worksheet(Workbook book, Stream to, string name, SheetSetup setup)
+    {
+        this.book = book;
+        this.setup = setup;
+        Name = name;
+        letters = [.. setup.Widths.Select((_, column) => XlsxBook.Letters(column))];
+        xml = XmlWriter.Create(to, new XmlWriterSettings { Encoding = new UTF8Encoding(false), CloseOutput = true });
+        xml.WriteStartElement("worksheet", Workbook.Namespace);
+        xml.WriteRaw("""<sheetPr><pageSetUpPr fitToPage="1"/></sheetPr><sheetViews><sheetView workbookViewId="0">""");
+        xml.WriteRaw(
+            $"""<pane ySplit="{setup.HeaderRow}" topLeftCell="A{setup.HeaderRow + 1}" activePane="bottomLeft" state="frozen"/>"""
+        );
+        xml.WriteRaw("</sheetView></sheetViews><cols>");
+        foreach (var (i, width) in setup.Widths.Index())
+            xml.WriteRaw(Invariant($"""<col min="{i + 1}" max="{i + 1}" width="{width}" customWidth="1"/>"""));
+        xml.WriteRaw("</cols>");
+        xml.WriteStartElement("sheetData");
+    }
+
+    internal string Name { get; }
+
+    /// <param name="height">in points; null lets the row grow with its text</param>
+    public void BeginRow(double? height = null)
+    {
+        if (row++ > 0)
+            xml.WriteEndElement();
+        xml.WriteStartElement("row");
+        // the format allows a row without its number, but some readers need it
+        xml.WriteAttributeString("r", XmlConvert.ToString(row));
+        if (height is null)
+            return;
+        xml.WriteAttributeString("ht", XmlConvert.ToString(height.Value));
+        xml.WriteAttributeString("customHeight", "1");
+    }
+
+    /// <summary>Writes a cell. An empty one still shows its border and its background.</summary>
+    public void Cell(int column, SheetValue value, int style)
+    {
+        if (value.Excel is { } number)
+            Write(column, style, "><v>", number, "</v></c>");
+        else if (Clean(value.Text) is { Length: > 0 } text)
+        {
+            var looksLikeFormula = text[0] is '=' or '+' or '-' or '@' or '\t' or '\r' or '\n';
+            var asText = looksLikeFormula ? book.Quoted(style) : style;
+            Write(column, asText, " t=\"inlineStr\"><is><t xml:space=\"preserve\">", text, "</t></is></c>");
+        }
+        else
+            Write(column, style, "/>", "", "");
+    }
+
+    /// <summary>Writes a formula with its result, for readers that do not compute.</summary>
+    public void Formula(int column, string formula, SheetValue result, int style)
+    {
+        var opening = result.Excel is null ? " t=\"str\"><f>" : "><f>";
+        Write(column, style, opening, formula, $"</f><v>{result.Excel ?? Workbook.Xml(result.Text ?? "")}</v></c>");
+    }
+
+    public void Merge(int first, int last) => merged.Add($"<mergeCell ref=\"{Address(first)}:{Address(last)}\"/>");
+
+    /// <summary>The address of a cell in the current row, such as C12.</summary>
+    public string Address(int column) => $"{Letters(column)}{row}";
+
+    internal void End()
+    {
+        xml.WriteEndElement();
+        xml.WriteEndElement();
+        if (setup.IsList)
+            xml.WriteRaw($"""<autoFilter ref="A{setup.HeaderRow}:{letters[^1]}{row}"/>""");
+        if (merged.Count > 0)
+            xml.WriteRaw($"<mergeCells>{string.Concat(merged)}</mergeCells>");
+        var (left, orientation) = setup.IsList ? ("0.4", "landscape") : ("0.8", "portrait");
+        xml.WriteRaw($"""<pageMargins left="{left}" right="0.4" top="0.6" bottom="0.6" header="0.3" footer="0.3"/>""");
+        xml.WriteRaw($"""<pageSetup paperSize="9" orientation="{orientation}" fitToHeight="0"/>""");
+        xml.WriteRaw("<headerFooter><oddFooter>&amp;C&amp;P/&amp;N</oddFooter></headerFooter>");
+        xml.WriteEndElement();
+        xml.Dispose();
+    }
+
+    /// <summary>The workbook names the row that each page repeats, and the range of the filter.</summary>
+    internal string DefinedNames(int position)
+    {
+        var sheet = Workbook.Xml($"'{Name.Replace("'", "''", StringComparison.Ordinal)}'");
+        var header = setup.HeaderRow;
+        var range = $"{sheet}!$A${header}:${letters[^1]}${row}";
+        var filter =
+            $"""<definedName name="_xlnm._FilterDatabase" localSheetId="{position}" hidden="1">{range}</definedName>""";
+        var titles =
+            $"""<definedName name="_xlnm.Print_Titles" localSheetId="{position}">{sheet}!${header}:${header}</definedName>""";
+        return setup.IsList ? filter + titles : titles;
+    }
+
+    private string Letters(int column) => column < letters.Length ? letters[column] : XlsxBook.Letters(column);
+
+    /// <summary>There are millions of cells, so the tags are written as raw XML, and only the content is escaped.</summary>
+    private void Write(int column, int style, string opening, string content, string closing)
+    {
+        beginning
+            .AsSpan()
+            .TryWrite(
+                CultureInfo.InvariantCulture,
+                $"<c r=\"{Letters(column)}{row}\" s=\"{style}\"{opening}",
+                out var length
+            );
+        xml.WriteRaw(beginning, 0, length);
+        xml.WriteString(content);
+        xml.WriteRaw(closing);
+    }
+
+    /// <summary>
+    /// Removes characters that XML does not allow. Excel reads "_x0041_" as a character code, so such text is escaped to keep it as typed.
+    /// </summary>
+    private static string? Clean(string? text)
+    {
+        if (text is null)
+            return null;
+        if (text.Length > LongestText)
+            text = text[..LongestText];
+        if (text.AsSpan().ContainsAnyExceptInRange(' ', '\uD7FF') && text.Any(letter => !XmlConvert.IsXmlChar(letter)))
+            text = string.Concat(
+                text.EnumerateRunes().Where(rune => rune.Value >= 0x10000 || XmlConvert.IsXmlChar((char)rune.Value))
+            );
+        return text.Contains("_x", StringComparison.Ordinal) ? Escape().Replace(text, "_x005F_x$1_") : text;
+    }
+
+    [GeneratedRegex("_x([0-9A-Fa-f]{4})_", RegexOptions.CultureInvariant)]
+    private static partial Regex Escape();
+}
