@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Microsoft.Extensions.Time.Testing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;
@@ -8,12 +9,12 @@ namespace Procedures.Api.Tests.Access;
 /// <summary>A demo whose real time stands still until a test lets it pass. Each test takes an account of its own.</summary>
 public class AccountsHost : AHost
 {
-    private readonly StoppedClock clock = new();
+    private readonly FakeTimeProvider clock = new(TimeProvider.System.GetUtcNow());
     private int taken;
 
-    public DateTimeOffset Now => clock.Now;
+    public DateTimeOffset Now => clock.GetUtcNow();
 
-    public void Pass(TimeSpan time) => clock.Now += time;
+    public void Pass(TimeSpan time) => clock.Advance(time);
 
     /// <summary>An account that no other test uses. The administrator and the clerk are left for tests that name them.</summary>
     public string NextUser() =>
@@ -62,13 +63,6 @@ public class AccountsHost : AHost
     }
 
     protected override void AddServices(IServiceCollection services) => services.AddSingleton<TimeProvider>(clock);
-
-    private sealed class StoppedClock : TimeProvider
-    {
-        public DateTimeOffset Now { get; set; } = System.GetUtcNow();
-
-        public override DateTimeOffset GetUtcNow() => Now;
-    }
 }
 
 public sealed class PostgresAccountsHost(PostgresServer server) : AccountsHost

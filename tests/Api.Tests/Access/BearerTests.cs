@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using Microsoft.AspNetCore.TestHost;
+using Microsoft.Extensions.Time.Testing;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
 using Procedures.Api.Host.Access;
@@ -11,7 +12,7 @@ namespace Procedures.Api.Tests.Access;
 public sealed class BearerTests : IAsyncLifetime
 {
     private readonly byte[] _key = RandomNumberGenerator.GetBytes(AccessTokenKey.LeastOctets);
-    private readonly HandDrivenClock _clock = new(new DateTimeOffset(2026, 1, 5, 8, 0, 0, 400, TimeSpan.FromHours(7)));
+    private readonly FakeTimeProvider _clock = new(new DateTimeOffset(2026, 1, 5, 1, 0, 0, 400, TimeSpan.Zero));
     private WebApplication _host = null!;
     private HttpClient _http = null!;
 
@@ -50,9 +51,9 @@ public sealed class BearerTests : IAsyncLifetime
     public async Task A_token_lasts_eight_hours_and_not_a_second_longer()
     {
         var token = Tokens.Issue("17", "Đảng viên 0123");
-        _clock.Now += AccessTokens.Lifetime - TimeSpan.FromSeconds(1);
+        _clock.Advance(AccessTokens.Lifetime - TimeSpan.FromSeconds(1));
         (await StatusAsync(token)).ShouldBe(HttpStatusCode.OK);
-        _clock.Now += TimeSpan.FromSeconds(1);
+        _clock.Advance(TimeSpan.FromSeconds(1));
         (await StatusAsync(token)).ShouldBe(HttpStatusCode.Unauthorized);
     }
 
@@ -138,8 +139,8 @@ public sealed class BearerTests : IAsyncLifetime
                 Issuer = issuer,
                 Audience = audience,
                 Claims = new Dictionary<string, object> { [AccountClaims.Account] = "17" },
-                NotBefore = _clock.Now.UtcDateTime.AddMinutes(-1),
-                Expires = _clock.Now.UtcDateTime.AddHours(1),
+                NotBefore = _clock.GetUtcNow().UtcDateTime.AddMinutes(-1),
+                Expires = _clock.GetUtcNow().UtcDateTime.AddHours(1),
                 SigningCredentials = new SigningCredentials(new SymmetricSecurityKey(key), algorithm),
             }
         );
@@ -156,12 +157,5 @@ public sealed class BearerTests : IAsyncLifetime
         using var request = new HttpRequestMessage(HttpMethod.Get, "/");
         request.Headers.TryAddWithoutValidation("Authorization", "Bearer " + token);
         return await _http.SendAsync(request);
-    }
-
-    private sealed class HandDrivenClock(DateTimeOffset now) : TimeProvider
-    {
-        public DateTimeOffset Now { get; set; } = now;
-
-        public override DateTimeOffset GetUtcNow() => Now.ToUniversalTime();
     }
 }

@@ -3,6 +3,7 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Infrastructure;
+using Procedures.Api.Tests.Timers;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Faults;
@@ -55,7 +56,7 @@ internal sealed class FaultHost : IAsyncDisposable
                 services.RemoveTickingWork();
                 if (watch is not null)
                     services.AddSingleton(watch);
-                services.AddSingleton<TimeProvider>(new LaterTime(later));
+                services.AddSingleton<TimeProvider>(new ShiftedClock { Shift = later });
             }));
     }
 
@@ -106,10 +107,5 @@ internal sealed class FaultHost : IAsyncDisposable
     {
         Http.Dispose();
         await factory.DisposeAsync();
-    }
-
-    private sealed class LaterTime(TimeSpan by) : TimeProvider
-    {
-        public override DateTimeOffset GetUtcNow() => System.GetUtcNow() + by;
     }
 }

@@ -140,7 +140,7 @@ public sealed class GatewayTests(PostgresServer postgres)
 
     private static async Task<(string State, int Tries)> SendAsync(TimersHost host, int afterSeconds = 0)
     {
-        host.Time.Pass(TimeSpan.FromSeconds(afterSeconds));
+        host.Time.Advance(TimeSpan.FromSeconds(afterSeconds));
         await host.Get<MessageSender>().SendDueAsync();
         var latest = (await host.EnvelopesAsync()).Last(row => row.Kind == MailKinds.Message);
         return (latest.State, latest.Attempts);

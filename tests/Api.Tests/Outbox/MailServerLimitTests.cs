@@ -93,9 +93,9 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
 
         (await host.Sender.SendDueAsync()).ShouldBe(new OutboxRun(Sent: 5, 0, 0, 0));
         (await server.MailsAsync(5))[0].Subject.ShouldContain("1 việc");
-        host.Time.Pass(TimeSpan.FromSeconds(59));
+        host.Time.Advance(TimeSpan.FromSeconds(59));
         (await host.Sender.SendDueAsync()).ShouldBe(OutboxRun.Nothing);
-        host.Time.Pass(TimeSpan.FromSeconds(1));
+        host.Time.Advance(TimeSpan.FromSeconds(1));
         (await host.Sender.SendDueAsync()).Sent.ShouldBe(5);
     }
 
@@ -107,7 +107,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         await QueueUrgentAsync();
 
         (await host.Sender.SendDueAsync()).Sent.ShouldBe(0);
-        host.Time.Pass(Minute);
+        host.Time.Advance(Minute);
         (await host.Sender.SendDueAsync()).Sent.ShouldBe(3);
     }
 
@@ -124,7 +124,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         {
             await QueueUrgentAsync();
             all += await host.Sender.SendDueAsync();
-            host.Time.Pass(TimeSpan.FromHours(1));
+            host.Time.Advance(TimeSpan.FromHours(1));
         }
         all.ShouldBe(new OutboxRun(Sent: 21, 0, Waiting: 20, Failed: 1));
     }
@@ -137,7 +137,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         await host.Sender.SendDueAsync();
         await server.TakeAllAsync();
 
-        host.Time.Pass(TimeSpan.FromHours(-7));
+        host.Time.AdjustTime(host.Time.GetUtcNow().AddHours(-7));
         (await host.Sender.SendDueAsync()).Sent.ShouldBe(3);
     }
 
@@ -187,7 +187,7 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         {
             (++ticks).ShouldBeLessThan(500);
             (await host.Sender.SendDueAsync()).Failed.ShouldBe(0);
-            host.Time.Pass(every);
+            host.Time.Advance(every);
             await server.PassAsync(every);
         }
         log.WriteLine($"{server.Mails.Count} mails in {ticks * every} over {server.Connections} connections");

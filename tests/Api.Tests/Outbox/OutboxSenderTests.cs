@@ -28,7 +28,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
         for (var minute = 0; minute < 60; minute++)
         {
             (await host.Sender.SendDueAsync()).ShouldBe(new OutboxRun(0, 0, Waiting: 4, 0));
-            host.Time.Pass(TimeSpan.FromMinutes(1));
+            host.Time.Advance(TimeSpan.FromMinutes(1));
         }
         (await SinglesAsync(host)).ShouldAllBe(one =>
             one.State == "queued" && one.Attempts == 0 && one.LastAnswer != null
@@ -59,7 +59,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
         for (var day = 0; day < 10; day++)
         {
             (await host.Sender.SendDueAsync()).Waiting.ShouldBe(1);
-            host.Time.Pass(TimeSpan.FromDays(1));
+            host.Time.Advance(TimeSpan.FromDays(1));
         }
         (await SinglesAsync(host)).Single().State.ShouldBe("queued");
         (await SinglesAsync(host)).Single().LastAnswer!.ShouldStartWith("535");
@@ -98,9 +98,9 @@ public class OutboxSenderTests(ITestOutputHelper log)
         await host.QueueAsync(await host.ReceivedAsync(ReceivedOn), 1);
 
         (await host.Sender.SendDueAsync()).Waiting.ShouldBe(1);
-        host.Time.Pass(TimeSpan.FromSeconds(59));
+        host.Time.Advance(TimeSpan.FromSeconds(59));
         (await host.Sender.SendDueAsync()).ShouldBe(OutboxRun.Nothing);
-        host.Time.Pass(TimeSpan.FromSeconds(1));
+        host.Time.Advance(TimeSpan.FromSeconds(1));
         (await host.Sender.SendDueAsync()).Waiting.ShouldBe(1);
         var envelope = (await SinglesAsync(host)).Single();
         (envelope.State, envelope.Attempts, envelope.LastAnswer).ShouldBe(("queued", 2, "451 Try again later"));
@@ -108,7 +108,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
 
         for (var hour = 0; hour < 80; hour++)
         {
-            host.Time.Pass(TimeSpan.FromHours(1));
+            host.Time.Advance(TimeSpan.FromHours(1));
             await host.Sender.SendDueAsync();
         }
         (await SinglesAsync(host)).Single().State.ShouldBe("given-up");
@@ -125,7 +125,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
         var lost = (await host.Get<Outbox>().ClaimAsync(100)).ShouldHaveSingleItem();
 
         (await host.Sender.SendDueAsync()).ShouldBe(OutboxRun.Nothing);
-        host.Time.Pass(TimeSpan.FromMinutes(16));
+        host.Time.Advance(TimeSpan.FromMinutes(16));
         (await host.Sender.SendDueAsync()).Sent.ShouldBe(1);
 
         (await server.MailsAsync(1))[0]
@@ -146,11 +146,11 @@ public class OutboxSenderTests(ITestOutputHelper log)
         await host.QueueAsync(await host.ReceivedAsync(ReceivedOn), 1);
 
         (await host.Sender.SendDueAsync()).Waiting.ShouldBe(1);
-        host.Time.Pass(TimeSpan.FromMinutes(59));
+        host.Time.Advance(TimeSpan.FromMinutes(59));
         (await host.Sender.SendDueAsync()).ShouldBe(OutboxRun.Nothing);
-        host.Time.Pass(TimeSpan.FromMinutes(1));
+        host.Time.Advance(TimeSpan.FromMinutes(1));
         (await host.Sender.SendDueAsync()).Failed.ShouldBe(1);
-        host.Time.Pass(TimeSpan.FromDays(3));
+        host.Time.Advance(TimeSpan.FromDays(3));
         (await host.Sender.SendDueAsync()).ShouldBe(OutboxRun.Nothing);
 
         (await server.MailsAsync(2)).Select(mail => mail.MessageId).Distinct().ShouldHaveSingleItem();

@@ -6,6 +6,7 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
+using Microsoft.Extensions.Time.Testing;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Register;
@@ -40,7 +41,7 @@ internal sealed class Office : IAsyncDisposable
     ).HashPassword("", "demo");
 
     private readonly TemporaryFolder folder = new();
-    private readonly ManualTime time = new(TimeProvider.System.GetUtcNow());
+    private readonly FakeTimeProvider time = new(TimeProvider.System.GetUtcNow());
     private readonly Dictionary<PersonId, string> tokens = [];
     private readonly Dictionary<PersonId, HttpClient> browsers = [];
     private readonly Dictionary<string, string?> settings;
@@ -131,7 +132,7 @@ internal sealed class Office : IAsyncDisposable
     /// <summary>Lets a little time pass, and does the work that the program would do in its background.</summary>
     public async Task PassAsync(TimeSpan span)
     {
-        time.Pass(span);
+        time.Advance(span);
         await Get<Rerouting>().FollowAsync();
         await Get<Recounts>().RunAsync();
         await Get<Launching>().RunAsync();

@@ -344,7 +344,7 @@ public abstract class MorningMailTests
 
         await using var back = await SmtpPeer.StartAsync(port: port);
         File.Copy(back.Authority, folder.File("authority.pem"), overwrite: true);
-        host.Time.Pass(TimeSpan.FromMinutes(2));
+        host.Time.Advance(TimeSpan.FromMinutes(2));
         var run = await host.Sender.SendDueAsync();
         run.Waiting.ShouldBe(0);
         var all = await back.MailsAsync(run.Sent);

@@ -19,7 +19,7 @@ public sealed class SchedulerWatchTests(PostgresServer postgres)
     [Fact]
     public async Task A_host_is_not_ready_while_no_job_fires()
     {
-        var clock = new SettableClock();
+        var clock = NewClock();
         await using var host = await TimersHost.StartAsync(clock: null, machineClock: clock);
         var readiness = ActivatorUtilities.CreateInstance<Readiness>(host.Get<IServiceProvider>());
         var scheduler = await host.Get<ISchedulerFactory>().GetScheduler();
@@ -40,7 +40,7 @@ public sealed class SchedulerWatchTests(PostgresServer postgres)
 
     private static async Task SetBackAsync(string? database)
     {
-        var clock = new SettableClock();
+        var clock = NewClock();
         await using var host = await TimersHost.StartAsync(clock: null, postgres: database, machineClock: clock);
         var scheduler = await host.Get<ISchedulerFactory>().GetScheduler();
         await AJobRunsAsync(host, "Người xin vào Đảng 014");
@@ -61,16 +61,9 @@ public sealed class SchedulerWatchTests(PostgresServer postgres)
     }
 
     /// <summary>It begins in an afternoon in Vietnam, so that seven hours earlier is the same day.</summary>
-    private sealed class SettableClock : TimeProvider
-    {
-        public TimeSpan Shift { get; set; } =
-            new DateTimeOffset(2026, 2, 13, 16, 0, 0, Instant.VietnamOffset) - System.GetUtcNow();
-
-        /// <summary>Added to elapsed time.</summary>
-        public TimeSpan Skipped { get; set; }
-
-        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Shift;
-
-        public override long GetTimestamp() => base.GetTimestamp() + (long)(Skipped.TotalSeconds * TimestampFrequency);
-    }
+    private static ShiftedClock NewClock() =>
+        new()
+        {
+            Shift = new DateTimeOffset(2026, 2, 13, 16, 0, 0, Instant.VietnamOffset) - TimeProvider.System.GetUtcNow(),
+        };
 }

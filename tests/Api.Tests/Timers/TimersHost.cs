@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Microsoft.Extensions.Time.Testing;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Exports;
@@ -41,10 +42,10 @@ internal sealed class TimersHost : IAsyncDisposable
     private readonly IHost host;
     private readonly TemporaryFolder folder;
 
-    private TimersHost(IHost host, TemporaryFolder folder, ManualTime time) =>
+    private TimersHost(IHost host, TemporaryFolder folder, FakeTimeProvider time) =>
         (this.host, this.folder, Time) = (host, folder, time);
 
-    public ManualTime Time { get; }
+    public FakeTimeProvider Time { get; }
     public CaseClock Clock => Get<CaseClock>();
     public CaseRunner Runner => Get<CaseRunner>();
     public OutboxSender Sender => Get<OutboxSender>();
@@ -88,7 +89,7 @@ internal sealed class TimersHost : IAsyncDisposable
         };
         await PreparedDatabases.FillAsync(settings);
         builder.Configuration.AddInMemoryCollection(settings);
-        var time = new ManualTime(realTime ?? new DateTimeOffset(2026, 11, 22, 8, 0, 0, TimeSpan.FromHours(7)));
+        var time = new FakeTimeProvider(realTime ?? new DateTimeOffset(2026, 11, 22, 1, 0, 0, TimeSpan.Zero));
         if (clock is not null)
             builder.Services.AddSingleton<TimeProvider>(time);
         if (machineClock is not null)
