@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Api.Application;
 using Procedures.Api.Host.Access;
 using Procedures.Api.Host.Demo;

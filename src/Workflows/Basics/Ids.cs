@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 
 namespace Procedures;
@@ -27,7 +26,7 @@ public readonly record struct PersonId(int Value) : IComparable<PersonId>
 {
     public int CompareTo(PersonId other) => Value.CompareTo(other.Value);
 
-    public override string ToString() => Value.ToString(System.Globalization.CultureInfo.InvariantCulture);
+    public override string ToString() => Value.ToString(CultureInfo.InvariantCulture);
 
     private sealed class PersonIdJson : JsonConverter<PersonId>
     {
@@ -45,7 +44,7 @@ public readonly record struct OrganisationId(int Value) : IComparable<Organisati
 {
     public int CompareTo(OrganisationId other) => Value.CompareTo(other.Value);
 
-    public override string ToString() => Value.ToString(System.Globalization.CultureInfo.InvariantCulture);
+    public override string ToString() => Value.ToString(CultureInfo.InvariantCulture);
 
     private sealed class OrganisationIdJson : JsonConverter<OrganisationId>
     {

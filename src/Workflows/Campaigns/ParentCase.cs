@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-
 namespace Procedures.Campaigns;
 
 /// <summary>The step of another case that opened this one, and the progress that it counts for this one.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Campaigns;
 
 /// <summary>Why somebody comes into the scope of a running campaign, or leaves it.</summary>

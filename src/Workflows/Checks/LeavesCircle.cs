@@ -1,6 +1,5 @@
 using Procedures.Definitions;
 using Procedures.Rules;
-using Procedures.Steps;
 
 namespace Procedures.Checks;
 

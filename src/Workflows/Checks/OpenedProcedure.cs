@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Organisations;

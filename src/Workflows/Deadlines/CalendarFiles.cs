@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
 using Procedures.Rules;
 
 namespace Procedures.Deadlines;

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-
 namespace Procedures.Deadlines;
 
 /// <summary>Why a deadline falls on its day: "30 ngày làm việc kể từ 13/04/2026, bỏ 27/4, 30/4, 1/5".</summary>

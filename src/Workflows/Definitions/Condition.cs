@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-
 namespace Procedures.Definitions;
 
 /// <summary>A question about a case that is true or false. Data, never code; edited as rows.</summary>

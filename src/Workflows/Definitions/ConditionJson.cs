@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-
 namespace Procedures.Definitions;
 
 /// <summary>Reads conditions from a definition.</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Steps;
 
 namespace Procedures.Definitions;
@@ -110,7 +109,7 @@ internal static class FormReading
 
     /// <summary>Reads a field's example. For a repeat, <c>{"rows": 2}</c> gives the number of rows.</summary>
     private static Term? Example(Source source, FieldType type) =>
-        type == FieldType.Repeat && source["rows"].Json is { ValueKind: System.Text.Json.JsonValueKind.Number } rows
+        type == FieldType.Repeat && source["rows"].Json is { ValueKind: JsonValueKind.Number } rows
             ? new LiteralTerm(rows.Clone())
             : source.Term;
 

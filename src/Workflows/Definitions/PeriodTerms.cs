@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text.Json.Nodes;
-
 namespace Procedures.Definitions;
 
 /// <summary>A given day of the first month of the case's period. If the month is too short, it is the month's last day.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Definitions;
 
 /// <summary>A group of steps that makes a procedure easier to read. It has no effect on a case.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
 using Procedures.Records;
 
 namespace Procedures.Definitions;

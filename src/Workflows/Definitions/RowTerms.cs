@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-
 namespace Procedures.Definitions;
 
 /// <summary>The rows at a path for which a condition holds, or one column of them: the points of this year's quarters.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Definitions;
 
 /// <summary>A case of another procedure that an outcome or event opens. The opening case does not wait for it.</summary>

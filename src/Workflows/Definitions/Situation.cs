@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-
 namespace Procedures.Definitions;
 
 /// <summary>Something that happens and calls for a procedure, in everyday words: "Mất thẻ đảng viên".</summary>

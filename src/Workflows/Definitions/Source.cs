@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Steps;
 
 namespace Procedures.Definitions;
@@ -143,12 +141,7 @@ internal readonly record struct Source(
                 return number;
             if (
                 Json.ValueKind == JsonValueKind.String
-                && decimal.TryParse(
-                    Json.GetString(),
-                    System.Globalization.NumberStyles.Number,
-                    System.Globalization.CultureInfo.InvariantCulture,
-                    out number
-                )
+                && decimal.TryParse(Json.GetString(), NumberStyles.Number, CultureInfo.InvariantCulture, out number)
             )
                 return number;
             Error("Cần một số.", "A number is needed.");

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Steps;
 
 namespace Procedures.Definitions;
@@ -144,7 +143,7 @@ internal static class StepReader
 
     private static Outcome Outcome(Source source)
     {
-        if (source.Json.ValueKind == System.Text.Json.JsonValueKind.String)
+        if (source.Json.ValueKind == JsonValueKind.String)
             return new Outcome(source.Text!, new Text(source.Text!));
         var id = source["id"].RequiredText("id");
         return new Outcome(id, source.Label(id))

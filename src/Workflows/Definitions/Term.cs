@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-
 namespace Procedures.Definitions;
 
 /// <summary>Something that has a value in a case: a path or a small computation. See docs/reference/format/terms-and-conditions.md.</summary>

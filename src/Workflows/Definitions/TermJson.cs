@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-
 namespace Procedures.Definitions;
 
 /// <summary>Reads terms from a definition.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Definitions;
 
 /// <summary>A field of Party work. Lists group procedures by it, and the guide has a part for each.</summary>

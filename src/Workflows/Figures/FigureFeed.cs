@@ -1,6 +1,4 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Definitions;
 
 namespace Procedures.Figures;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Organisations;
 
 namespace Procedures.Figures;
@@ -105,8 +104,7 @@ public static class FigureSplit
     private static Text NameOf(string way, string id, OrganisationDirectory tree) =>
         way switch
         {
-            ByUnit => tree.Find(new OrganisationId(int.Parse(id, System.Globalization.CultureInfo.InvariantCulture)))
-                is { } organisation
+            ByUnit => tree.Find(new OrganisationId(int.Parse(id, CultureInfo.InvariantCulture))) is { } organisation
                 ? new(organisation.Name, organisation.NameEn)
                 : new(id),
             ByKind when id == OrganisationKinds.Unsaid => new("Chưa ghi loại hình", "Kind not said"),

@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
-
 namespace Procedures.Mails;
 
 /// <summary>The texts of one mail in one language on one day. The office's overrides replace the shipped texts.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Meetings;
 
 /// <summary>The result of the meeting that a cell had to hold in a month or a quarter.</summary>

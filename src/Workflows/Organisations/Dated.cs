@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Organisations;
 
 /// <summary>A value that holds from a day to a day, both included; without an end it still holds. Days are Vietnamese days.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Organisations;
 
 /// <summary>Loại hình cơ sở: what kind of place an organisation is formed at, as the figures ask for it.</summary>

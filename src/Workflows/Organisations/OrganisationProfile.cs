@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-
 namespace Procedures.Organisations;
 
 /// <summary>The properties of an organisation on a day, apart from its place in the tree.</summary>

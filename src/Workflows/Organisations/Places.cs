@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Organisations;
 
 /// <summary>The organisations in which a post is looked up, relative to the case: the values of <c>of</c> in a procedure.</summary>

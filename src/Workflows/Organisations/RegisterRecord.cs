@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-
 namespace Procedures.Organisations;
 
 /// <summary>A record about a person or an organisation, besides its main row: a rating, a sanction, a congress.</summary>

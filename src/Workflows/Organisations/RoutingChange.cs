@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-
 namespace Procedures.Organisations;
 
 /// <summary>A change after which open work may have to be re-routed, with the reason in words.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Organisations;
 
 /// <summary>Checks an act with a past day against the tree of that day and of every later day.</summary>

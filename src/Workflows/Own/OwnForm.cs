@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Definitions;
 using Procedures.Steps;
 
@@ -23,9 +21,7 @@ public static class OwnForm
         field.ShownWhen?.Holds(
             new FormValues(new TaskStep("own", new("")) { Fields = fields }, null, Nothing.Here)
             {
-                Data = typed is { ValueKind: JsonValueKind.Object } data
-                    ? System.Text.Json.Nodes.JsonObject.Create(data)!
-                    : [],
+                Data = typed is { ValueKind: JsonValueKind.Object } data ? JsonObject.Create(data)! : [],
             }
         ) != false;
 

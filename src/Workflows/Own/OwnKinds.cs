@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Own;
 
 /// <summary>Every kind of content that an office may override, one line each.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Own;
 
 /// <summary>All overrides of the office, queried by kind, key and day. It is immutable and part of the register that every step reads.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using Procedures.Mails;
 using Procedures.Organisations;
 using Procedures.Rules;

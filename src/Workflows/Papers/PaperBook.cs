@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Procedures.Papers;
 
 /// <summary>The book in which a body numbers its papers of a series (QĐ/ĐU). Numbers begin anew with each book.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Papers;
 
 /// <summary>A merge field that the author of a template can choose from a list.</summary>

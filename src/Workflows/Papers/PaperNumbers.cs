@@ -10,7 +10,7 @@ public static class PaperNumbers
     public static int SerialOf(string number)
     {
         var digits = new string([.. number.TrimStart().TakeWhile(char.IsAsciiDigit).Take(9)]);
-        return digits.Length == 0 ? 0 : int.Parse(digits, System.Globalization.CultureInfo.InvariantCulture);
+        return digits.Length == 0 ? 0 : int.Parse(digits, CultureInfo.InvariantCulture);
     }
 
     /// <summary>As it is printed: "05-QĐ/ĐU".</summary>

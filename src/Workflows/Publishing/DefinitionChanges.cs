@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Rules;

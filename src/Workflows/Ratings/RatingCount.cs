@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Ratings;
 
 /// <summary>The number of ratings of one kind with one grade in one place.</summary>

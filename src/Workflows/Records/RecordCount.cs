@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Records;
 
 /// <summary>The result of a figure, with the details behind the number.</summary>

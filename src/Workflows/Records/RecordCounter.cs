@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Figures;
 using Procedures.Organisations;
 using Procedures.Rules;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Running;
 
 /// <summary>What the engine answers: events to write, a refusal, or the facts it still needs.</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Deadlines;
 using Procedures.Organisations;
 using Procedures.Papers;
@@ -63,7 +62,7 @@ public sealed record SharedMeetingFact(OrganisationId Organisation, string Body,
 /// <summary>What the sheet of a vote says of its meeting.</summary>
 /// <param name="CaseNumber">the case in which it was typed</param>
 /// <param name="Sheet">the fields of <see cref="Steps.VoteSheetFields.OfMeeting"/> and no others</param>
-public sealed record SharedMeeting(string CaseNumber, System.Text.Json.JsonElement Sheet);
+public sealed record SharedMeeting(string CaseNumber, JsonElement Sheet);
 
 /// <summary>The subject's cases of a procedure before one, the latest first: array of <see cref="EarlierCase"/>, two dozen at most.</summary>
 /// <param name="UnitPath">for an organisation: its path from the province</param>
@@ -264,8 +263,7 @@ public sealed class Facts(
 
     internal bool FileExists(string file) => (bool)Get(new FileFact(file))!;
 
-    internal System.Text.Json.JsonElement? Draft(int workItem) =>
-        (System.Text.Json.JsonElement?)Get(new DraftFact(workItem));
+    internal JsonElement? Draft(int workItem) => (JsonElement?)Get(new DraftFact(workItem));
 
     internal SharedMeeting? Meeting(OrganisationId organisation, string body, DateOnly on) =>
         (SharedMeeting?)Get(new SharedMeetingFact(organisation, body, on));

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text.Json;
-
 namespace Procedures.Simulation;
 
 /// <summary>What a scenario found wrong.</summary>

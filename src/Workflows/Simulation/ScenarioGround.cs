@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Simulation;
 
 /// <summary>The setting of a scenario: the tree with its people, the cell, and the people and places that the scenario's names refer to.</summary>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;

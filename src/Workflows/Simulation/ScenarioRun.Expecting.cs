@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text.Json;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Records;

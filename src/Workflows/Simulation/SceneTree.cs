@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
 using Procedures.Deadlines;
 using Procedures.Organisations;
 using Procedures.Rules;

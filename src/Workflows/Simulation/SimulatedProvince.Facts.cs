@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Organisations;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Organisations;
 using Procedures.Records;
 using Procedures.Running;

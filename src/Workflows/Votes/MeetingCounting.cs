@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Procedures.Votes;
 
 /// <summary>The result of checking a roll against the quorum.</summary>

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-
 namespace Procedures.Votes;
 
 /// <summary>A row of the table in which people who count by hand look up the votes needed for a base.</summary>

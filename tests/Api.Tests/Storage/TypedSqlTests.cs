@@ -1,5 +1,4 @@
 using System.Reflection;
-using System.Runtime.CompilerServices;
 using FsCheck;
 using FsCheck.Fluent;
 using Procedures.Api.Storage.Database;
@@ -41,20 +40,16 @@ public sealed class TypedSqlTests
         Should.Throw<ArgumentException>(() => new Statement(sql)).Message.ShouldContain("$1 needs one known type");
 
     [Fact]
-    public void Every_statement_of_the_stores_can_be_read()
+    public void No_statement_of_the_stores_sends_a_type_to_the_database()
     {
-        var holders = typeof(Statement)
+        var statements = typeof(Statement)
             .Assembly.GetTypes()
-            .Where(type =>
-                type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic).Any(IsStatement)
-            )
+            .SelectMany(type => type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic))
+            .Where(field => field.FieldType == typeof(Statement))
+            .Select(field => ((Statement)field.GetValue(null)!).Sql)
             .ToList();
 
-        holders.ShouldNotBeEmpty();
-        foreach (var holder in holders)
-            Should.NotThrow(() => RuntimeHelpers.RunClassConstructor(holder.TypeHandle), holder.Name);
-
-        static bool IsStatement(FieldInfo field) =>
-            field.FieldType == typeof(Statement) || field.FieldType == typeof(ManyStatement);
+        statements.ShouldNotBeEmpty();
+        statements.Where(sql => sql != TypedSql.WithoutTypes(sql)).ShouldBeEmpty();
     }
 }

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Microsoft.Extensions.Options;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Mail.Smtp;

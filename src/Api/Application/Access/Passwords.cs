@@ -93,7 +93,7 @@ public static class UserNames
     {
         var free = wanted;
         for (var n = 2; !taken.Add(free); n++)
-            free = wanted + n.ToString(System.Globalization.CultureInfo.InvariantCulture);
+            free = wanted + n.ToString(CultureInfo.InvariantCulture);
         return free;
     }
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.History;

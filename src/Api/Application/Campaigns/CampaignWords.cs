@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Campaigns;

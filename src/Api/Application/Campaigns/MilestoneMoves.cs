@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
@@ -68,10 +67,7 @@ public sealed class MilestoneMoves(
     }
 
     /// <summary>Returns the values from the launching case that the milestones refer to.</summary>
-    public static ImmutableSortedDictionary<string, System.Text.Json.JsonElement> GivenFor(
-        StoredCampaign campaign,
-        Campaign drawn
-    ) =>
+    public static ImmutableSortedDictionary<string, JsonElement> GivenFor(StoredCampaign campaign, Campaign drawn) =>
         campaign
             .Launch.Given.Where(pair => drawn.Looks.Any(reference => reference.Name == pair.Key))
             .ToImmutableSortedDictionary();

@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;

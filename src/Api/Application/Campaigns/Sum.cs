@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Campaigns;

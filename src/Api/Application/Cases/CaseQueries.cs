@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Flowcharts;
 using Procedures.Api.Application.Shared;
@@ -10,7 +8,6 @@ using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
 

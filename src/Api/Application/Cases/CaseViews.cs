@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
-using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;

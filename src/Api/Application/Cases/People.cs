@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Storage.Access;
 using Procedures.Running;
 

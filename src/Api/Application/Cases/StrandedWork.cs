@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.WorkItems;
-using Procedures.Campaigns;
 
 namespace Procedures.Api.Application.Cases;
 

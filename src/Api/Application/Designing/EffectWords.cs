@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Reflection;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Procedures.Organisations;
 
@@ -116,7 +114,7 @@ internal static class EffectWords
             type == typeof(DateOnly) ? "date"
                 : type == typeof(OrganisationId) ? "organisation"
                 : type == typeof(PersonId) ? "member"
-                : type == typeof(System.Text.Json.JsonElement) ? "record"
+                : type == typeof(JsonElement) ? "record"
                 : "text",
             Values.GetValueOrDefault(name) ?? new Text(name),
             !parameter.HasDefaultValue

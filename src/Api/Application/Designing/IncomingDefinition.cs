@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Api.Application.Designing.Bundles;
 using Procedures.Definitions;
 using Procedures.Organisations;

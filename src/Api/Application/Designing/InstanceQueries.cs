@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;

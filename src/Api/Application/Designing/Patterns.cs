@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Designing;

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Steps;
 

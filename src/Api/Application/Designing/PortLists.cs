@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Designing;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Designing.Simulator;
 using Procedures.Api.Application.Systems;
 using Procedures.Api.Application.TwoPeople;
@@ -10,7 +9,6 @@ using Procedures.Api.Storage.Running;
 using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Publishing;
 using Procedures.Rules;
 using Procedures.Running;
 

@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
 using Procedures.Api.Application.Designing.Simulator;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
@@ -157,6 +155,5 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
         return Scenario.Read(story.ToJsonString());
     }
 
-    private static string Written(DateOnly day) =>
-        day.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
+    private static string Written(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 }

@@ -219,7 +219,7 @@ public sealed class TemplateTrials(
         foreach (var name in field.Path.Split('.'))
             words = (words as Dictionary<string, object?>)?.GetValueOrDefault(name);
         return words is null or bool or Dictionary<string, object?> or System.Collections.IList ? null
-            : Convert.ToString(words, System.Globalization.CultureInfo.InvariantCulture) is { } said
+            : Convert.ToString(words, CultureInfo.InvariantCulture) is { } said
                 ? said.Length > LongestExample ? said[..LongestExample] + "…"
                     : said
             : null;

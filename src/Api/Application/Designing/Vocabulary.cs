@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text.Encodings.Web;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using System.Text.Unicode;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Records;

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Procedures.Api.Application.Exports;
 
 /// <summary>The filters of a list, by the parameter names in its page's URL. The search text is "q".</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;

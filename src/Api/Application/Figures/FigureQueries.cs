@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Figures.Forms;
 using Procedures.Api.Application.Register;

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Database;

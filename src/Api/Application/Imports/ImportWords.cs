@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Api.Storage.Imports;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Runtime.CompilerServices;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Shared;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Rules;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Ratings;
 using Procedures.Api.Application.Shared;
 using Procedures.Figures;

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;

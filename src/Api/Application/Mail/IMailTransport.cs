@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Mail.Smtp;
 
 namespace Procedures.Api.Application.Mail;

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Procedures.Api.Application.Mail;
 
 /// <summary>Days as mails write them.</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Storage.Mail;
 using Procedures.Mails;
 using Procedures.Steps;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Storage.Mail;
 using Procedures.Definitions;

@@ -79,7 +79,7 @@ public sealed class DigestQueries(DigestStore store, ReferenceDataCache referenc
                 .. lines
                     .GroupBy(line => line.Consequence)
                     .Select(group => new DigestSectionView(
-                        System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(group.Key.ToString()),
+                        JsonNamingPolicy.KebabCaseLower.ConvertName(group.Key.ToString()),
                         words.Title(group.Key, group.Count()),
                         [
                             .. group.Select(line =>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Viewing;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;

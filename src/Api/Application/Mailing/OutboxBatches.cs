@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;

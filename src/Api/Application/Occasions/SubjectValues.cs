@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Storage.Rules;
 using Procedures.Deadlines;
 using Procedures.Definitions;

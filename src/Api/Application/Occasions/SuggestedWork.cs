@@ -54,8 +54,7 @@ public sealed class SuggestedWork(
             return new([], null);
         var context = views.Context(viewer, language);
         var after =
-            Cursor.Read(cursor, 1) is [var last]
-            && long.TryParse(last, System.Globalization.CultureInfo.InvariantCulture, out var id)
+            Cursor.Read(cursor, 1) is [var last] && long.TryParse(last, CultureInfo.InvariantCulture, out var id)
                 ? id
                 : 0;
         var found = await suggestions.OfAsync(viewer.Person, PostsOf(viewer), after, size + 1, cancel);

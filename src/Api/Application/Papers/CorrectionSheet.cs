@@ -2,7 +2,6 @@ using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Definitions;
-using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers;
 

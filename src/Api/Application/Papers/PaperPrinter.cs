@@ -1,13 +1,9 @@
-using System.Collections.Immutable;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Papers.Issuing;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Definitions;
 using Procedures.Papers;
 using Procedures.Running;
 

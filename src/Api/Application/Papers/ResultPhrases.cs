@@ -1,10 +1,8 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
-using Procedures.Votes;
 using Procedures.Votes.Grades;
 
 namespace Procedures.Api.Application.Papers;

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Excel;

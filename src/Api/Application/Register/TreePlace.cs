@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Database;
 using Procedures.Organisations;

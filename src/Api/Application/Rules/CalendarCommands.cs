@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;

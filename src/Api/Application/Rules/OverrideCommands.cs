@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text.Json;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Storage.Rules;
 using Procedures.Own;

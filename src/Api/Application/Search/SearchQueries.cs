@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Choosing;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Shared;
@@ -6,7 +5,6 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Search;
-using Procedures.Steps;
 
 namespace Procedures.Api.Application.Search;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Meetings;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
@@ -10,7 +9,6 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Setup;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Rules;
 using Procedures.Running;
 

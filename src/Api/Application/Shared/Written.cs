@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Procedures.Api.Application.Shared;
 
 /// <summary>How dates and numbers are written on every page, whatever the language: 05/01/2026, 147.994.</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Issuing;
 using Procedures.Api.Application.Viewing;

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text.Json;
 using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Application.Signing;

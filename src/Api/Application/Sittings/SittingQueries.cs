@@ -6,7 +6,6 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
-using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
 

@@ -1,10 +1,7 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.WorkItems;
-using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Sittings;

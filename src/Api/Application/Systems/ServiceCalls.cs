@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Json;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;

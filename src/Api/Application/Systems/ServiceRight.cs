@@ -1,5 +1,3 @@
-using Procedures.Definitions;
-
 namespace Procedures.Api.Application.Systems;
 
 /// <summary>Something that a service account may do within its unit.</summary>

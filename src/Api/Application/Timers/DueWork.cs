@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Register;

@@ -1,6 +1,4 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Guarding;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Viewing;

@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text.Json;
 using Procedures.Api.Application.Viewing;
-using Procedures.Definitions;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Sittings;
 using Procedures.Api.Application.Viewing;

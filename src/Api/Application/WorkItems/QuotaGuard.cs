@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;

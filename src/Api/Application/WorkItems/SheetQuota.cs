@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text.Json;
 using Procedures.Steps;
 using Procedures.Votes.Grades;
 

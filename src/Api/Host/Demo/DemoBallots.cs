@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Demo;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Application.Occasions;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;

@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Host.Demo;

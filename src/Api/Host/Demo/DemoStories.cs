@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Setup;
 using Procedures.Api.Application.Sittings;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Definitions;

@@ -1,10 +1,7 @@
-using System.Text.Json.Nodes;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;

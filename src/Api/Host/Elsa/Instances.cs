@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
 using Procedures.Api.Application.Designing;
-using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;
 using Procedures.Definitions;
 using Procedures.Running;

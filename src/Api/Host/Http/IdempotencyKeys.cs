@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Procedures.Api.Application.Viewing;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.History;

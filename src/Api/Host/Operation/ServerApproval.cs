@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Api.Application.TwoPeople;
 
 namespace Procedures.Api.Host.Operation;

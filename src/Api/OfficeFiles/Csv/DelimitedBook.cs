@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Running;

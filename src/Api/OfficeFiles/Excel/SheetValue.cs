@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Excel;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
@@ -13,8 +12,6 @@ public sealed record LineFault(string Code, string Field, Text Words);
 /// <summary>An organisation as read from a file. A null property means that the file does not give it.</summary>
 /// <param name="Code">its own code, or a provisional one when the file has none</param>
 /// <param name="Parent">the code of another line or of an organisation of the register; null: unknown</param>
-/// <param name="Members">a sum to compare with, never stored</param>
-/// <param name="Skipped">why the line does not count: row-twice, example, …</param>
 public sealed record OrganisationLine(LinePlace At, string Code, bool Provisional, string Name, string? Parent)
 {
     public string? NameEn { get; init; }
@@ -23,8 +20,12 @@ public sealed record OrganisationLine(LinePlace At, string Code, bool Provisiona
     public string? Area { get; init; }
     public ImmutableArray<string>? Flags { get; init; }
     public DateOnly? Founded { get; init; }
+
+    /// <summary>A sum to compare with, never stored.</summary>
     public int? Members { get; init; }
     public ImmutableArray<LineFault> Faults { get; init; } = [];
+
+    /// <summary>Why the line does not count: row-twice, example, …</summary>
     public string? Skipped { get; init; }
 }
 

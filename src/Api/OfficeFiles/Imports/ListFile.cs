@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;

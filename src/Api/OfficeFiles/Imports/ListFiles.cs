@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Xml;
 using Procedures.Organisations.Matching;
 using Procedures.Running;

@@ -45,7 +45,7 @@ internal static class MemberNumbers
     {
         var (mark, year) = (personal[3] - '0', birth.First.Year);
         return mark / 2 == year / 100 - 19
-            && int.Parse(personal.AsSpan(4, 2), System.Globalization.CultureInfo.InvariantCulture) == year % 100
+            && int.Parse(personal.AsSpan(4, 2), CultureInfo.InvariantCulture) == year % 100
             && (sex is null || mark % 2 == (sex == "female" ? 1 : 0));
     }
 
@@ -54,7 +54,7 @@ internal static class MemberNumbers
     {
         if (
             text.IndexOfAny(['E', 'e']) is > 0 and var power
-            && int.TryParse(text[(power + 1)..], System.Globalization.CultureInfo.InvariantCulture, out var places)
+            && int.TryParse(text[(power + 1)..], CultureInfo.InvariantCulture, out var places)
             && text[..power].All(letter => char.IsAsciiDigit(letter) || letter is '.' or ',')
         )
         {

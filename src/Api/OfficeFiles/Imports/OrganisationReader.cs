@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;

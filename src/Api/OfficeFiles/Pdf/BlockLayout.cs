@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Api.OfficeFiles.Word;
 using W = DocumentFormat.OpenXml.Wordprocessing;
 

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text.Json;
 using Microsoft.AspNetCore.DataProtection;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Storage.Access;

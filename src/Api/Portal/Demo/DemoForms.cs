@@ -1,7 +1,6 @@
 using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Application.Demo;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Application.Viewing;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Api.Application.Figures.Forms;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Figures;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Portal.Guide;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Api.Application.Sittings;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Definitions;

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Access;
 

@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using static Procedures.Api.Storage.Database.Column;

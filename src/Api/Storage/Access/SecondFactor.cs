@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Api.Storage.Access;
 
 /// <summary>What an account needs beside its password: a code of an authenticator app, or a recovery code.</summary>

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Procedures.Api.Storage.Database;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Access;
 

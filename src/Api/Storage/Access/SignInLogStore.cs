@@ -1,5 +1,4 @@
 using Procedures.Api.Storage.Database;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Access;
 
@@ -9,20 +8,16 @@ public sealed record PastSignIn(Instant At, SignInOrigin Origin);
 public sealed class SignInLogStore(IDatabase database)
 {
     private const string SignIns = $"administration_acts where act = '{SignInActs.SignedIn}'";
-    private const string Count = "select count(*) from administration_acts where person = $1 and act = $2";
+    private const string Count = "select count(*) from administration_acts where person = $1:int and act = $2:text";
 
     private static readonly Statement Latest = new(
         $"select at, other_name, detail from {SignIns} and person = $1:int and number <> $2:int order by number desc limit 1"
     );
     private static readonly Statement CountSinceOwn = new(
-        $"{Count} and number > coalesce((select max(number) from {SignIns} and person = $1), 0)",
-        Int,
-        Str
+        $"{Count} and number > coalesce((select max(number) from {SignIns} and person = $1), 0)"
     );
     private static readonly Statement CountSinceAny = new(
-        $"{Count} and number > coalesce((select max(number) from {SignIns}), 0)",
-        Int,
-        Str
+        $"{Count} and number > coalesce((select max(number) from {SignIns}), 0)"
     );
 
     public async Task<PastSignIn?> LatestAsync(PersonId person, int exceptEntry)

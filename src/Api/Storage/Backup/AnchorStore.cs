@@ -1,11 +1,9 @@
 using System.Buffers.Binary;
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Secrecy;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Backup;
 

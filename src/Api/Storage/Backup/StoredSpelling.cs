@@ -4,7 +4,6 @@ using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Backup;
 

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using System.Security.Cryptography;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
@@ -14,7 +12,6 @@ using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Backup;
 

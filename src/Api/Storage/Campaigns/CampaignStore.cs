@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
@@ -9,7 +7,6 @@ using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Campaigns;
 
@@ -136,10 +133,10 @@ public sealed class CampaignStore(IDatabase database)
 
     // covers every procedure that the step opens
     private const string OpenCounts =
-        "from sub_case_counts where parent = $1 and step = $2 and (counted in ('planned', 'open') or counted like '_:planned' or counted like '_:open')";
+        "from sub_case_counts where parent = $1:case and step = $2:text and (counted in ('planned', 'open') or counted like '_:planned' or counted like '_:open')";
 
-    private static readonly Statement ReadOpen = new($"select coalesce(sum(n), 0) {OpenCounts}", Case, Str);
-    private static readonly Statement ReadAnyOpen = new($"select 1 {OpenCounts} and n > 0 limit 1", Case, Str);
+    private static readonly Statement ReadOpen = new($"select coalesce(sum(n), 0) {OpenCounts}");
+    private static readonly Statement ReadAnyOpen = new($"select 1 {OpenCounts} and n > 0 limit 1");
 
     private static readonly Statement[] ReadWaiting =
     [

@@ -1,8 +1,6 @@
-using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Definitions;
 using Procedures.Organisations;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Campaigns;
 

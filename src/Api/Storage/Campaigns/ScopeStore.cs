@@ -3,7 +3,6 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Campaigns;
 using Procedures.Organisations;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Campaigns;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Campaigns;

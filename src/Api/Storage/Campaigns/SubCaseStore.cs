@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
-using System.Globalization;
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;
@@ -104,12 +102,12 @@ public sealed class SubCaseStore(IDatabase database)
         Statements.GetOrAdd((filter, byDue), key => new Statement(
             $"""
             select {Columns} from sub_cases s left join {CaseRows.ForViewer} c on c.id = s.case_id left join persons p on p.id = s.person
-            where s.parent = $1 and s.step = $2 and s.unit_path >= $3 and s.unit_path < $4 and (c.class is null or c.{ByClass.Open} or $10) and $9 is not null and ({key.Filter}) and ($14 is null or s."row" >> 32 = $14)
-            and ($11 is null or exists (select 1 from organisations o where o.id = s.grassroots and o.kind = $11)) and ($12 is null or exists (select 1 from organisations o where o.id = s.grassroots and o.area = $12))
-            and ($13 is null or exists (select 1 from organisation_flags f where s.unit_path like '%/' || f.organisation || '/%' and f.flag = $13 and f.valid_from <= $9 and (f.valid_to is null or f.valid_to >= $9)))
+            where s.parent = $1:case and s.step = $2:text and s.unit_path >= $3:text and s.unit_path < $4:text and (c.class is null or c.{ByClass.Open} or $10:flag) and $9:day is not null and ({key.Filter}) and ($14:long is null or s."row" >> 32 = $14)
+            and ($11:text is null or exists (select 1 from organisations o where o.id = s.grassroots and o.kind = $11)) and ($12:text is null or exists (select 1 from organisations o where o.id = s.grassroots and o.area = $12))
+            and ($13:text is null or exists (select 1 from organisation_flags f where s.unit_path like '%/' || f.organisation || '/%' and f.flag = $13 and f.valid_from <= $9 and (f.valid_to is null or f.valid_to >= $9)))
             and {(
                 key.ByDue
-                    ? "(coalesce(s.next_due, $5) > $6 or (coalesce(s.next_due, $5) = $6 and (s.unit_path > $7 or (s.unit_path = $7 and s.\"row\" > $8))))"
+                    ? "(coalesce(s.next_due, $5:day) > $6:day or (coalesce(s.next_due, $5) = $6 and (s.unit_path > $7:text or (s.unit_path = $7 and s.\"row\" > $8:long))))"
                     : "$5 >= $6 and (s.unit_path > $7 or (s.unit_path = $7 and s.\"row\" > $8))"
             )}
             order by {(key.ByDue ? "coalesce(s.next_due, $5), " : "")}s.unit_path, s."row" limit {Size + 1}
@@ -117,21 +115,7 @@ public sealed class SubCaseStore(IDatabase database)
                 "$today",
                 "$9",
                 StringComparison.Ordinal
-            ),
-            Case,
-            Str,
-            Str,
-            Str,
-            Day,
-            Day,
-            Str,
-            Long,
-            Day,
-            Flag,
-            Str,
-            Str,
-            Str,
-            Long
+            )
         ));
 
     /// <param name="path">the unit's path, such as "/1/12/"</param>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Campaigns;
 using Procedures.Rules;
 

@@ -1,6 +1,5 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Cases;
 

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Database;
 

@@ -1,12 +1,9 @@
-using System.Collections.Immutable;
 using System.Text;
-using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Papers;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Designing;
 

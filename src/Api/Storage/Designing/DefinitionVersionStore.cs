@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
@@ -6,7 +5,6 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Setup;
 using Procedures.Definitions;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Designing;
 

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Leading;
@@ -7,7 +6,6 @@ using Procedures.Api.Storage.Secrecy;
 using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Figures;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Figures;
 
@@ -50,27 +48,15 @@ public sealed class FigureCaseStore(
     );
 
     private static readonly string OfCampaigns =
-        $"from {CaseRows.ForAnybody} c join campaigns p on p.case_id = c.id join sub_cases s on s.parent = p.case_id and s.step = p.step where c.procedure = $1 and {Opened} >= $2 and {Opened} < $3 and s.unit_path >= $4 and s.unit_path < $5 and p.{ByClass.Open} and {InScope}";
+        $"from {CaseRows.ForAnybody} c join campaigns p on p.case_id = c.id join sub_cases s on s.parent = p.case_id and s.step = p.step where c.procedure = $1:text and {Opened} >= $2:long and {Opened} < $3:long and s.unit_path >= $4:text and s.unit_path < $5:text and p.{ByClass.Open} and {InScope}";
 
     private static readonly Statement ReadTasks = new(
-        $"select s.case_id, s.organisation, s.state, s.done_on, s.result, p.definition_version, p.step, {SubCaseStatements.Days} {OfCampaigns}",
-        Str,
-        Long,
-        Long,
-        Str,
-        Str
+        $"select s.case_id, s.organisation, s.state, s.done_on, s.result, p.definition_version, p.step, {SubCaseStatements.Days} {OfCampaigns}"
     );
 
     // an answer has one milestone; an organisation that is due and has not answered has reached no members
     private static readonly Statement ReadTexts = new(
-        $"select c.id, c.organisation, s.due_1, s.shown, case when s.reached_1 is null then 0 else 1 end, count(*) {OfCampaigns} and c.status <> 'withdrawn' and s.due_1 >= $6 and s.due_1 <= $7 group by 1, 2, 3, 4, 5",
-        Str,
-        Long,
-        Long,
-        Str,
-        Str,
-        Day,
-        Day
+        $"select c.id, c.organisation, s.due_1, s.shown, case when s.reached_1 is null then 0 else 1 end, count(*) {OfCampaigns} and c.status <> 'withdrawn' and s.due_1 >= $6:day and s.due_1 <= $7:day group by 1, 2, 3, 4, 5"
     );
 
     private static readonly Statement ReadCongresses = new(

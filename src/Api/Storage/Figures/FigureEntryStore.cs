@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
 using Procedures.Figures;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Figures;
 

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text.Json;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Meetings;
@@ -13,7 +10,6 @@ using Procedures.Figures;
 using Procedures.Meetings;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Figures;
 
@@ -46,25 +42,13 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
     private const string Way = "(unit_path || '')";
 
     private static readonly string Meetings =
-        $"from {CaseRows.ForAnybody} c where procedure in ($keys) and period >= $1 and period <= $2 and {Way} >= $3 and {Way} < $4 and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}')";
+        $"from {CaseRows.ForAnybody} c where procedure in ($keys:text) and period >= $1:text and period <= $2:text and {Way} >= $3:text and {Way} < $4:text and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}')";
 
     // grouped by cell: a cell that was founded later, or was dissolved, did not owe all meetings
     private static readonly ManyStatement ReadKept = new(
-        $"select {Way}, count(distinct period), count(distinct case when outcome = '{PeriodMeeting.Held}' then period end) {Meetings} group by {Way}",
-        Str,
-        Str,
-        Str,
-        Str,
-        Str
+        $"select {Way}, count(distinct period), count(distinct case when outcome = '{PeriodMeeting.Held}' then period end) {Meetings} group by {Way}"
     );
-    private static readonly ManyStatement ReadPeriods = new(
-        $"select distinct period {Meetings}",
-        Str,
-        Str,
-        Str,
-        Str,
-        Str
-    );
+    private static readonly ManyStatement ReadPeriods = new($"select distinct period {Meetings}");
     private static readonly Statement ReadMonth = new(
         $"""
         select unit_path, outcome from {CaseRows.ForAnybody} c

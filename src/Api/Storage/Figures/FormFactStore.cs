@@ -1,6 +1,4 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Ratings;
@@ -12,7 +10,6 @@ using Procedures.Figures;
 using Procedures.Figures.Forms;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Figures;
 
@@ -112,12 +109,7 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
 
     private static OrganisationId? PlaceIn(string path) =>
         path.Split('/', StringSplitOptions.RemoveEmptyEntries) is [.., var last]
-        && int.TryParse(
-            last,
-            System.Globalization.NumberStyles.None,
-            System.Globalization.CultureInfo.InvariantCulture,
-            out var id
-        )
+        && int.TryParse(last, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
             ? new OrganisationId(id)
             : null;
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.History;

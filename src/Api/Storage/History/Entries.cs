@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Organisations;
 using Procedures.Running;

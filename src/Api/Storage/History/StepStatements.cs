@@ -265,22 +265,14 @@ internal static class StepStatements
     );
 
     private const string Earlier =
-        $"{CaseRows.NotDiscarded} and procedure = $2 and id <> $3 and ($4 = '' or period < $4) order by opened_at desc, number desc limit 24";
+        $"{CaseRows.NotDiscarded} and procedure = $2:text and id <> $3:case and ($4:text = '' or period < $4) order by opened_at desc, number desc limit 24";
 
     public static readonly Statement ReadEarlierOfPerson = new(
-        $"select id, period, outcome from {CaseRows.ForSystem} where subject_person = $1 and {Earlier}",
-        Int,
-        Str,
-        Case,
-        Str
+        $"select id, period, outcome from {CaseRows.ForSystem} where subject_person = $1:int and {Earlier}"
     );
 
     public static readonly Statement ReadEarlierOfPlace = new(
-        $"select id, period, outcome from {CaseRows.ForSystem} where unit_path = $1 and subject_kind = 'organisation' and {Earlier}",
-        Str,
-        Str,
-        Case,
-        Str
+        $"select id, period, outcome from {CaseRows.ForSystem} where unit_path = $1:text and subject_kind = 'organisation' and {Earlier}"
     );
 
     /// <summary>Reads the other cases that wait for a person at a step, oldest first.</summary>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using Procedures.Api.Storage.Database;
 using Procedures.Organisations.Matching;

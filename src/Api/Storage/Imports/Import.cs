@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Organisations.Matching;
 using Procedures.Running;
 
@@ -106,12 +104,13 @@ public sealed record ImportHead(
 /// <summary>The result of confirming an import, and of undoing it.</summary>
 /// <param name="Written">lines written into the register</param>
 /// <param name="Late">lines whose data somebody else changed after the preview; they are left out until the user chooses</param>
-/// <param name="Kept">the first names of those who stayed after the undo, because something has happened to them since</param>
 /// <param name="Posts">posts that it ended</param>
 public sealed record ImportOutcome(int Written, int Late, ImmutableArray<int> Posts)
 {
     public int TakenBack { get; init; }
     public int KeptCount { get; init; }
+
+    /// <summary>The first names of those who stayed after the undo, because something has happened to them since.</summary>
     public ImmutableArray<string> Kept { get; init; } = [];
 }
 

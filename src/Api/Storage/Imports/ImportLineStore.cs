@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Api.Storage.Database;
 using Procedures.Organisations.Matching;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Imports;
 
@@ -131,7 +128,7 @@ public static class ImportLineStore
             async session =>
             {
                 var last = await session.OneAsync(TakeNumbers.With(count), row =>
-                    int.Parse(row.Text(0), System.Globalization.CultureInfo.InvariantCulture)
+                    int.Parse(row.Text(0), CultureInfo.InvariantCulture)
                 );
                 await session.CommitAsync([]);
                 return last - count + 1;

@@ -3,7 +3,6 @@ using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Imports;
 

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Api.Storage.Leading;
 
 /// <summary>A leader's weekly brief in words. The page, the mail and the Word file all show this. Addresses begin with "/".</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -7,7 +6,6 @@ using Procedures.Definitions;
 using Procedures.Digests;
 using Procedures.Organisations;
 using Procedures.Steps;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Mail;
 
@@ -35,38 +33,26 @@ public sealed class DigestStore
         from deadlines d join {CaseRows.ForSystem} c on c.id = d.case_id
         left join work_items w on w.case_id = d.case_id and w.state = 'open' and (d.is_span or w.item = d.work_item)
         left join work_item_assignees a on a.case_id = w.case_id and a.item = w.item and a.box in ('mine', 'queue')
-        where d.due <= $1 and c.status = 'running' and not d.is_wait and not d.is_reminder and not d.resting
+        where d.due <= $1:day and c.status = 'running' and not d.is_wait and not d.is_reminder and not d.resting
         """;
 
     private static readonly Statement ReadItems = new(
-        $"{Items} and d.unit_path >= $2 and d.unit_path < $3 order by d.due, d.case_id, d.deadline",
-        Day,
-        Str,
-        Str
+        $"{Items} and d.unit_path >= $2:text and d.unit_path < $3:text order by d.due, d.case_id, d.deadline"
     );
     private static readonly Statement ReadOfUnit = new(
-        $"{Items} and d.case_id in (select id from {CaseRows.ForSystem} where unit_path >= $2 and unit_path < $3) order by d.case_id, d.deadline",
-        Day,
-        Str,
-        Str
+        $"{Items} and d.case_id in (select id from {CaseRows.ForSystem} where unit_path >= $2:text and unit_path < $3:text) order by d.case_id, d.deadline"
     );
 
     // cases with something late, cases with work assigned at the province, and the province's own cases
     private static readonly Statement ReadOfProvince = new(
         $"""
-        {Items} and d.case_id in (select case_id from deadlines where due < $2
-        union select case_id from work_item_assignees where organisation = $3 and box in ('mine', 'queue')
-        union select id from {CaseRows.ForSystem} where unit_path = $4) order by d.case_id, d.deadline
-        """,
-        Day,
-        Day,
-        Int,
-        Str
+        {Items} and d.case_id in (select case_id from deadlines where due < $2:day
+        union select case_id from work_item_assignees where organisation = $3:int and box in ('mine', 'queue')
+        union select id from {CaseRows.ForSystem} where unit_path = $4:text) order by d.case_id, d.deadline
+        """
     );
     private static readonly Statement ReadOwn = new(
-        $"{Items} and (d.case_id, d.work_item) in (select o.case_id, o.item from work_item_assignees o where o.person = $2 and o.box in ('mine', 'queue')) order by d.case_id, d.deadline",
-        Day,
-        Int
+        $"{Items} and (d.case_id, d.work_item) in (select o.case_id, o.item from work_item_assignees o where o.person = $2:int and o.box in ('mine', 'queue')) order by d.case_id, d.deadline"
     );
     private static readonly Statement ReadParked = new(
         $"select id, number, subject_name, definition_version, organisation, unit_path, class, opened_at from {CaseRows.ForSystem} where faults > 0 and status in ('running', 'suspended') and (unit_path || '') >= $1:text and (unit_path || '') < $2:text"

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Mail;

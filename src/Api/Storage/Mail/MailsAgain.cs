@@ -1,13 +1,13 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Secrecy;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Mail;
 
 /// <summary>Puts mails that have failed back into the queue.</summary>
 public static class MailsAgain
 {
-    private const string Queue = "update outbox set state = 'queued', attempts = 0, last_answer = null, due_at = $1";
+    private const string Queue =
+        "update outbox set state = 'queued', attempts = 0, last_answer = null, due_at = $1:long";
     private const string Failed = "state in ('bounced', 'given-up')";
 
     // a wrong address may have been corrected since
@@ -16,12 +16,10 @@ public static class MailsAgain
         where {Failed} and {ByClass.Open}
         """;
 
-    private static readonly Statement ById = new($"{QueueOrdinary} and id = $2", Long, Long);
-    private static readonly Statement Ordinary = new($"{QueueOrdinary} and due_at >= $2", Long, Long);
+    private static readonly Statement ById = new($"{QueueOrdinary} and id = $2:long");
+    private static readonly Statement Ordinary = new($"{QueueOrdinary} and due_at >= $2:long");
     private static readonly Statement Restricted = new(
-        $"{Queue} where {Failed} and {ByClass.NeedToKnow} and due_at >= $2",
-        Long,
-        Long
+        $"{Queue} where {Failed} and {ByClass.NeedToKnow} and due_at >= $2:long"
     );
 
     /// <summary>A restricted mail is treated like one that does not exist.</summary>

@@ -3,7 +3,6 @@ using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Timers;
 using Procedures.Definitions;
 using Procedures.Digests;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Mail;
 

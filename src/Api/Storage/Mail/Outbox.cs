@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Mail;
 

@@ -5,7 +5,6 @@ using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Meetings;
 

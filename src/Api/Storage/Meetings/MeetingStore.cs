@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;

@@ -1,7 +1,6 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Papers;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Papers;
 

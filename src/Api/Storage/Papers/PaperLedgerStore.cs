@@ -1,11 +1,9 @@
-using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Papers;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Papers;
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
@@ -9,7 +8,6 @@ using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Papers;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Papers;
 

@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
-using System.Globalization;
-using System.Text.Json;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Definitions;
 using Procedures.Ratings;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Ratings;
 
@@ -69,29 +65,15 @@ public sealed class RatingStore(IDatabase database)
 
     private const string Rated = $"""
         select r.id, r.person, r.organisation, coalesce(p.name, o.name, ''), coalesce(r.object, 'member'), r.grade, r.data, r.state, r.unit_path from records r left join persons p on p.id = r.person left join organisations o on o.id = r.organisation
-        where {Standing} and r.year = $1 and coalesce(r.object, 'member') = $2 and ($3 is null or r.grade = $3) and (r.state is not null or not $4)
+        where {Standing} and r.year = $1:int and coalesce(r.object, 'member') = $2:text and ($3:text is null or r.grade = $3) and (r.state is not null or not $4:flag)
         """;
 
     private static readonly Statement ReadPlace = new(
-        $"{Rated} and r.unit_path = $5 and r.id > $6 order by r.id limit $7",
-        Int,
-        Str,
-        Str,
-        Flag,
-        Str,
-        Long,
-        Int
+        $"{Rated} and r.unit_path = $5:text and r.id > $6:long order by r.id limit $7:int"
     );
 
     // no "order by" with many keys: it could make the database read all records in that order
-    private static readonly ManyStatement ReadPlaces = new(
-        $"{Rated} and r.unit_path in ($keys)",
-        Str,
-        Int,
-        Str,
-        Str,
-        Flag
-    );
+    private static readonly ManyStatement ReadPlaces = new($"{Rated} and r.unit_path in ($keys:text)");
 
     private static readonly ManyStatement ReadYears = new(
         $"select r.person, r.year, r.grade, r.data, r.state, r.id from records r where r.person in ($keys:int) and {Standing} and r.year is not null and coalesce(r.object, 'member') <> 'leader'"

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.FactLoading;
@@ -7,7 +5,6 @@ using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Organisations;
 using Procedures.Records;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Register;
 
@@ -16,25 +13,19 @@ public sealed class KeptRecordStore(IDatabase database)
 {
     private const string OfKind = $"""
         select r.id, r.kind, r.valid_from, r.valid_to, r.data, r.state, r.person, r.organisation from records r
-        where r.kind = $1 and (r.state is null or r.state = '{RegisterRecord.UnderReview}')
+        where r.kind = $1:text and (r.state is null or r.state = '{RegisterRecord.UnderReview}')
         and not exists (select 1 from records n where n.replaces = r.id)
         """;
 
     // The databases have no JSON operator in common. The pattern narrows the rows, and the code compares the number.
     private static readonly Statement ReadKept = new(
-        $"{OfKind} and r.{RecordRow.IsIndexedByDay} and r.data like $2",
-        Str,
-        Str
+        $"{OfKind} and r.{RecordRow.IsIndexedByDay} and r.data like $2:text"
     );
     private static readonly Statement ReadWithin = new(
-        $"{OfKind} and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $2 and r.unit_path >= $3 and r.unit_path < $4",
-        Str,
-        Day,
-        Str,
-        Str
+        $"{OfKind} and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $2:day and r.unit_path >= $3:text and r.unit_path < $4:text"
     );
-    private static readonly ManyStatement ReadOfPeople = new($"{OfKind} and r.person in ($keys)", Int, Str);
-    private static readonly ManyStatement ReadOfPlaces = new($"{OfKind} and r.organisation in ($keys)", Int, Str);
+    private static readonly ManyStatement ReadOfPeople = new($"{OfKind} and r.person in ($keys:int)");
+    private static readonly ManyStatement ReadOfPlaces = new($"{OfKind} and r.organisation in ($keys:int)");
 
     private sealed record Stored(RegisterRecord Record, PersonId? Person, OrganisationId? Organisation);
 

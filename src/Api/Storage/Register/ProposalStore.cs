@@ -1,8 +1,6 @@
-using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Register;
 

@@ -1,7 +1,6 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.FactLoading;
 using Procedures.Organisations;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Register;
 

@@ -1,12 +1,9 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Register;
 

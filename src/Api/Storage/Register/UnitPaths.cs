@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Procedures.Api.Storage.Register;
 
 /// <summary>Reads paths through the tree, such as "/1/12/4/".</summary>

@@ -1,13 +1,10 @@
-using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Rules;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Rules;
 
@@ -34,7 +31,7 @@ public sealed record CalendarEntry(
             {
                 $"{DocumentType} {Number}".Trim(),
                 Issuer,
-                DocumentDate?.ToString("dd/MM/yyyy", System.Globalization.CultureInfo.InvariantCulture),
+                DocumentDate?.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture),
             }.Where(part => part is { Length: > 0 })
         );
 

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.History;

@@ -6,7 +6,6 @@ using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Campaigns;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Running;
 

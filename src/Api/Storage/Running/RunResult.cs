@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Collections.Immutable;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Organisations.Matching;

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Api.Storage.Database;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Secrecy;
 
@@ -26,22 +23,17 @@ public sealed class CircleStore(IDatabase database)
     // the bodies that handle a case now; for a closed case, those that handled it at its end
     private const string Handling = $"""
         circle k join {CaseRows.ForSystem} c on c.id = k.case_id
-        where k.part not in ('{Knower.Asked}', '{Knower.Involved}') and (k.until is null or k.until > coalesce(c.closed_at, $2))
+        where k.part not in ('{Knower.Asked}', '{Knower.Involved}') and (k.until is null or k.until > coalesce(c.closed_at, $2:long))
         """;
     private static readonly Statement ReadPosts = new(
-        $"select k.role, k.organisation from {Handling} and k.case_id = $1",
-        Case,
-        Long
+        $"select k.role, k.organisation from {Handling} and k.case_id = $1:case"
     );
     private static readonly Statement ReadHandled = new(
         $"""
         select distinct c.id, c.number, c.opened_at, c.closed_at, k.role from {Handling}
-        and k.organisation = $1 and c.{ByClass.NeedToKnow}
-        and not exists (select 1 from circle i where i.case_id = c.id and i.person = $3 and i.part = '{Knower.Involved}')
-        """,
-        Int,
-        Long,
-        Int
+        and k.organisation = $1:int and c.{ByClass.NeedToKnow}
+        and not exists (select 1 from circle i where i.case_id = c.id and i.person = $3:int and i.part = '{Knower.Involved}')
+        """
     );
     private static readonly Statement ReadPath = new(
         $"select unit_path from {CaseRows.ForSystem} where id = $1:case and status in ('running', 'suspended')"

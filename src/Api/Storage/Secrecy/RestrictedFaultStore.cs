@@ -1,7 +1,5 @@
-using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Secrecy;
 

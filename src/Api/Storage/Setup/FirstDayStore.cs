@@ -1,6 +1,4 @@
-using System.Text.Json;
 using Procedures.Api.Storage.Database;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Setup;
 

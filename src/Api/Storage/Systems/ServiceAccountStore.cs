@@ -1,5 +1,4 @@
 using Procedures.Api.Storage.Database;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Systems;
 

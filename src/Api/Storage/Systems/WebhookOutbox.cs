@@ -2,7 +2,6 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Systems;
 
@@ -10,7 +9,7 @@ namespace Procedures.Api.Storage.Systems;
 public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
 {
     private const string Columns = "case_id, number, connection, state, attempts, last_answer, queued_at";
-    private const string One = "case_id = $1 and number = $2";
+    private const string One = "case_id = $1:case and number = $2:int";
     private const string Undelivered = "state in ('queued', 'failed')";
 
     // Longer than one try. After it, another host takes over from one that died.
@@ -26,28 +25,14 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
         $"update webhook_outbox set state = 'dropped' where case_id = $1:case and entry >= $2:int and {Undelivered}"
     );
     private static readonly Statement Drop = new(
-        $"update webhook_outbox set state = 'dropped' where {One} and {Undelivered}",
-        Case,
-        Int
+        $"update webhook_outbox set state = 'dropped' where {One} and {Undelivered}"
     );
-    private static readonly Statement Deliver = new(
-        $"update webhook_outbox set state = 'delivered' where {One}",
-        Case,
-        Int
-    );
+    private static readonly Statement Deliver = new($"update webhook_outbox set state = 'delivered' where {One}");
     private static readonly Statement NoteFault = new(
-        $"update webhook_outbox set state = $3, last_answer = $4, due_at = $5 where {One} and state = 'queued'",
-        Case,
-        Int,
-        Str,
-        Str,
-        Long
+        $"update webhook_outbox set state = $3:text, last_answer = $4:text, due_at = $5:long where {One} and state = 'queued'"
     );
     private static readonly Statement Requeue = new(
-        $"update webhook_outbox set state = 'queued', attempts = 0, last_answer = null, due_at = $3 where {One} and {Undelivered}",
-        Case,
-        Int,
-        Long
+        $"update webhook_outbox set state = 'queued', attempts = 0, last_answer = null, due_at = $3:long where {One} and {Undelivered}"
     );
     private static readonly Statement ReadOfCase = new(
         $"select {Columns} from webhook_outbox where case_id = $1:case order by number"

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
@@ -6,7 +5,6 @@ using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Timers;
 
@@ -21,36 +19,23 @@ public sealed class DueWorkStore
     // if several rows of a person cover the day, the one written last counts
     private const string Everybody = """
         select p.id, r.record from persons p join member_rows r on r.id =
-        (select max(n.id) from member_rows n where n.person = p.id and n.valid_from <= $3 and (n.valid_to is null or n.valid_to >= $3)) where p.id > $1
+        (select max(n.id) from member_rows n where n.person = p.id and n.valid_from <= $3:day and (n.valid_to is null or n.valid_to >= $3)) where p.id > $1:int
         """;
 
     private const string Members =
-        $"{Everybody} and not exists (select 1 from {CaseRows.ForSystem} c where c.subject_person = p.id and c.procedure = $2 and c.status in ('running', 'suspended'))";
+        $"{Everybody} and not exists (select 1 from {CaseRows.ForSystem} c where c.subject_person = p.id and c.procedure = $2:text and c.status in ('running', 'suspended'))";
 
     // for a period, other open cases do not matter; $2 is kept so that all these statements have the same parameters
-    private static readonly Statement ReadEverybody = new(
-        $"{Everybody} and $2 = '' order by p.id limit {Page}",
-        Int,
-        Str,
-        Day
-    );
+    private static readonly Statement ReadEverybody = new($"{Everybody} and $2:text = '' order by p.id limit {Page}");
 
     private static readonly Statement ReadEverybodyInState = new(
-        $"{Everybody} and $2 = '' and p.state = $4 order by p.id limit {Page}",
-        Int,
-        Str,
-        Day,
-        Str
+        $"{Everybody} and $2:text = '' and p.state = $4:text order by p.id limit {Page}"
     );
 
-    private static readonly Statement ReadMembers = new($"{Members} order by p.id limit {Page}", Int, Str, Day);
+    private static readonly Statement ReadMembers = new($"{Members} order by p.id limit {Page}");
 
     private static readonly Statement ReadMembersInState = new(
-        $"{Members} and p.state = $4 order by p.id limit {Page}",
-        Int,
-        Str,
-        Day,
-        Str
+        $"{Members} and p.state = $4:text order by p.id limit {Page}"
     );
 
     private static readonly Statement ReadCasesOf = new(

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Timers;
 using Procedures.Organisations;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.WorkItems;
 
@@ -18,7 +15,8 @@ public sealed record PendingRerouting(long Id, RoutingChange Change);
 public sealed class ReroutingStore
 {
     private const string Current = "box in ('mine', 'queue', 'taken')";
-    private const string OpenBelow = "c.unit_path >= $1 and c.unit_path < $2 and c.status in ('running', 'suspended')";
+    private const string OpenBelow =
+        "c.unit_path >= $1:text and c.unit_path < $2:text and c.status in ('running', 'suspended')";
 
     private static readonly Statement Add = new(
         "insert into reroutings (kind, organisation, people, reason) values ($1:text, $2:int, $3:text, $4:text)"
@@ -34,21 +32,13 @@ public sealed class ReroutingStore
         $"select distinct case_id from work_item_assignees where person = $1:int and {Current} and organisation = $2:int"
     );
     private static readonly Statement OnBehalf = new(
-        $"select distinct c.id from {CaseRows.ForSystem} c join work_item_assignees a on a.case_id = c.id where {OpenBelow} and a.how = 'on-behalf' and a.{Current}",
-        Str,
-        Str
+        $"select distinct c.id from {CaseRows.ForSystem} c join work_item_assignees a on a.case_id = c.id where {OpenBelow} and a.how = 'on-behalf' and a.{Current}"
     );
-    private static readonly Statement Open = new(
-        $"select c.id from {CaseRows.ForSystem} c where {OpenBelow}",
-        Str,
-        Str
-    );
+    private static readonly Statement Open = new($"select c.id from {CaseRows.ForSystem} c where {OpenBelow}");
 
     // restricted work goes up to the next level when its post has nobody, and it must come back
     private static readonly Statement Restricted = new(
-        $"select c.id from {CaseRows.ForSystem} c where {OpenBelow} and not c.{ByClass.Open}",
-        Str,
-        Str
+        $"select c.id from {CaseRows.ForSystem} c where {OpenBelow} and not c.{ByClass.Open}"
     );
     private static readonly Statement AboutPerson = new(
         $"select id from {CaseRows.ForSystem} where subject_person = $1:int and status in ('running', 'suspended')"

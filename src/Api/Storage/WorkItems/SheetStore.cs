@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Storage.Campaigns;
-using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
@@ -88,36 +85,24 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     );
 
     // matches a sheet and the sheets of the days to which its rows were postponed
-    private const string OnAnyDay = "w.sheet_group >= $1 and w.sheet_group < $2";
+    private const string OnAnyDay = "w.sheet_group >= $1:text and w.sheet_group < $2:text";
 
     private static readonly Statement Waiting = new(
-        $"select w.case_id, w.step, w.sheet_group, w.item, w.version from work_items w where {OnAnyDay} and w.state = 'open' and w.{ByClass.Open}",
-        Str,
-        Str
+        $"select w.case_id, w.step, w.sheet_group, w.item, w.version from work_items w where {OnAnyDay} and w.state = 'open' and w.{ByClass.Open}"
     );
 
     private static readonly Statement DoneInCampaign = new(
         $"""
         select w.case_id, w.step, w.sheet_group from sub_cases s join work_items w on w.case_id = s.case_id
-        where s.parent = $3 and s.unit_path >= $4 and s.unit_path < $5 and {OnAnyDay} and w.state = 'done' and w.{ByClass.Open}
-        """,
-        Str,
-        Str,
-        Case,
-        Str,
-        Str
+        where s.parent = $3:case and s.unit_path >= $4:text and s.unit_path < $5:text and {OnAnyDay} and w.state = 'done' and w.{ByClass.Open}
+        """
     );
 
     private static readonly Statement DoneInPeriod = new(
         $"""
         select w.case_id, w.step, w.sheet_group from {CaseRows.ForSystem} o join {CaseRows.ForSystem} c on c.procedure = o.procedure and c.period = o.period join work_items w on w.case_id = c.id
-        where o.id = $3 and c.unit_path >= $4 and c.unit_path < $5 and {OnAnyDay} and w.state = 'done' and w.{ByClass.Open}
-        """,
-        Str,
-        Str,
-        Case,
-        Str,
-        Str
+        where o.id = $3:case and c.unit_path >= $4:text and c.unit_path < $5:text and {OnAnyDay} and w.state = 'done' and w.{ByClass.Open}
+        """
     );
 
     /// <summary>Returns the person's open rows on the sheet, unordered.</summary>

@@ -1,6 +1,5 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Organisations;
 using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.WorkItems;

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.WorkItems;
 

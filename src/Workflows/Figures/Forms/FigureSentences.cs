@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Figures.Forms;
 
 /// <summary>Writes the lines of the board as Vietnamese sentences for a report. Unknown numbers and shares of zero are left out.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Rules;
 
 namespace Procedures.Figures.Forms;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Figures.Forms;
 
 /// <summary>Form 1: how many members there were, who came, who went, and how many there are. It has to add up.</summary>

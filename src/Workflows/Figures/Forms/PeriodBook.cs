@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
 using Procedures.Organisations;
 
 namespace Procedures.Figures.Forms;

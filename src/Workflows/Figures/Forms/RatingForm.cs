@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Figures.Forms;
 
 /// <summary>Form 6: the ratings of organisations and members for the year that the period reports.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Figures.Forms;
 
 /// <summary>A line of a form.</summary>

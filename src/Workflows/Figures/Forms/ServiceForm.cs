@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-
 namespace Procedures.Figures.Forms;
 
 /// <summary>Form 7: awards, badges and cards. Transfers are in form 1.</summary>

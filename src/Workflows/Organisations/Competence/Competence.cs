@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Organisations;
 
 /// <summary>Who proposes and who decides, in which body and by which vote rule, for one cell on one day.</summary>

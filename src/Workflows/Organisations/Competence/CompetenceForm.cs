@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Own;
 using Procedures.Rules;
@@ -278,9 +275,7 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
     }
 
     private static int? Number(Typed typed) =>
-        int.TryParse(typed.Word(Was), System.Globalization.CultureInfo.InvariantCulture, out var number)
-            ? number
-            : null;
+        int.TryParse(typed.Word(Was), CultureInfo.InvariantCulture, out var number) ? number : null;
 
     private CompetenceRow Row(Typed typed, HashSet<string> letters)
     {

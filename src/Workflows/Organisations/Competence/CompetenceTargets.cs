@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Organisations;
 
 /// <summary>The categories of a case's subject that a row of the competence table may require.</summary>

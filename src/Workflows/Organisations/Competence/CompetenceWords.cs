@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Definitions;
 using Procedures.Rules;
 
@@ -60,7 +59,7 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
             _ => "",
         };
         return string.Create(
-            System.Globalization.CultureInfo.InvariantCulture,
+            CultureInfo.InvariantCulture,
             $"{Who(row, en)}{(whom.Length == 0 ? "" : en ? $", if {whom}" : $"; khi {whom}")}.{since} {(en ? "Legal basis" : "Căn cứ")}: {row.Basis}."
         );
     }

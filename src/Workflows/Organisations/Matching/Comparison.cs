@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-
 namespace Procedures.Organisations.Matching;
 
 /// <summary>A value in which a list differs from the register. The old value is null if the register has none yet.</summary>

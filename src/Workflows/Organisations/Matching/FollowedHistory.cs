@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Organisations.Matching;
 
 /// <summary>Builds the rows that an imported list adds to a person's history, and the rows that undo the import.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Organisations.Matching;
 
 /// <summary>What a file lists.</summary>
@@ -22,8 +20,7 @@ public sealed record ReadChoice(string Id, Text Words);
 /// <summary>The position of a line in its file: "Đảng viên!24".</summary>
 public readonly record struct LinePlace(string Sheet, int Row)
 {
-    public override string ToString() =>
-        string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{Sheet}!{Row}");
+    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Sheet}!{Row}");
 }
 
 /// <summary>A sheet of a file: whether it was used, and which row is its header.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Organisations.Matching;
 
 /// <summary>The data about an organisation in a list. Null means that the list has no value, and erases nothing.</summary>

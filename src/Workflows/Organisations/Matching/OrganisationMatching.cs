@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-
 namespace Procedures.Organisations.Matching;
 
 /// <summary>The result for a line about an organisation.</summary>

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Procedures.Organisations;
 
 /// <summary>How much of a day is known.</summary>

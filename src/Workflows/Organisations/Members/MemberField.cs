@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-
 namespace Procedures.Organisations;
 
 /// <summary>A value of a person's record that may be edited or changed by a list.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Organisations;
 
 /// <summary>Ends a seat when its holder leaves the Party or the seat's cell. Restores the seat if that was entered by mistake.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Organisations;
 
 /// <summary>Days on which a person's record stays the same, both included.</summary>

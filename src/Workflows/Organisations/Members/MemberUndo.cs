@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Organisations;
 
 /// <summary>Undoes what the given causes wrote into a person's history. Later changes by other causes are kept.</summary>

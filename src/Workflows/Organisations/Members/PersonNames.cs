@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Procedures.Organisations;
 
 /// <summary>Capitalises people's names for papers, even if they were typed all in upper or lower case.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Organisations;
 
 /// <summary>Describes a post and its rights to the person who assigns it.</summary>

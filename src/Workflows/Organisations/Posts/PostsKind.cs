@@ -1,7 +1,4 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Checks;
 using Procedures.Own;
 using Procedures.Rules.Forms;

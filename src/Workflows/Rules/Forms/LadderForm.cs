@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text.Json.Nodes;
 using Procedures.Deadlines;
 using Procedures.Organisations;
 using Procedures.Steps;

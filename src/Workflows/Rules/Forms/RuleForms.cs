@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Rules.Forms;
 
 /// <summary>One form for each kind of content.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Organisations;

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Steps;
@@ -208,10 +205,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                         values.InRow(Condition.Row(item)),
                         typed is null || field is null
                             ? null
-                            : string.Create(
-                                System.Globalization.CultureInfo.InvariantCulture,
-                                $"{typed}[{index}].{field}"
-                            )
+                            : string.Create(CultureInfo.InvariantCulture, $"{typed}[{index}].{field}")
                     )
             );
     }

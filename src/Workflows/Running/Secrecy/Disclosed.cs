@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Running;
 
 /// <summary>Steps that were secret until now are as open as their case.</summary>

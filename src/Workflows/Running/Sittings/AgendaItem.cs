@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Steps;
 
 namespace Procedures.Running;

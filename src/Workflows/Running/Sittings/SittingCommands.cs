@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-
 namespace Procedures.Running;
 
 /// <summary>Replaces the agenda of a sitting. The host finds the items and their results in their own cases.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Running;
 
 /// <summary>The agenda of a sitting has changed, or its items have got results.</summary>

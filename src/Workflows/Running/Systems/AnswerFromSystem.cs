@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Procedures.Running;
 
 /// <summary>Another system fills in the form of the step that asked it. The host has checked who answers.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Procedures.Running;
 
 /// <summary>A case of another procedure is opened in the commit of this entry, with a number and people of its own.</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Rules;
 
 namespace Procedures.Running;

@@ -36,7 +36,7 @@ internal sealed class BirthDates(Run run) : RunPart(run)
     }
 
     /// <summary>Applies the same check to the fields of a form that copy the applicant's date of birth.</summary>
-    internal void CheckBirths(HumanStep step, System.Text.Json.JsonElement data, Errors errors)
+    internal void CheckBirths(HumanStep step, JsonElement data, Errors errors)
     {
         if (State.Subject.Kind != Subject.Applicant)
             return;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Steps;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Running;
 
 /// <summary>Error messages by field path, collected while a form is read.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Running;
 
 /// <summary>Why the first outcome of a step would be refused today, whatever is typed.</summary>

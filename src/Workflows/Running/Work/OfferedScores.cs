@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Steps;
 
 namespace Procedures.Running;

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Votes;

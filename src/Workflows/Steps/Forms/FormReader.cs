@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Definitions;
 
 namespace Procedures.Steps;
@@ -72,7 +69,7 @@ public static class FormReader
 
     private static FieldOption RowOption(Value item, int i)
     {
-        var number = (i + 1).ToString(System.Globalization.CultureInfo.InvariantCulture);
+        var number = (i + 1).ToString(CultureInfo.InvariantCulture);
         if (item is not ObjectValue row)
             return new FieldOption(item.Print(), new Text(item.Print()));
         var words = string.Join(

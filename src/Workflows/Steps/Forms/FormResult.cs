@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
-
 namespace Procedures.Steps;
 
 /// <summary>A field that was filled in wrongly: its path, e.g. <c>sponsors[0].togetherSince</c>, and a sentence.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Rules;
@@ -396,13 +394,7 @@ internal sealed class GradedBallot
             : threshold;
 
     /// <param name="before">the earlier ballot that stays valid when this one did not take place</param>
-    private System.Text.Json.JsonElement Record(
-        BallotGrade? result,
-        string? how,
-        int sum,
-        Text words,
-        LastBallot? before = null
-    )
+    private JsonElement Record(BallotGrade? result, string? how, int sum, Text words, LastBallot? before = null)
     {
         var measure = ThresholdOf(result, how);
         var record = new JsonObject
@@ -433,7 +425,7 @@ internal sealed class GradedBallot
                 .. sums.Select(otherSum => new JsonObject { ["name"] = otherSum.Grade.Vi, ["sum"] = otherSum.Sum }),
             ]);
         if (before is not null)
-            record[Before] = System.Text.Json.JsonSerializer.SerializeToNode(before, CaseJson.Options);
+            record[Before] = JsonSerializer.SerializeToNode(before, CaseJson.Options);
         if (result?.Grade is { } grade)
             (record["grade"], record["gradeName"], record["how"]) = (grade.Id, grade.Vi, how);
         if (!@base.Excluded.IsEmpty)

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Definitions;
 using Procedures.Votes;
 
@@ -230,9 +229,5 @@ public static class MeetingFields
         new(id, FieldType.Number, new(vi, en)) { Min = 0, Whole = true };
 
     private static Compare Is(string path, string value) =>
-        new(
-            new PathTerm(path),
-            Operator.Is,
-            new LiteralTerm(System.Text.Json.JsonSerializer.SerializeToElement(value))
-        );
+        new(new PathTerm(path), Operator.Is, new LiteralTerm(JsonSerializer.SerializeToElement(value)));
 }

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Votes;

@@ -1,5 +1,3 @@
-using Procedures.Definitions;
-
 namespace Procedures.Steps;
 
 /// <summary>The inputs that a vote and a graded ballot share.</summary>

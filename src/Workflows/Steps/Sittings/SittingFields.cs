@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Procedures.Steps;
 
 /// <summary>The fields that a sitting has beside those of every meeting.</summary>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Rules;
 
 namespace Procedures.Votes.Elections;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Application.Viewing;
 using Procedures.Running;
 using Procedures.Steps;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Application.Papers;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -10,12 +8,13 @@ namespace Procedures.Api.Application.Cases.Content;
 
 /// <summary>One completion of a step, or one interrupt: what was typed, and by whom.</summary>
 /// <param name="Drawn">the version on which the case ran at that time; field labels come from it</param>
-/// <param name="From">the human step from which the case had come</param>
 internal sealed record Round(CaseEntry Entry, int? WorkItem, string Step, JsonElement Data, Definition Drawn)
 {
     public string? Outcome { get; init; }
     public string? Comment { get; init; }
     public string? ReturnTo { get; init; }
+
+    /// <summary>The human step from which the case had come.</summary>
     public string? From { get; init; }
     public bool OnBehalf { get; init; }
 

@@ -1,12 +1,9 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
-using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases.Correcting;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Application.Cases.Content;
 using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Papers;
@@ -9,7 +8,6 @@ using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
 

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;

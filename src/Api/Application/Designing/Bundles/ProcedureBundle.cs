@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Procedures.Api.Application.Designing.Bundles;
 
 /// <summary>What an exported procedure carries beside its drawing.</summary>

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Procedures.Api.Storage.Designing;
 using Procedures.Definitions;
 using Procedures.Running;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
@@ -45,7 +44,6 @@ public sealed record SimulatedCaseView(
 );
 
 /// <summary>The page of a step, as its first assignee will see it.</summary>
-/// <param name="Role">the post and place to act as: "cell-secretary@organisation-12" for a story's <c>by</c></param>
 public sealed record SimulatedWorkItemView(
     string Id,
     string Step,

@@ -1,11 +1,8 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;

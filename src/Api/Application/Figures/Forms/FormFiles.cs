@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;

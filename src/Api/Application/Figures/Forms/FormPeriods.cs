@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Figures;
 
 namespace Procedures.Api.Application.Figures.Forms;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Figures.Locks;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Figures;

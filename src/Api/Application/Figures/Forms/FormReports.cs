@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;

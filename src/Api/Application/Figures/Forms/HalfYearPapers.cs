@@ -1,4 +1,3 @@
-using System.Globalization;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.History;

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Procedures.Api.Application.Figures.Statistics;
 
 /// <summary>Days and shares in words, the same on the drawing and in the table beside it.</summary>

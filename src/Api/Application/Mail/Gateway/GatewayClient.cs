@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
 using Microsoft.Extensions.Options;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Mail;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Runtime.CompilerServices;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Excel;

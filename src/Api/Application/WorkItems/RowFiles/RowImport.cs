@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Running;
 using Procedures.Steps;

@@ -1,17 +1,13 @@
-using System.Globalization;
-using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Content;
 using Procedures.Api.Application.Flowcharts;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;

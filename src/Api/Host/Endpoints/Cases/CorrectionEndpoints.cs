@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Correcting;
@@ -7,7 +6,6 @@ using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
-using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Cases;
 

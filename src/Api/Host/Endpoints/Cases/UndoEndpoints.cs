@@ -2,7 +2,6 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Cases;

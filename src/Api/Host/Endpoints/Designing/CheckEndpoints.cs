@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Metadata;
 using Procedures.Api.Application.Designing;
@@ -9,7 +8,6 @@ using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Checks;
-using Procedures.Definitions;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;

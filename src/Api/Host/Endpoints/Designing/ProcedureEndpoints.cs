@@ -7,7 +7,6 @@ using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Designing;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;

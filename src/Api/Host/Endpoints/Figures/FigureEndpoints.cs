@@ -3,7 +3,6 @@ using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Figures.Forms;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
 using Procedures.Figures;
 

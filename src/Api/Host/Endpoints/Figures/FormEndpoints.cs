@@ -6,7 +6,6 @@ using Procedures.Api.Host.Endpoints.Exports;
 using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
 using Procedures.Figures;
 

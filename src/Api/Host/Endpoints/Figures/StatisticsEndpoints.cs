@@ -3,7 +3,6 @@ using Procedures.Api.Application.Figures.Statistics;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Figures;

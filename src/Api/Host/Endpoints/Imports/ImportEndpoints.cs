@@ -6,7 +6,6 @@ using Procedures.Api.Host.Http;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations.Matching;
 using Procedures.Running;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Imports;

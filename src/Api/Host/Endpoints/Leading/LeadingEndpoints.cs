@@ -4,7 +4,6 @@ using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Leading;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Running;
 

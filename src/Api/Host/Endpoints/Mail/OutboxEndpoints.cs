@@ -3,7 +3,6 @@ using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 
 namespace Procedures.Api.Host.Endpoints.Mail;
 

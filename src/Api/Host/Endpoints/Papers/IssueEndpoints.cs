@@ -4,7 +4,6 @@ using Procedures.Api.Application.Papers.Issuing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.WorkItems;
 
 namespace Procedures.Api.Host.Endpoints.Papers;

@@ -4,7 +4,6 @@ using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Endpoints.Cases;
 using Procedures.Api.Host.Http;
-using Procedures.Api.OfficeFiles.Word;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Rules;
 using Procedures.Api.Portal.Shared.Forms;

@@ -4,7 +4,6 @@ using Microsoft.AspNetCore.Components.Web;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.OfficeFiles.Word;
-using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Papers;
 

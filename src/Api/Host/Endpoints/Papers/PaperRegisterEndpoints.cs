@@ -6,7 +6,6 @@ using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Papers.Books;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Running;
 using Procedures.Running;
 

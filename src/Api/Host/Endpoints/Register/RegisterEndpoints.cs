@@ -1,10 +1,7 @@
-using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Register;
-using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Host.Http;

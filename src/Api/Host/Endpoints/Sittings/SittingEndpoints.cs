@@ -3,7 +3,6 @@ using Procedures.Api.Application.Sittings;
 using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Portal.Sittings;
 using Procedures.Api.Storage.Running;
 

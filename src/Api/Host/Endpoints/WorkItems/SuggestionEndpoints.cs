@@ -3,7 +3,6 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Occasions;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.WorkItems;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Application.Shared;

@@ -21,7 +21,7 @@ public static partial class FieldPath
     {
         foreach (Match part in Part().Matches(path))
             yield return part.Groups[2].Success
-                ? int.Parse(part.Groups[2].Value, System.Globalization.CultureInfo.InvariantCulture)
+                ? int.Parse(part.Groups[2].Value, CultureInfo.InvariantCulture)
                 : part.Groups[1].Value;
     }
 

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Shared.Forms;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Application.WorkItems;
 
 namespace Procedures.Api.Portal.Shared.Forms;

@@ -1,7 +1,5 @@
 using System.Buffers.Text;
 using System.IO.Compression;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Shared.Forms;

@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Steps;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Application.WorkItems.RowFiles;
 using Procedures.Api.Storage.History;

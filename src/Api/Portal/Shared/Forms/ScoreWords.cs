@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Running;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Microsoft.Extensions.Primitives;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.WorkItems;

@@ -1,6 +1,5 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
-using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 

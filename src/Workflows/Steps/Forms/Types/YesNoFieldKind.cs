@@ -1,6 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
-
 namespace Procedures.Steps;
 
 internal sealed class YesNoFieldKind : FieldKind
