@@ -29,7 +29,7 @@ export interface Story {
 
 export type FormField = Schema<'FieldView'>;
 export type WorkItem = Schema<'SimulatedWorkItemView'>;
-export type Told = Schema<'SimulationView'>;
+export type Simulation = Schema<'SimulationView'>;
 export type Coverage = Schema<'CoverageView'>;
 export type Scenario = Refined<'ScenarioView', { scenario: JsonObject }>;
 export type Ran = Schema<'RunAnswer'>;
@@ -37,7 +37,7 @@ export type Compared = Schema<'CompareAnswer'>;
 
 const of = (id: string, rest: string) => `/api/procedures/${encodeURIComponent(id)}/${rest}`;
 /** `version` may also be the id of a draft. */
-export const simulate = (id: string, version: string, story: Story): Promise<Told> =>
+export const simulate = (id: string, version: string, story: Story): Promise<Simulation> =>
   post(of(id, 'simulate'), { version, scenario: story });
 export const compareVersions = (id: string, left: string, right: string, story: Story): Promise<Compared> =>
   post(of(id, 'compare'), { left: { version: left }, right: { version: right }, scenario: story });

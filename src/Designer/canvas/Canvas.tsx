@@ -165,9 +165,9 @@ export function Canvas({ found, map, ready, insert, dropKind, addAt }: CanvasPro
   };
 
   // a step chosen elsewhere (outline, problems, search) is brought into view
-  const one = chosen.length === 1 ? chosen[0] : undefined;
+  const chosenStep = chosen.length === 1 ? chosen[0] : undefined;
   useEffect(() => {
-    const node = one === undefined ? undefined : flow.current?.getNode(one);
+    const node = chosenStep === undefined ? undefined : flow.current?.getNode(chosenStep);
     const shown = frame.current?.getBoundingClientRect();
     if (node === undefined || shown === undefined || flow.current === undefined) return;
     const { x, y } = flow.current.flowToScreenPosition(node.position);
@@ -183,7 +183,7 @@ export function Canvas({ found, map, ready, insert, dropKind, addAt }: CanvasPro
       zoom: Math.max(flow.current.getZoom(), 0.85),
       duration: matchMedia('(prefers-reduced-motion: reduce)').matches ? 0 : 250,
     });
-  }, [one]);
+  }, [chosenStep]);
 
   return (
     <div

@@ -57,7 +57,7 @@ export function drawingOf(workflow: Workflow, kinds: Kinds): Drawing {
   );
   for (const line of lines) roads.get(line.from)?.push(line.to);
   const reachable = new Set<string>();
-  const open = [first?.id ?? '', ...objectsOf(procedure['interrupts']).map((one) => stringOf(one['goTo']))];
+  const open = [first?.id ?? '', ...objectsOf(procedure['interrupts']).map((interrupt) => stringOf(interrupt['goTo']))];
   for (let id = open.pop(); id !== undefined; id = open.pop()) {
     if (reachable.has(id) || !steps.has(id)) continue;
     reachable.add(id);

@@ -35,7 +35,7 @@ function begin(theirs: Workflow): { readonly session: Session; readonly saved: (
     keeper: keeperOf('thu'),
     revision: '"1"',
     opened: first,
-    tell: (state) => act(() => session.tell(state)),
+    onState: (state) => act(() => session.setSaveState(state)),
     saved: () => undefined,
   });
   saving = started;

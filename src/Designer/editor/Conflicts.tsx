@@ -9,7 +9,7 @@ import type { Question } from '../model/merge';
 import { merged } from '../model/merge';
 import type { Seen, Side } from '../model/mergeLines';
 import type { Workflow } from '../model/workflow';
-import { told } from '../words/questions';
+import { describeConflict } from '../words/questions';
 import { moment, t, words } from '../words/say';
 import type { Autosave, Kept } from './autosave';
 import { useSession, useSessionState, useSurroundings } from './context';
@@ -170,7 +170,7 @@ function Choose({
       </p>
       <div className="sides">
         {questions.map((question) => {
-          const { what, ...said } = told(question, { ...surroundings, mine, theirs: draft.workflow });
+          const { what, ...said } = describeConflict(question, { ...surroundings, mine, theirs: draft.workflow });
           return (
             <fieldset key={question.key}>
               <legend>{what}</legend>

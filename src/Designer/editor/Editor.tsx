@@ -129,7 +129,7 @@ export function Editor({
     [session],
   );
 
-  const one = chosen.length === 1 ? chosen[0] : undefined;
+  const chosenStep = chosen.length === 1 ? chosen[0] : undefined;
   const commands = useMemo(
     () =>
       commandsOf({
@@ -139,7 +139,7 @@ export function Editor({
         acts,
         saving,
         flow,
-        one,
+        chosenStep,
         line,
         locked,
         canUndo,
@@ -165,7 +165,7 @@ export function Editor({
       id,
       line,
       locked,
-      one,
+      chosenStep,
       openInspector,
       saving,
       see,
@@ -209,9 +209,9 @@ export function Editor({
     const direction = ({ ArrowUp: 'up', ArrowDown: 'down', ArrowLeft: 'left', ArrowRight: 'right' } as const)[
       event.key as 'ArrowUp'
     ] as Direction | undefined;
-    if (event.key === 'Enter' && one !== undefined) {
+    if (event.key === 'Enter' && chosenStep !== undefined) {
       event.preventDefault();
-      openInspector(one);
+      openInspector(chosenStep);
       return;
     }
     if (event.key === 'Escape') {
@@ -227,11 +227,11 @@ export function Editor({
       return;
     }
     const places = new Map(activitiesOf(workflow).map((each) => [each.id, topOf(each)]));
-    const from = one === undefined ? undefined : places.get(one);
+    const from = chosenStep === undefined ? undefined : places.get(chosenStep);
     const next =
       from === undefined
         ? activitiesOf(workflow)[0]?.id
-        : nearest(from, direction, new Map([...places].filter(([each]) => each !== one)));
+        : nearest(from, direction, new Map([...places].filter(([each]) => each !== chosenStep)));
     if (next === undefined) {
       session.say(t('Không còn bước nào theo hướng đó', 'No step further that way'));
       return;

@@ -103,7 +103,7 @@ function begin(id: string, draft: Draft, surroundings: Surroundings): Opened {
     keeper,
     revision: draft.revision,
     opened: draft.workflow,
-    tell: session.tell,
+    onState: session.setSaveState,
     saved: (next) => session.adopt(next.workflow),
   });
   saving = started;

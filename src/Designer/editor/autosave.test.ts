@@ -45,16 +45,16 @@ describe('the draft saves itself', () => {
   afterEach(() => vi.useRealTimers());
 
   const begin = (host = server()) => {
-    const told: SaveState[] = [];
+    const states: SaveState[] = [];
     const keeper = keeperOf('thu');
     const saving = autosave({
       save: host.save,
       keeper,
       revision: '"1"',
-      tell: (state) => told.push(state),
+      onState: (state) => states.push(state),
       saved: () => undefined,
     });
-    return { host, told, keeper, saving, last: () => told.at(-1)?.kind };
+    return { host, states, keeper, saving, last: () => states.at(-1)?.kind };
   };
 
   it('once, a moment after the last of several edits', async () => {
@@ -83,7 +83,7 @@ describe('the draft saves itself', () => {
   });
 
   it("does not take its own save, whose answer was lost, for somebody else's", async () => {
-    const { host, saving, keeper, told, last } = begin();
+    const { host, saving, keeper, states, last } = begin();
     host.trouble = 'answer-lost';
     saving.changed(named('Đã gửi'));
     await vi.advanceTimersByTimeAsync(1_000);
@@ -91,7 +91,7 @@ describe('the draft saves itself', () => {
     host.trouble = undefined;
     await vi.advanceTimersByTimeAsync(10_000);
     expect([host.name, host.saves, last()]).toEqual(['Sửa tiếp', 2, 'saved']);
-    expect(told.some((state) => state.kind === 'stale')).toBe(false);
+    expect(states.some((state) => state.kind === 'stale')).toBe(false);
     expect(keeper.read()).toBeUndefined();
   });
 

@@ -80,7 +80,7 @@ interface Saving {
   readonly revision: string | undefined;
   /** The draft as it was opened. */
   readonly opened?: Workflow;
-  readonly tell: (state: SaveState) => void;
+  readonly onState: (state: SaveState) => void;
   /** Receives the draft as the server has saved it, with its version and ids. */
   readonly saved: (draft: Draft) => void;
   readonly now?: () => Date;
@@ -95,7 +95,7 @@ export function autosave({
   keeper,
   revision: first,
   opened,
-  tell,
+  onState,
   saved,
   now = () => new Date(),
 }: Saving): Autosave {
@@ -125,7 +125,7 @@ export function autosave({
     const workflow = unanswered ?? pending;
     if (workflow === undefined) return true;
     if (unanswered === undefined) pending = undefined;
-    tell({ kind: 'saving' });
+    onState({ kind: 'saving' });
     try {
       const draft = await save({ workflow, revision });
       failures = 0;
@@ -138,7 +138,7 @@ export function autosave({
       saved(draft);
       if (pending === undefined) {
         keeper.drop();
-        tell({ kind: 'saved', at: now() });
+        onState({ kind: 'saved', at: now() });
       } else {
         keep(pending);
       }
@@ -151,23 +151,23 @@ export function autosave({
       switch (failure.kind) {
         case 'stale':
           held = true;
-          tell({ kind: 'stale' });
+          onState({ kind: 'stale' });
           break;
         case 'no-right':
         case 'missing':
           held = true;
-          tell({ kind: 'no-right' });
+          onState({ kind: 'no-right' });
           break;
         case 'refused':
-          tell({ kind: 'refused', sentences: failure.sentences });
+          onState({ kind: 'refused', sentences: failure.sentences });
           break;
         case 'signed-out':
-          tell({ kind: 'signed-out' });
+          onState({ kind: 'signed-out' });
           later(again());
           break;
         case 'offline':
         case 'broken':
-          tell({ kind: 'offline' });
+          onState({ kind: 'offline' });
           later(again());
           break;
         default:
@@ -196,7 +196,7 @@ export function autosave({
       keep(workflow);
       if (held) return;
       if (failures === 0) {
-        tell({ kind: 'waiting' });
+        onState({ kind: 'waiting' });
         later(Pause);
       }
     },

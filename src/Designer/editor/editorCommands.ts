@@ -41,7 +41,7 @@ interface EditorState {
   readonly saving: Autosave;
   readonly flow: Flow | undefined;
   /** The chosen step, when exactly one is chosen. */
-  readonly one: string | undefined;
+  readonly chosenStep: string | undefined;
   readonly chosenCount: number;
   readonly line: string | undefined;
   readonly locked: boolean;
@@ -60,7 +60,8 @@ interface EditorState {
 
 /** Every command of the editor. Keys, the list of commands and the help all read this list. */
 export function commandsOf(editor: EditorState): readonly Command[] {
-  const { id, session, surroundings, acts, saving, flow, one, chosenCount, line, locked, canUndo, canRedo } = editor;
+  const { id, session, surroundings, acts, saving, flow, chosenStep, chosenCount, line, locked, canUndo, canRedo } =
+    editor;
   const { setAsking, setPanel, setProblems, stand, see, openInspector, askPlace, askPort } = editor;
   const any = chosenCount > 0 || line !== undefined;
   return [
@@ -81,9 +82,9 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       group: groupWords.steps,
       keys: 'F2',
       run: () => {
-        if (one !== undefined) openInspector(one);
+        if (chosenStep !== undefined) openInspector(chosenStep);
       },
-      disabled: one === undefined,
+      disabled: chosenStep === undefined,
     },
     {
       id: 'remove',
@@ -116,9 +117,9 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       keys: 'C',
       bare: true,
       run: () => {
-        if (one !== undefined) askPort(one);
+        if (chosenStep !== undefined) askPort(chosenStep);
       },
-      disabled: locked || one === undefined,
+      disabled: locked || chosenStep === undefined,
     },
     {
       id: 'insert',
@@ -214,7 +215,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       icon: 'columns',
       group: groupWords.view,
       keys: 'F6',
-      run: () => standOnPane(1, one),
+      run: () => standOnPane(1, chosenStep),
     },
     {
       id: 'pane-before',
@@ -222,7 +223,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       icon: 'columns',
       group: groupWords.view,
       keys: 'Shift+F6',
-      run: () => standOnPane(-1, one),
+      run: () => standOnPane(-1, chosenStep),
     },
     {
       id: 'problems',

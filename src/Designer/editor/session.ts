@@ -41,7 +41,7 @@ export interface Session {
   readonly rename: (from: string, to: string) => void;
   readonly chooseLine: (line: string | undefined) => void;
   readonly say: (said: string) => void;
-  readonly tell: (save: SaveState) => void;
+  readonly setSaveState: (save: SaveState) => void;
   readonly hold: (by: string | undefined) => void;
   /** Takes over the id and version that the server gave the draft. This is not an edit. */
   readonly adopt: (from: Workflow) => void;
@@ -159,7 +159,7 @@ export function sessionOf(
         });
     },
     say: (said) => set({ said: aloud(said) }),
-    tell: (next) => set({ save: next }),
+    setSaveState: (next) => set({ save: next }),
     hold: (heldBy) => {
       if (heldBy !== state.heldBy) set({ heldBy });
     },

@@ -60,7 +60,7 @@ export function answersIn(file: Workflow): Answers {
   };
   const scripts = (each: JsonObject): readonly string[] => [
     said(each, 'condition')?.words ?? '',
-    ...objectsOf(each['cases']).map((one) => stringOf(objectOf(one['condition'])['value'])),
+    ...objectsOf(each['cases']).map((branch) => stringOf(objectOf(branch['condition'])['value'])),
   ];
   const values = new Map<string, readonly string[]>();
   for (const asked of all.flatMap(scripts).map(read))

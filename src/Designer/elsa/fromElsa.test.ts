@@ -245,8 +245,8 @@ describe('a procedure drawn with Elsa', () => {
     ).toBe(true);
     const spots = activitiesOf(workflow).map(positionOf);
     expect(
-      spots.every((one, index) =>
-        spots.slice(index + 1).every((other) => Math.abs(one.x - other.x) >= 260 || Math.abs(one.y - other.y) >= 120),
+      spots.every((spot, index) =>
+        spots.slice(index + 1).every((other) => Math.abs(spot.x - other.x) >= 260 || Math.abs(spot.y - other.y) >= 120),
       ),
     ).toBe(true);
   });

@@ -28,8 +28,8 @@ export function runsAcross(lines: readonly (readonly [Point, Point])[]): boolean
 export function placed(spots: readonly Spot[], across: boolean): readonly Point[] {
   const turned = spots.map(({ at }) => (across ? { x: at.y, y: at.x } : at));
   const pairs = turned
-    .flatMap((one, index) =>
-      turned.slice(index + 1).map((other) => ({ x: Math.abs(one.x - other.x), y: Math.abs(one.y - other.y) })),
+    .flatMap((point, index) =>
+      turned.slice(index + 1).map((other) => ({ x: Math.abs(point.x - other.x), y: Math.abs(point.y - other.y) })),
     )
     .filter(({ x, y }) => x < Across && y < Down && x + y > 0);
   const apart = (size: number, gaps: readonly number[]): number =>

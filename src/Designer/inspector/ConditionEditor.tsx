@@ -81,21 +81,21 @@ function Condition({
         : form === 'row'
           ? [condition]
           : [condition['not'] ?? condition['that'] ?? freshRow];
-    const one = parts[0] ?? freshRow;
+    const first = parts[0] ?? freshRow;
     switch (next) {
       case 'all':
       case 'any':
         edits.change({ [next]: parts });
         break;
       case 'not':
-        edits.change({ not: parts.length > 1 ? { all: parts } : one });
+        edits.change({ not: parts.length > 1 ? { all: parts } : first });
         break;
       case 'each':
       case 'some':
-        edits.change({ [next]: form === 'each' || form === 'some' ? (condition[form] ?? '') : '', that: one });
+        edits.change({ [next]: form === 'each' || form === 'some' ? (condition[form] ?? '') : '', that: first });
         break;
       case 'row':
-        edits.change(isObject(one) && formOf(one) === 'row' ? one : freshRow);
+        edits.change(isObject(first) && formOf(first) === 'row' ? first : freshRow);
         break;
       default:
         next satisfies never;

@@ -27,7 +27,7 @@ export function SequelsEditor({ edits }: { readonly edits: Edits }) {
         path={edits.path}
         name={name}
         change={(next, burst) => edits.change(next.length === 0 ? undefined : next, burst)}
-        summary={(one) => called(stringOf(one['procedure']))}
+        summary={(sequel) => called(stringOf(sequel['procedure']))}
         fresh={() => ({ procedure: '' })}
         addLabel={t('Thêm quy trình', 'Add a procedure')}
         empty={t('Không mở hồ sơ nào khác.', 'No other case is opened.')}

@@ -83,7 +83,7 @@ function One({
   const person = who['person'] !== undefined;
   const everybody = who['members'] !== undefined;
   const frame = useFrame();
-  const mayTellEverybody =
+  const mayNotifyEverybody =
     frame.step !== undefined && activityOf(frame.workflow, frame.step)?.type === 'Procedures.Notice';
   const orElse = objectOf(who['orElse']);
   const owner: Edits<JsonObject> = {
@@ -91,7 +91,7 @@ function One({
     path: `${edits.path}.orElse`,
     change: (next, burst) => edits.change({ ...who, orElse: next ?? {} }, burst),
   };
-  const members = (mayTellEverybody || everybody) && (
+  const members = (mayNotifyEverybody || everybody) && (
     <div className="f">
       <label>
         <input
@@ -161,7 +161,7 @@ function One({
             edits={at(edits, 'of')}
             options={[...vocabulary.places, ...organisationOptions(frame.paths)]}
           />
-          {(mayTellEverybody || who['every'] === true) && (
+          {(mayNotifyEverybody || who['every'] === true) && (
             <CheckField
               label={t('Ở mọi nơi như vậy trong tỉnh', 'In every such place of the province')}
               edits={at(edits, 'every')}

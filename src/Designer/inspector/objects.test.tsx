@@ -106,9 +106,9 @@ it('says in a row what the list in it is for', () => {
   shown();
   const motions = within(section('Nội dung biểu quyết'));
   fireEvent.click(motions.getByText('Thêm dòng'));
-  const told = within(motions.getByRole('group', { name: 'Báo cho ai' }));
-  fireEvent.click(told.getByText('Thêm chức danh'));
-  expect(told.getByLabelText('Chức danh')).toBeDefined();
+  const recipients = within(motions.getByRole('group', { name: 'Báo cho ai' }));
+  fireEvent.click(recipients.getByText('Thêm chức danh'));
+  expect(recipients.getByLabelText('Chức danh')).toBeDefined();
 });
 
 it('edits one object, and keeps none that says nothing', () => {

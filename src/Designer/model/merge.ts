@@ -229,10 +229,10 @@ function newlyWired(was: Workflow | undefined, is: Workflow): ReadonlySet<string
 
 /** Comments are only added and removed, so the merge keeps those of both sides. */
 function comments({ stored, mine, theirs }: Four): readonly Json[] {
-  const has = (list: Json | undefined, one: Json): boolean => objectsOf(list).some((each) => same(each, one));
+  const has = (list: Json | undefined, comment: Json): boolean => objectsOf(list).some((each) => same(each, comment));
   return [
-    ...objectsOf(mine).filter((one) => has(theirs, one) || !has(stored, one)),
-    ...objectsOf(theirs).filter((one) => !has(mine, one) && !has(stored, one)),
+    ...objectsOf(mine).filter((comment) => has(theirs, comment) || !has(stored, comment)),
+    ...objectsOf(theirs).filter((comment) => !has(mine, comment) && !has(stored, comment)),
   ];
 }
 

@@ -1,19 +1,19 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
-import type { Told } from '../api/simulator';
+import type { Simulation } from '../api/simulator';
 import { Icon } from '../icons/Icon';
 import { day, t } from '../words/say';
 
 type Tab = 'drawing' | 'mails' | 'papers' | 'deadlines' | 'history';
 
 /** Shows the results of the case so far: its path, mails, papers, deadlines and history. */
-export function Beside({ told, drawing }: { readonly told: Told; readonly drawing: ReactNode }) {
+export function Beside({ simulation, drawing }: { readonly simulation: Simulation; readonly drawing: ReactNode }) {
   const [tab, setTab] = useState<Tab>('drawing');
   const tabs: readonly (readonly [Tab, string, number | undefined])[] = [
     ['drawing', t('Sơ đồ', 'Flowchart'), undefined],
-    ['mails', t('Thư', 'Mails'), told.mails.length],
-    ['papers', t('Văn bản', 'Papers'), told.papers.length],
-    ['deadlines', t('Thời hạn', 'Deadlines'), told.deadlines.length],
+    ['mails', t('Thư', 'Mails'), simulation.mails.length],
+    ['papers', t('Văn bản', 'Papers'), simulation.papers.length],
+    ['deadlines', t('Thời hạn', 'Deadlines'), simulation.deadlines.length],
     ['history', t('Lịch sử', 'History'), undefined],
   ];
   return (
@@ -28,12 +28,12 @@ export function Beside({ told, drawing }: { readonly told: Told; readonly drawin
       </div>
       {tab === 'drawing' && drawing}
       {tab === 'mails' &&
-        (told.mails.length === 0 ? (
+        (simulation.mails.length === 0 ? (
           <Nothing words={t('Chưa có thư nào được gửi.', 'No mail has gone out.')} />
         ) : (
           <ul className="plain-list">
-            {told.mails.toReversed().map((mail, index) => (
-              <li key={told.mails.length - index}>
+            {simulation.mails.toReversed().map((mail, index) => (
+              <li key={simulation.mails.length - index}>
                 <details>
                   <summary>
                     <Icon name="mail" size={16} />
@@ -51,13 +51,13 @@ export function Beside({ told, drawing }: { readonly told: Told; readonly drawin
           </ul>
         ))}
       {tab === 'papers' &&
-        (told.papers.length === 0 ? (
+        (simulation.papers.length === 0 ? (
           <Nothing words={t('Chưa ban hành văn bản nào.', 'No paper has been issued.')} />
         ) : (
           <ul className="plain-list">
-            {told.papers.map((paper, index) => (
+            {simulation.papers.map((paper, index) => (
               <li key={index}>
-                <details open={index === told.papers.length - 1}>
+                <details open={index === simulation.papers.length - 1}>
                   <summary>
                     <Icon name="stamp" size={16} />
                     <span>
@@ -82,11 +82,11 @@ export function Beside({ told, drawing }: { readonly told: Told; readonly drawin
           </ul>
         ))}
       {tab === 'deadlines' &&
-        (told.deadlines.length === 0 ? (
+        (simulation.deadlines.length === 0 ? (
           <Nothing words={t('Không có thời hạn nào đang chạy.', 'No deadline is running.')} />
         ) : (
           <ul className="plain-list">
-            {told.deadlines.map((deadline) => (
+            {simulation.deadlines.map((deadline) => (
               <li key={`${deadline.of} ${deadline.due}`}>
                 <Icon name="clock" size={16} />
                 <span>
@@ -102,7 +102,7 @@ export function Beside({ told, drawing }: { readonly told: Told; readonly drawin
         ))}
       {tab === 'history' && (
         <ol className="plain-list">
-          {told.history.map((line, index) => (
+          {simulation.history.map((line, index) => (
             <li key={index}>
               <span>
                 <small>

@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
 import type { Unit } from '../api/designer';
-import type { StoryStep, Told } from '../api/simulator';
+import type { StoryStep, Simulation } from '../api/simulator';
 import { Dialog } from '../editor/Dialog';
 import { UnitFinder } from '../inspector/WhoEditor';
 import type { Json } from '../model/json';
@@ -9,12 +9,12 @@ import { Form } from './Form';
 
 /** Simulates an interrupt: the case is withdrawn or moved, or a named event is recorded. */
 export function Interrupt({
-  one,
+  interrupt,
   real,
   close,
   act,
 }: {
-  readonly one: Told['interrupts'][number];
+  readonly interrupt: Simulation['interrupts'][number];
   readonly real: boolean;
   readonly close: () => void;
   readonly act: (step: StoryStep) => void;
@@ -24,12 +24,12 @@ export function Interrupt({
   const [place, setPlace] = useState('other-cell');
   const [unit, setUnit] = useState<Unit>();
   const [values, setValues] = useState<Readonly<Record<string, Json | undefined>>>({});
-  const moves = one.command === 'move';
+  const moves = interrupt.command === 'move';
   const send = () => {
     const data = Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined));
     act({
-      do: one.command,
-      ...(one.command === 'event' ? { interrupt: one.id } : {}),
+      do: interrupt.command,
+      ...(interrupt.command === 'event' ? { interrupt: interrupt.id } : {}),
       ...(reason === '' ? {} : { reason }),
       ...(Object.keys(data).length > 0 ? { data } : {}),
       ...(moves ? { organisation: real ? `organisation-${unit?.id ?? ''}` : place } : {}),
@@ -37,8 +37,8 @@ export function Interrupt({
     close();
   };
   return (
-    <Dialog title={one.name} close={close}>
-      {one.consequence !== null && <p>{one.consequence}</p>}
+    <Dialog title={interrupt.name} close={close}>
+      {interrupt.consequence !== null && <p>{interrupt.consequence}</p>}
       <div className="field">
         <label htmlFor={`${id}-why`}>{t('Lý do', 'Reason')}</label>
         <textarea id={`${id}-why`} rows={2} value={reason} onChange={(event) => setReason(event.target.value)} />
@@ -61,14 +61,14 @@ export function Interrupt({
           </div>
         ))}
       <Form
-        fields={one.fields}
+        fields={interrupt.fields}
         values={values}
         errors={{}}
         change={(field, value) => setValues((before) => ({ ...before, [field]: value }))}
       />
       <p className="acts">
         <button type="button" className="button main" disabled={moves && real && unit === undefined} onClick={send}>
-          {one.name}
+          {interrupt.name}
         </button>
       </p>
     </Dialog>

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useId, useMemo, useState } from 'react';
 import { loadSurroundings, openDraft } from '../api/definitions';
 import type { Unit, Version } from '../api/designer';
 import { versions as versionsOf } from '../api/designer';
-import type { Coverage, Story, StoryStep, Told } from '../api/simulator';
+import type { Coverage, Story, StoryStep, Simulation } from '../api/simulator';
 import { simulate } from '../api/simulator';
 import type { Surroundings } from '../api/vocabulary';
 import { Failed, Loading, sentenceOf } from '../editor/states';
@@ -65,22 +65,22 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
   const field = useId();
   const subjectKind = stringOf(procedureOf(workflow)['subject']);
   const [story, setStory] = useState<Story>(() => keptStory(id, surroundings.vocabulary.today));
-  const [told, setTold] = useState<Told>();
+  const [simulation, setSimulation] = useState<Simulation>();
   const [refused, setRefused] = useState<{
-    readonly answer: NonNullable<Told['refused']>;
+    readonly answer: NonNullable<Simulation['refused']>;
     readonly step: StoryStep | undefined;
   } | null>(null);
   const [wrong, setWrong] = useState<string>();
   const [busy, setBusy] = useState(false);
   const [unit, setUnit] = useState<Unit>();
   const [covered, setCovered] = useState<Coverage>();
-  const [interrupt, setInterrupt] = useState<Told['interrupts'][number]>();
+  const [interrupt, setInterrupt] = useState<Simulation['interrupts'][number]>();
   const [until, setUntil] = useState('');
 
   /** A refused step is not added to the story. The typed values stay, and the form shows the reason. */
   const take = useCallback(
-    (next: Story, answer: Told, adding: boolean) => {
-      setTold(answer);
+    (next: Story, answer: Simulation, adding: boolean) => {
+      setSimulation(answer);
       setRefused(answer.refused === null ? null : { answer: answer.refused, step: next.steps[answer.refused.step] });
       if (adding && answer.refused?.step === next.steps.length - 1) return;
       setStory(next);
@@ -88,7 +88,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
     },
     [id],
   );
-  const tell = (next: Story, adding: boolean): void => {
+  const replay = (next: Story, adding: boolean): void => {
     setBusy(true);
     setWrong(undefined);
     simulate(id, workflow.id, next)
@@ -115,8 +115,8 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
     };
   }, [id, workflow.id, first, take]);
 
-  const act = (step: StoryStep) => tell(withStep(story, step), true);
-  const back = (steps: number) => tell(rewound(story, steps), false);
+  const act = (step: StoryStep) => replay(withStep(story, step), true);
+  const back = (steps: number) => replay(rewound(story, steps), false);
   const nameOf = useCallback(
     (step: string) => {
       const activity = activityOf(workflow, step);
@@ -145,9 +145,9 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
       ),
     [workflow, surroundings],
   );
-  const coverage = covered ?? told?.coverage;
+  const coverage = covered ?? simulation?.coverage;
   const branches = branchesOf(ports, coverage?.ports ?? {});
-  const waiting = told?.tokens[0]?.node;
+  const waiting = simulation?.tokens[0]?.node;
   const marks = useMemo(() => {
     const found = new Map<string, Mark>();
     for (const [node, times] of Object.entries(coverage?.nodes ?? {}))
@@ -156,25 +156,25 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
       for (const activity of activitiesOf(workflow))
         if (!found.has(activity.id)) found.set(activity.id, { tone: 'missed', note: t('chưa đi', 'not gone') });
     if (covered === undefined)
-      for (const token of told?.tokens ?? [])
+      for (const token of simulation?.tokens ?? [])
         found.set(token.node, {
           tone: 'now',
           note: token.fault === null ? t('đang chờ', 'waits') : t('trục trặc', 'in trouble'),
         });
     return found;
-  }, [coverage, covered, told, workflow]);
+  }, [coverage, covered, simulation, workflow]);
 
   const real = story.given.unit !== undefined;
   const begin = (given: Story['given']) => {
     setCovered(undefined);
-    tell({ given, steps: [{ do: 'open' }] }, false);
+    replay({ given, steps: [{ do: 'open' }] }, false);
   };
   const place = (chosen: Unit | undefined) => {
     setUnit(chosen);
     const { unit: _, scene: __, ...others } = story.given;
     begin(chosen === undefined ? others : { ...others, unit: chosen.id });
   };
-  const now = told === undefined ? story.given.clock : told.now.slice(0, 10);
+  const now = simulation === undefined ? story.given.clock : simulation.now.slice(0, 10);
   return (
     <>
       <section className="sheet given" aria-label={t('Bắt đầu từ đâu', 'Where it begins')}>
@@ -193,7 +193,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
           <span className="label">{t('Ở đâu', 'Where')}</span>
           <p>
             {real
-              ? (unit?.name ?? told?.case?.organisation.name ?? t('đơn vị thật', 'a real unit'))
+              ? (unit?.name ?? simulation?.case?.organisation.name ?? t('đơn vị thật', 'a real unit'))
               : t('Tổ chức mẫu có sẵn', 'The built-in sample')}
             {real && (
               <button type="button" className="quiet" onClick={() => place(undefined)}>
@@ -228,7 +228,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
           <p>{wrong}</p>
         </div>
       )}
-      {told === undefined ? (
+      {simulation === undefined ? (
         wrong === undefined && <Loading what={t('Đang chạy thử…', 'Trying it…')} />
       ) : (
         <div className="trial">
@@ -236,7 +236,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
             <h2 id={`${field}-told`}>{t('Diễn biến', 'The story')}</h2>
             <ol>
               {story.steps.map((step, index) => (
-                <li key={index} className={told.refused?.step === index ? 'wrong' : ''}>
+                <li key={index} className={simulation.refused?.step === index ? 'wrong' : ''}>
                   <span>{words(wordsOf(step, nameOf, outcomeOf))}</span>
                   {index < story.steps.length - 1 && (
                     <button
@@ -267,9 +267,9 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
               <p>
                 <Icon name="clock" size={18} />
                 <strong>{day(now)}</strong>
-                {told.case !== null && (
+                {simulation.case !== null && (
                   <span className="soft">
-                    {told.case.number} · {told.case.stateWords}
+                    {simulation.case.number} · {simulation.case.stateWords}
                   </span>
                 )}
               </p>
@@ -324,24 +324,24 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
                 </form>
               </div>
             </section>
-            {told.case !== null && told.case.state !== 'running' && (
+            {simulation.case !== null && simulation.case.state !== 'running' && (
               <div className="note">
                 <p>
                   <strong>
-                    {told.case.stateWords}
-                    {told.case.outcomeWords === null ? '' : `: ${told.case.outcomeWords}`}
+                    {simulation.case.stateWords}
+                    {simulation.case.outcomeWords === null ? '' : `: ${simulation.case.outcomeWords}`}
                   </strong>
                 </p>
               </div>
             )}
-            {told.case?.faults.map((each) => (
+            {simulation.case?.faults.map((each) => (
               <div key={each.step.id} className="note late" role="alert">
                 <p>
                   <strong>{each.step.name}</strong>: {each.reason}
                 </p>
               </div>
             ))}
-            {told.workItems.map((item) => (
+            {simulation.workItems.map((item) => (
               <Work
                 key={`${story.steps.length} ${item.id}`}
                 item={item}
@@ -350,36 +350,38 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
                 refused={refused?.step?.step === item.step ? (refused?.answer ?? null) : null}
               />
             ))}
-            {refused !== null && !told.workItems.some((item) => item.step === refused.step?.step) && (
+            {refused !== null && !simulation.workItems.some((item) => item.step === refused.step?.step) && (
               <div className="errors" role="alert">
                 <h3>{refused.answer.sentence}</h3>
               </div>
             )}
-            {told.workItems.length === 0 && told.case?.state === 'running' && told.case.waiting.length > 0 && (
-              <p className="sheet">
-                {t(
-                  'Không ai phải làm gì lúc này. Cho đồng hồ chạy tiếp.',
-                  'Nobody has anything to do now. Let the clock go on.',
-                )}{' '}
-                {told.case.waiting.map((step) => step.name).join(', ')}
-              </p>
-            )}
-            {told.interrupts.length > 0 && (
+            {simulation.workItems.length === 0 &&
+              simulation.case?.state === 'running' &&
+              simulation.case.waiting.length > 0 && (
+                <p className="sheet">
+                  {t(
+                    'Không ai phải làm gì lúc này. Cho đồng hồ chạy tiếp.',
+                    'Nobody has anything to do now. Let the clock go on.',
+                  )}{' '}
+                  {simulation.case.waiting.map((step) => step.name).join(', ')}
+                </p>
+              )}
+            {simulation.interrupts.length > 0 && (
               <details className="more">
                 <summary>
                   <Icon name="chevronRight" size={16} />
                   {t('Sự việc giữa chừng', 'What may come in between')}
                 </summary>
                 <p className="acts">
-                  {told.interrupts.map((one) => (
+                  {simulation.interrupts.map((offered) => (
                     <button
-                      key={one.id}
+                      key={offered.id}
                       type="button"
                       className="button small"
                       disabled={busy}
-                      onClick={() => setInterrupt(one)}
+                      onClick={() => setInterrupt(offered)}
                     >
-                      {one.name}
+                      {offered.name}
                     </button>
                   ))}
                 </p>
@@ -387,7 +389,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
             )}
           </div>
           <Beside
-            told={told}
+            simulation={simulation}
             drawing={
               <>
                 <p className="soft">
@@ -434,23 +436,23 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
           />
         </div>
       )}
-      {told !== undefined && (
+      {simulation !== undefined && (
         <Stories
           id={id}
           version={workflow.id}
           story={story}
-          told={told}
+          simulation={simulation}
           versions={versions}
           nameOf={nameOf}
           covered={setCovered}
           open={(read) => {
             setCovered(undefined);
-            tell(read, false);
+            replay(read, false);
           }}
         />
       )}
       {interrupt !== undefined && (
-        <Interrupt one={interrupt} real={real} close={() => setInterrupt(undefined)} act={act} />
+        <Interrupt interrupt={interrupt} real={real} close={() => setInterrupt(undefined)} act={act} />
       )}
     </>
   );

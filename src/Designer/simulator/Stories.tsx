@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useId, useState } from 'react';
 import type { Version } from '../api/designer';
-import type { Compared, Coverage, Ran, Scenario, Story, Told } from '../api/simulator';
+import type { Compared, Coverage, Ran, Scenario, Story, Simulation } from '../api/simulator';
 import { compareVersions, deleteScenario, runScenarios, saveScenario, scenarios } from '../api/simulator';
 import { sentenceOf } from '../editor/states';
 import { Icon } from '../icons/Icon';
@@ -12,7 +12,7 @@ export function Stories({
   id,
   version,
   story,
-  told,
+  simulation,
   versions,
   open,
   covered,
@@ -21,7 +21,7 @@ export function Stories({
   readonly id: string;
   readonly version: string;
   readonly story: Story;
-  readonly told: Told;
+  readonly simulation: Simulation;
   readonly versions: readonly Version[];
   readonly open: (story: Story) => void;
   readonly covered: (coverage: Coverage) => void;
@@ -56,7 +56,7 @@ export function Stories({
   };
   const keep = () =>
     doing(async () => {
-      await saveScenario(id, name.trim(), kept(story, told));
+      await saveScenario(id, name.trim(), kept(story, simulation));
       setName('');
       setSaid({ words: t('Đã lưu kịch bản.', 'The story is saved.'), bad: false });
       await load();

@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import type { StoryStep, Told, WorkItem } from '../api/simulator';
+import type { StoryStep, Simulation, WorkItem } from '../api/simulator';
 import { Icon } from '../icons/Icon';
 import type { Json } from '../model/json';
 import { standsIn } from '../words/holding';
@@ -7,7 +7,7 @@ import { day, t } from '../words/say';
 import { Form } from './Form';
 import { changedIn, filledIn } from './story';
 
-type Refused = Told['refused'];
+type Refused = Simulation['refused'];
 
 /** Shows a step as its official will see it. The user acts as that official. */
 export function Work({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { FormField, Told } from '../api/simulator';
+import type { FormField, Simulation } from '../api/simulator';
 import { beginning, branchesOf, changedIn, filledIn, kept, rewound, storyIn, withStep, wordsOf } from './story';
 
 const field = (id: string, value?: FormField['value']): FormField => ({
@@ -13,11 +13,11 @@ const field = (id: string, value?: FormField['value']): FormField => ({
   ...(value === undefined ? {} : { value }),
 });
 const story = beginning('2026-01-05');
-const told = (waiting: readonly string[], fault: string | null = null): Told =>
+const simulation = (waiting: readonly string[], fault: string | null = null): Simulation =>
   ({
     case: { state: 'running', waiting: waiting.map((id) => ({ id, kind: 'task', name: id })) },
     tokens: waiting.map((node) => ({ node, fault })),
-  }) as unknown as Told;
+  }) as unknown as Simulation;
 
 describe('a story', () => {
   it('begins by opening the case', () => expect(story.steps).toEqual([{ do: 'open' }]));
@@ -29,12 +29,12 @@ describe('a story', () => {
   });
 
   it('is kept with what was so at its end', () =>
-    expect(kept(story, told(['cv', 'cv', 'opinions'])).steps.at(-1)).toEqual({
+    expect(kept(story, simulation(['cv', 'cv', 'opinions'])).steps.at(-1)).toEqual({
       expect: { state: 'running', waitsAt: ['cv', 'opinions'] },
     }));
 
   it('says nothing of where it waits when a step is in trouble', () =>
-    expect(kept(story, told(['cv'], 'no line')).steps.at(-1)).toEqual({ expect: { state: 'running' } }));
+    expect(kept(story, simulation(['cv'], 'no line')).steps.at(-1)).toEqual({ expect: { state: 'running' } }));
 
   it('is the first variant of a scenario', () => {
     expect(storyIn({ cases: [{ given: { clock: '2026-01-05', unit: 12 }, steps: [{ do: 'open' }] }] })).toEqual({

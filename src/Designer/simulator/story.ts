@@ -1,4 +1,4 @@
-import type { FormField, Story, StoryStep, Told } from '../api/simulator';
+import type { FormField, Story, StoryStep, Simulation } from '../api/simulator';
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, objectOf, objectsOf, stringOf } from '../model/json';
 import type { Text } from '../model/text';
@@ -20,12 +20,14 @@ export function storyIn(scenario: JsonObject): Story | undefined {
 }
 
 /** Ends a story with its present state as an expectation. A later run must reach the same state. */
-export function kept(story: Story, told: Told): Story {
-  if (told.case === null) return story;
-  const faulty = new Map(told.tokens.filter((token) => token.fault !== null).map((token) => [token.node, token.fault]));
+export function kept(story: Story, simulation: Simulation): Story {
+  if (simulation.case === null) return story;
+  const faulty = new Map(
+    simulation.tokens.filter((token) => token.fault !== null).map((token) => [token.node, token.fault]),
+  );
   const expect: JsonObject = {
-    state: told.case.state,
-    ...(faulty.size === 0 ? { waitsAt: [...new Set(told.case.waiting.map((step) => step.id))] } : {}),
+    state: simulation.case.state,
+    ...(faulty.size === 0 ? { waitsAt: [...new Set(simulation.case.waiting.map((step) => step.id))] } : {}),
   };
   return withStep(story, { expect });
 }

@@ -11,7 +11,7 @@ import { relatedName } from './unlistedPaths';
 
 /** The paths of a case outside its forms: its issued papers, its dossier and related cases. */
 
-const nameOf = (one: JsonObject): string => words(textOf(one)) || stringOf(one['code']) || stringOf(one['id']);
+const nameOf = (item: JsonObject): string => words(textOf(item)) || stringOf(item['code']) || stringOf(item['id']);
 
 /** Each issued paper has a number and a date. */
 export const issuedPaths = (workflow: Workflow): readonly KnownPath[] => {

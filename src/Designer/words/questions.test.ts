@@ -4,7 +4,7 @@ import type { Question } from '../model/merge';
 import { merged } from '../model/merge';
 import type { Workflow } from '../model/workflow';
 import { surroundings } from '../test/surroundings';
-import { told } from './questions';
+import { describeConflict } from './questions';
 
 const first = emptyWorkflow('thu', 'Thử', 'T');
 const drawn: Workflow = {
@@ -24,7 +24,7 @@ const drawn: Workflow = {
 };
 const said = (mine: Workflow, theirs: Workflow) =>
   merged({ sent: drawn, stored: drawn }, mine, theirs).questions.map((question: Question) =>
-    told(question, { ...surroundings, mine, theirs }),
+    describeConflict(question, { ...surroundings, mine, theirs }),
   );
 
 it('says the two sides of a place in words', () => {

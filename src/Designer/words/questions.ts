@@ -14,7 +14,7 @@ import { conditionWords, literalWords, termWords } from './sentences';
 import { t, words } from './say';
 
 /** Describes a merge conflict: its place, and the value on each side. */
-interface Told {
+interface ConflictDescription {
   readonly what: string;
   readonly mine: string;
   readonly theirs: string;
@@ -27,14 +27,14 @@ interface Around {
   readonly theirs: Workflow;
 }
 
-export function told(question: Question, around: Around): Told {
+export function describeConflict(question: Question, around: Around): ConflictDescription {
   const {
     path: [where, id = '', property = '', ...rest],
     mine,
     theirs,
   } = question;
   const name = nameOf(id, around);
-  const put = (what: string, said: (value: Json | undefined, workflow: Workflow) => string): Told => ({
+  const put = (what: string, said: (value: Json | undefined, workflow: Workflow) => string): ConflictDescription => ({
     what,
     mine: said(mine, around.mine),
     theirs: said(theirs, around.theirs),

@@ -24,13 +24,13 @@ internal sealed class SecretInMail : DefinitionCheck
                 $"The title of a case tells “{title}”, {hidden.En}."
             );
         foreach (var (node, path, text) in Mails(drawing))
-        foreach (var told in Merge.References(text).Where(reference => !reference.IsRule))
-            if (Secret(drawing.Definition, node, told.Name, []) is { } why)
+        foreach (var merged in Merge.References(text).Where(reference => !reference.IsRule))
+            if (Secret(drawing.Definition, node, merged.Name, []) is { } why)
                 yield return Error(
                     node.Id,
                     path,
-                    $"{At(node).Vi}: thư nêu “{told.Name}”, {why.Vi}.",
-                    $"{At(node).En}: the mail tells “{told.Name}”, {why.En}."
+                    $"{At(node).Vi}: thư nêu “{merged.Name}”, {why.Vi}.",
+                    $"{At(node).En}: the mail tells “{merged.Name}”, {why.En}."
                 );
     }
 

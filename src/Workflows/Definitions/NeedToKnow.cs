@@ -137,10 +137,10 @@ public static class NeedToKnow
             .Select(line =>
                 (
                     Drawn: line,
-                    Told: whole.Nodes[line.From] is HumanStep step ? line with { Port = step.Told(line.Port) } : line
+                    Visible: whole.Nodes[line.From] is HumanStep step ? line with { Port = step.Told(line.Port) } : line
                 )
             )
-            .Where(line => line.Drawn == line.Told || line.Told.Port == Outcome.Veiled)
+            .Where(line => line.Drawn == line.Visible || line.Visible.Port == Outcome.Veiled)
             .ToList();
         var nodes = whole.Nodes.Where(node => !secret.Contains(node.Key)).ToDictionary();
         // remove the routing nodes to which no line leads any more
@@ -149,13 +149,13 @@ public static class NeedToKnow
                 Steers(node)
                 && node.Id != whole.First
                 && whole.Map.Incoming(node.Id) > 0
-                && lines.All(line => line.Told.To != node.Id)
+                && lines.All(line => line.Visible.To != node.Id)
             )
                 is { } dead
         )
         {
             nodes.Remove(dead.Id);
-            lines.RemoveAll(line => line.Told.From == dead.Id);
+            lines.RemoveAll(line => line.Visible.From == dead.Id);
         }
         foreach (var (id, node) in nodes.ToArray())
             nodes[id] = node switch
@@ -167,17 +167,17 @@ public static class NeedToKnow
                     [
                         .. fork.Branches.Where(branch =>
                             whole.Map.From(id, branch).IsEmpty
-                            || lines.Any(line => line.Told.From == id && line.Told.Port == branch)
+                            || lines.Any(line => line.Visible.From == id && line.Visible.Port == branch)
                         ),
                     ],
                 },
                 _ => node,
             };
-        ImmutableArray<Line> told = [.. lines.Select(line => line.Told)];
+        ImmutableArray<Line> visibleLines = [.. lines.Select(line => line.Visible)];
         var all = System.Collections.Frozen.FrozenDictionary.ToFrozenDictionary(nodes);
         var map = new LineMap(
             nodes.Keys,
-            told,
+            visibleLines,
             nodes
                 .Values.OfType<HumanStep>()
                 .SelectMany(step => step.Outcomes.SelectMany(outcome => outcome.ReturnsTo.Select(to => (step.Id, to))))
@@ -185,7 +185,7 @@ public static class NeedToKnow
         return whole with
         {
             Nodes = all,
-            Lines = told,
+            Lines = visibleLines,
             Map = map,
             Forks = new Forks(all, map),
             Dossier = [.. whole.Dossier.Where(line => !papers.Contains(line.Code))],
@@ -221,7 +221,7 @@ public static class NeedToKnow
                 Bends = System.Collections.Frozen.FrozenDictionary.ToFrozenDictionary(
                     lines
                         .Where(line => whole.Layout.Bends.ContainsKey(line.Drawn))
-                        .ToDictionary(line => line.Told, line => whole.Layout.Bends[line.Drawn])
+                        .ToDictionary(line => line.Visible, line => whole.Layout.Bends[line.Drawn])
                 ),
             },
         };

@@ -95,9 +95,9 @@ public sealed record Recurrence(string? Unit, string? Rounds = null)
         var ends = Enumerable
             .Range(day.Year - 1, 3)
             .SelectMany(year =>
-                days.Select(one =>
+                days.Select(monthDay =>
                     DateOnly.TryParseExact(
-                        $"{year:0000}-{one}",
+                        $"{year:0000}-{monthDay}",
                         "yyyy-MM-dd",
                         CultureInfo.InvariantCulture,
                         DateTimeStyles.None,

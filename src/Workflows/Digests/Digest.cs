@@ -36,9 +36,9 @@ public static class Digest
         ];
     }
 
-    private static bool IsNews(DigestItem item, Consequence consequence, ToldLine? told, DateOnly today) =>
-        told is null
-        || told.Consequence != consequence
-        || told.Due != item.Due
-        || (consequence != Consequence.DueSoon && item.Calendar.WorkingDaysBetween(told.On, today) >= item.RepeatEvery);
+    private static bool IsNews(DigestItem item, Consequence consequence, ToldLine? last, DateOnly today) =>
+        last is null
+        || last.Consequence != consequence
+        || last.Due != item.Due
+        || (consequence != Consequence.DueSoon && item.Calendar.WorkingDaysBetween(last.On, today) >= item.RepeatEvery);
 }

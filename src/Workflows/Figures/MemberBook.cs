@@ -92,19 +92,19 @@ public sealed class MemberBook
     public IEnumerable<(CountedMember Who, DateOnly Day)> Decided(FigurePeriod period)
     {
         var last = default((PersonId, DateOnly));
-        foreach (var one in Stretches())
+        foreach (var stretch in Stretches())
         {
             // between the decision and the ceremony the person is still an applicant
-            var awaitsCeremony = one.State == MemberStates.Applicant && one.To == DateOnly.MaxValue;
+            var awaitsCeremony = stretch.State == MemberStates.Applicant && stretch.To == DateOnly.MaxValue;
             if (
-                !(one.Counts || awaitsCeremony)
-                || one.DecisionDate is not { } day
+                !(stretch.Counts || awaitsCeremony)
+                || stretch.DecisionDate is not { } day
                 || !period.Covers(day)
-                || last == (one.Person, day)
+                || last == (stretch.Person, day)
             )
                 continue;
-            last = (one.Person, day);
-            yield return (one, day);
+            last = (stretch.Person, day);
+            yield return (stretch, day);
         }
     }
 

@@ -71,7 +71,7 @@ public sealed record RegisterFigures(
             Figure.Members => Members
                 .On(period.Last)
                 .Where(member => IsWithin(member.Cell, unit, period.Last))
-                .Select(one => (one, period.Last)),
+                .Select(member => (member, period.Last)),
             Figure.Admitted => Moves(unit, period, MemberMoves.Admitted),
             Figure.StruckOff => Moves(unit, period, MemberMoves.StruckOff, MemberMoves.StruckOffProbationary),
             Figure.AdmittedDecided => Members
@@ -111,9 +111,12 @@ public sealed record RegisterFigures(
         DateOnly day
     )
     {
-        foreach (var one in Tree.WithinAt(unit, day))
-            if (Seats.TryGetValue(one, out var seats) && seats - Tree.Committee(one, day).Length is > 0 and var vacant)
-                yield return (one, seats, vacant);
+        foreach (var organisation in Tree.WithinAt(unit, day))
+            if (
+                Seats.TryGetValue(organisation, out var seats)
+                && seats - Tree.Committee(organisation, day).Length is > 0 and var vacant
+            )
+                yield return (organisation, seats, vacant);
     }
 
     /// <summary>

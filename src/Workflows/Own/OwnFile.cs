@@ -100,10 +100,10 @@ public static class OwnFile
         OwnKind kind,
         string key,
         ImmutableArray<Stretch> written,
-        OwnLook look
+        OwnLook context
     )
     {
-        var delivered = look.Shipped.Of(kind).GetValueOrDefault(key, []);
+        var delivered = context.Shipped.Of(kind).GetValueOrDefault(key, []);
         foreach (var stretch in written)
         {
             var content =
@@ -118,12 +118,12 @@ public static class OwnFile
             );
             if (isAsDelivered)
                 continue;
-            var proposal = new OwnProposal(kind.Id, key, stretch.From ?? look.Today, stretch.To, content)
+            var proposal = new OwnProposal(kind.Id, key, stretch.From ?? context.Today, stretch.To, content)
             {
                 Basis = stretch.Basis,
                 State = stretch.State,
             };
-            yield return Judge(proposal, look);
+            yield return Judge(proposal, context);
         }
     }
 
@@ -140,18 +140,18 @@ public static class OwnFile
         return JsonSerializer.SerializeToElement(whole);
     }
 
-    private static OwnProposal Judge(OwnProposal proposal, OwnLook look)
+    private static OwnProposal Judge(OwnProposal proposal, OwnLook context)
     {
-        if (FaultOf(proposal, look) is { } fault)
+        if (FaultOf(proposal, context) is { } fault)
             return proposal with { Fault = fault };
-        var standing = look
+        var standing = context
             .Layer.Standing(proposal.Kind, proposal.Key)
             .FirstOrDefault(entry => entry.From == proposal.From);
         var isKnown = standing is not null && SaysTheSame(standing, proposal);
         return proposal with { IsKnown = isKnown, Replaces = isKnown ? null : standing };
     }
 
-    private static Text? FaultOf(OwnProposal proposal, OwnLook look)
+    private static Text? FaultOf(OwnProposal proposal, OwnLook context)
     {
         if (OwnKinds.Find(proposal.Kind) is not { } kind)
             return new Text(
@@ -161,8 +161,8 @@ public static class OwnFile
         if (proposal.To < proposal.From)
             return new Text("Ngày cuối ở trước ngày đầu.", "The last day is before the first.");
         if (proposal.Content is { } content)
-            return kind.Fault(proposal.Key, content, look);
-        return look.Find(kind, proposal.Key) is null
+            return kind.Fault(proposal.Key, content, context);
+        return context.Find(kind, proposal.Key) is null
             ? new Text("Ở đây không có mục này.", "There is no such thing here.")
             : null;
     }

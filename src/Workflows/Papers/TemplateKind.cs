@@ -139,9 +139,9 @@ public sealed partial class TemplateKind : OwnKind
         string key,
         PaperTemplate template,
         TemplateTexts texts,
-        OwnLook look
+        OwnLook context
     ) =>
-        from use in UsesOf(key, texts, look.Drawn)
+        from use in UsesOf(key, texts, context.Drawn)
         from place in template.Places
         where !PaperWords.Knows(use.Definition, use.Paper, place)
         select new TemplateFault(

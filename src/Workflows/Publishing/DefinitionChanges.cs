@@ -257,7 +257,7 @@ public static class DefinitionChanges
         private static Text? Items(JsonNode? was, JsonNode? now)
         {
             var (old, next) = (List(was, "id"), List(now, "id"));
-            Text[] told =
+            Text[] diff =
             [
                 .. next.Where(pair => !old.ContainsKey(pair.Key))
                     .Select(pair => Label(pair.Value, pair.Key))
@@ -269,9 +269,9 @@ public static class DefinitionChanges
                     .Select(pair => Label(pair.Value, pair.Key))
                     .Select(label => new Text($"bỏ “{label.Vi}”", $"“{label.En}” is gone")),
             ];
-            return told.Length == 0
+            return diff.Length == 0
                 ? null
-                : new(string.Join(", ", told.Select(text => text.Vi)), string.Join(", ", told.Select(text => text.En)));
+                : new(string.Join(", ", diff.Select(text => text.Vi)), string.Join(", ", diff.Select(text => text.En)));
         }
 
         private void OfStep(HumanStep was, HumanStep step)

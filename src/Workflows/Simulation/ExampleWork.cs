@@ -36,8 +36,8 @@ public sealed record ExampleWork
         var chosen = step.Outcome(outcome ?? "");
         var data = FromExamples ? JsonNode.Parse(offer.Examples.GetRawText())!.AsObject() : [];
         Lay(data, Data);
-        if (Told is { } told)
-            step.Lay(data, told);
+        if (Told is { } shortForm)
+            step.Lay(data, shortForm);
         if (FromExamples)
             Drop(province, @case, step, chosen, data);
         var given = JsonSerializer.SerializeToElement(data);

@@ -166,7 +166,7 @@ public sealed record ScenarioStep
     public IDictionary<string, JsonElement>? OfKind { get; init; }
 
     [JsonIgnore]
-    internal JsonElement? Told => Vote ?? OfKind?.Values.Cast<JsonElement?>().FirstOrDefault();
+    internal JsonElement? ShortForm => Vote ?? OfKind?.Values.Cast<JsonElement?>().FirstOrDefault();
     public JsonElement? Dossier { get; init; }
     public string? Comment { get; init; }
     public string? ReturnTo { get; init; }

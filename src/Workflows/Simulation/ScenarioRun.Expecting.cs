@@ -24,8 +24,8 @@ public sealed partial class ScenarioRun
         CheckPapers(expected);
         CheckRegister(expected);
         CheckSent(expected);
-        if (expected.History is { } told)
-            foreach (var (at, text) in Many<string>(told).Index())
+        if (expected.History is { } history)
+            foreach (var (at, text) in Many<string>(history).Index())
                 if (!History().Any(sentence => sentence.Contains(text, StringComparison.OrdinalIgnoreCase)))
                     Fail(
                         $"the history does not tell “{text}”: {string.Join(" | ", History())}",

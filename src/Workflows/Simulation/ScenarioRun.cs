@@ -209,7 +209,7 @@ public sealed partial class ScenarioRun
                 decision = Province.Complete(
                     Current,
                     step.Step!,
-                    Work(step.Outcome, step.Data, step.Told, step),
+                    Work(step.Outcome, step.Data, step.ShortForm, step),
                     By(step)
                 );
                 break;
@@ -298,12 +298,12 @@ public sealed partial class ScenarioRun
     private static JsonElement? Of(ImmutableSortedDictionary<string, JsonElement>? given, string step) =>
         given is not null && given.TryGetValue(step, out var found) ? found : null;
 
-    private ExampleWork Work(string? outcome, JsonElement? data, JsonElement? told, ScenarioStep? step) =>
+    private ExampleWork Work(string? outcome, JsonElement? data, JsonElement? shortForm, ScenarioStep? step) =>
         new()
         {
             Outcome = outcome,
             Data = data is { } given ? Named(given).AsObject() : null,
-            Told = told is { } counts ? Named(counts).AsObject() : null,
+            Told = shortForm is { } counts ? Named(counts).AsObject() : null,
             Comment = step?.Comment,
             ReturnTo = step?.ReturnTo,
             FromExamples = step?.Example ?? true,

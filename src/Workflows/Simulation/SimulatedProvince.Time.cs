@@ -116,7 +116,7 @@ public sealed partial class SimulatedProvince
         foreach (
             var definition in definitions.Values.Where(definition =>
                 !definition.Start.Openings.IsEmpty
-                && (Recurring is not { Procedure: var told } || definition.Id == told)
+                && (Recurring is not { Procedure: var procedure } || definition.Id == procedure)
             )
         )
         {

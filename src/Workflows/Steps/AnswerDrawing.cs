@@ -39,7 +39,7 @@ internal static class AnswerDrawing
 {
     public const string Answer = "answer",
         Silent = "silent",
-        Told = "told";
+        Informed = "told";
 
     /// <summary>Values that the asking case supplies: the last day for an answer, and its case number.</summary>
     public const string Until = "asked.until",
@@ -229,7 +229,7 @@ internal static class AnswerDrawing
                 "outcomes",
                 asked.Receipts is null
                     ? asked.Answers.DeepClone()
-                    : Parse($$"""[{ "id": "{{Told}}", "vi": "Đã phổ biến", "en": "Told" }]""")
+                    : Parse($$"""[{ "id": "{{Informed}}", "vi": "Đã phổ biến", "en": "Told" }]""")
             ),
             (
                 "deadline",
@@ -332,7 +332,7 @@ internal static class AnswerDrawing
             ?
             [
                 Line("start", "Done", Answer),
-                Line(Answer, Told, AnyLeft),
+                Line(Answer, Informed, AnyLeft),
                 Line(AnyLeft, "True", Absentees),
                 Line(AnyLeft, "False", Reached),
                 Line(Absentees, "done", Reached),

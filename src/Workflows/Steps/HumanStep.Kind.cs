@@ -213,9 +213,9 @@ public abstract partial record HumanStep
     internal virtual IEnumerable<RecordPath> PaperWords => Paths;
 
     /// <summary>Applies a scenario's short form of the step ("vote": {"for": 14, "of": 20}) to a valid example.</summary>
-    internal virtual void Lay(JsonObject example, JsonObject told)
+    internal virtual void Lay(JsonObject example, JsonObject shortForm)
     {
-        foreach (var (name, value) in told)
+        foreach (var (name, value) in shortForm)
             example[name] = value?.DeepClone();
     }
 
@@ -230,7 +230,7 @@ public abstract partial record HumanStep
     /// Returns the command with which the system completes the step after people have done their part. A scenario describes it as the
     /// step's completion. Null: a person completes the step.
     /// </summary>
-    internal virtual Command? Automatic(WorkItem item, JsonObject? told) => null;
+    internal virtual Command? Automatic(WorkItem item, JsonObject? shortForm) => null;
 
     public override bool Holds => true;
 

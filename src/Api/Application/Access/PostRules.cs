@@ -34,11 +34,11 @@ internal static class PostRules
                 $"{OrganisationTypes.NameOf(type)} không có chức danh {directory.Roles.NameOf(post.Role).ToLowerInvariant()}.",
                 $"There is no {directory.Roles.NameOf(post.Role, true).ToLowerInvariant()} at a {OrganisationTypes.NameOf(type, true).ToLowerInvariant()}."
             );
-        if (MemberStates.HasLeft(state) && MemberStates.ToldAs(state, SanctionsTold.Nothing) is var told)
+        if (MemberStates.HasLeft(state) && MemberStates.ToldAs(state, SanctionsTold.Nothing) is var visibleState)
             return new(
                 "not-a-member",
-                $"{MemberStates.NameOf(told)}: không giao chức danh được.",
-                $"{MemberStates.NameOf(told, true)}: no post can be given."
+                $"{MemberStates.NameOf(visibleState)}: không giao chức danh được.",
+                $"{MemberStates.NameOf(visibleState, true)}: no post can be given."
             );
         return directory
             .AllPostsOf(post.Person)

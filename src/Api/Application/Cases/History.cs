@@ -14,7 +14,7 @@ internal static class History
         ViewContext context
     )
     {
-        var told = new List<HistoryEntryView>();
+        var views = new List<HistoryEntryView>();
         var sentences = new HistorySentences(latest, versions, context);
         foreach (var (at, entry) in entries.Index())
         {
@@ -22,7 +22,7 @@ internal static class History
             if (lines.IsEmpty)
                 continue;
             var system = entry.Person is null;
-            told.Add(
+            views.Add(
                 new HistoryEntryView(
                     at + 1,
                     entry.At.InVietnam,
@@ -36,7 +36,7 @@ internal static class History
                 )
             );
         }
-        return new HistoryView(told);
+        return new HistoryView(views);
     }
 
     private static string Post(string role, OrganisationId? organisation, ViewContext context) =>

@@ -33,7 +33,7 @@ internal static class ForeignIds
             .OfType<string>()
             .ToHashSet(StringComparer.Ordinal);
         var renamed = new Dictionary<string, string>(StringComparer.Ordinal);
-        var told = ImmutableArray.CreateBuilder<(string, string)>();
+        var changed = ImmutableArray.CreateBuilder<(string, string)>();
         foreach (var step in steps)
         {
             if (
@@ -48,13 +48,13 @@ internal static class ForeignIds
                 id = $"{made}-{i}";
             renamed[foreign] = id;
             step["id"] = id;
-            told.Add((id, IncomingDefinition.Label(step)));
+            changed.Add((id, IncomingDefinition.Label(step)));
         }
         foreach (var line in (root["connections"] as JsonArray ?? []).OfType<JsonObject>())
         foreach (var end in new[] { line["source"], line["target"] }.OfType<JsonObject>())
             if (IncomingDefinition.Text(end["activity"]) is { } at && renamed.TryGetValue(at, out var id))
                 end["activity"] = id;
-        return told.ToImmutable();
+        return changed.ToImmutable();
     }
 
     /// <summary>Whether the id consists of lowercase ASCII letters and digits, joined by hyphens.</summary>

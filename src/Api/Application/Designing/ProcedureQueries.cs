@@ -54,7 +54,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
             [.. places.Select(context.Organisation)],
             new FormView(fields)
         );
-        var told = definition.ForOutsiders();
+        var visible = definition.ForOutsiders();
         return new ProcedureView(
             definition.Id,
             definition.Version,
@@ -62,7 +62,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
             definition.Prefix,
             start,
             [
-                .. told
+                .. visible
                     .Nodes.Values.OfType<HumanStep>()
                     .Select(step => new ProcedureStepView(
                         step.Id,
@@ -72,7 +72,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
                     )),
             ],
             [
-                .. told.Dossier.Select(line => new ProcedureDossierLineView(
+                .. visible.Dossier.Select(line => new ProcedureDossierLineView(
                     line.Code,
                     context.Say(line.Name),
                     line.Required,

@@ -21,7 +21,7 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
     private readonly ConcurrentDictionary<
         (string Version, string Code, DateOnly Today, long Register),
         Dictionary<string, object?>?
-    > told = [];
+    > cache = [];
 
     /// <summary>Returns the merge values of a paper in a simulated case; null if example values alone do not lead to that paper.</summary>
     public async Task<Dictionary<string, object?>?> WordsAsync(
@@ -32,11 +32,11 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
     )
     {
         var key = (definition.VersionId, paper.Code, today, referenceData.Current.Version);
-        if (told.TryGetValue(key, out var known))
+        if (cache.TryGetValue(key, out var known))
             return known;
-        if (told.Count > MostKept)
-            told.Clear();
-        return told[key] = await SimulateAsync(definition, paper, today, cancel);
+        if (cache.Count > MostKept)
+            cache.Clear();
+        return cache[key] = await SimulateAsync(definition, paper, today, cancel);
     }
 
     private async Task<Dictionary<string, object?>?> SimulateAsync(

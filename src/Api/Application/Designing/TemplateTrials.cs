@@ -62,17 +62,17 @@ public sealed class TemplateTrials(
         CancellationToken cancel = default
     )
     {
-        var (look, now) = (
+        var (context, now) = (
             referenceData.Current.ContextOn(clock.Today),
             press.On(referenceData.Current.Own, clock.Today)
         );
         var name = key ?? "";
         text ??= now.Texts[name] ?? "";
         var tried = now.Texts.With(name, text);
-        var uses = TemplateKind.UsesOf(name, tried, look.Drawn).ToArray();
-        var faults = TemplateKind.Faults(name, text, TemplateEngine.Compiling(look));
+        var uses = TemplateKind.UsesOf(name, tried, context.Drawn).ToArray();
+        var faults = TemplateKind.Faults(name, text, TemplateEngine.Compiling(context));
         var (paper, words, number) = await WordsAsync(viewer, uses, on, cancel);
-        var fields = PaperFields.Of(uses, look.Rules);
+        var fields = PaperFields.Of(uses, context.Rules);
         words ??= Labelled(fields);
         // A shared part is previewed on a paper that includes it.
         var printed = paper?.Template ?? (uses.Length == 0 ? name : TemplateTexts.Plain);

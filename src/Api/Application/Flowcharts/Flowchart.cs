@@ -82,18 +82,18 @@ internal static class Flowchart
     }
 
     /// <summary>
-    /// Draws the flowchart with the note from <paramref name="tell"/> on each node, and marks the lines that were taken. Returns that were
-    /// taken are added as lines, because the drawing has none for them.
+    /// Draws the flowchart with the note from <paramref name="noteOf"/> on each node, and marks the lines that were taken. Returns that
+    /// were taken are added as lines, because the drawing has none for them.
     /// </summary>
     public static FlowchartView Draw(
         Definition definition,
         ViewContext context,
-        Func<Node, FlowchartNote> tell,
+        Func<Node, FlowchartNote> noteOf,
         Func<Line, bool>? taken = null,
         params IReadOnlyList<Line> returned
     )
     {
-        var notes = definition.Nodes.Values.ToDictionary(node => node.Id, tell);
+        var notes = definition.Nodes.Values.ToDictionary(node => node.Id, noteOf);
         var cards = definition.Nodes.Values.ToDictionary(
             node => node.Id,
             node => Placed(node, notes[node.Id].Line, definition, context)

@@ -31,10 +31,10 @@ internal static class ControlSums
         var list = import.Kind == ListKind.Organisations ? import.Number : await imports.LastOrganisationListAsync();
         if (list is not { } number)
             return null;
-        var (told, counted) = (new List<(OrganisationId Id, int Members)>(), new Dictionary<OrganisationId, int>());
+        var (stated, counted) = (new List<(OrganisationId Id, int Members)>(), new Dictionary<OrganisationId, int>());
         foreach (var (id, line) in await imports.MatchedOrganisationsAsync(number))
             if (line.Members is { } members)
-                told.Add((id, members));
+                stated.Add((id, members));
         foreach (var (cell, members) in await imports.MembersByCellAsync())
         {
             if (directory.Find(cell) is null)
@@ -42,15 +42,18 @@ internal static class ControlSums
             foreach (var above in directory.AncestorsAt(cell, today).Prepend(cell))
                 counted[above] = counted.GetValueOrDefault(above) + members;
         }
-        told.RemoveAll(entry => directory.Find(entry.Id) is null || !directory.IsWithin(entry.Id, import.Reach, today));
-        if (told.Count == 0 || counted.Count == 0)
+        stated.RemoveAll(entry =>
+            directory.Find(entry.Id) is null || !directory.IsWithin(entry.Id, import.Reach, today)
+        );
+        if (stated.Count == 0 || counted.Count == 0)
             return null;
-        var wrong = told.Where(entry => counted.GetValueOrDefault(entry.Id) != entry.Members).ToArray();
+        var wrong = stated.Where(entry => counted.GetValueOrDefault(entry.Id) != entry.Members).ToArray();
         if (wrong.Length == 0)
         {
             // A committee's count includes the counts of its cells.
-            var ids = told.Select(entry => entry.Id).ToHashSet();
-            var all = told.Where(entry => !directory.AncestorsAt(entry.Id, today).Any(ids.Contains))
+            var ids = stated.Select(entry => entry.Id).ToHashSet();
+            var all = stated
+                .Where(entry => !directory.AncestorsAt(entry.Id, today).Any(ids.Contains))
                 .Sum(entry => entry.Members);
             return new(
                 $"Số đảng viên trong tệp tổ chức khớp với danh sách: {all}.",

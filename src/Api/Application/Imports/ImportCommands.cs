@@ -262,7 +262,7 @@ public sealed class ImportCommands(
         {
             (var lines, after) = await ImportLineStore.OfAsync(database, number, RowState.Error, last, 500, cancel);
             foreach (var line in lines)
-                reasons[line.At] = line.Told.Reason?.In(language) ?? "";
+                reasons[line.At] = line.Remarks.Reason?.In(language) ?? "";
         }
         return await reader.WithFileAsync(
             import,
@@ -367,7 +367,7 @@ public sealed class ImportCommands(
         foreach (var (place, chosen) in given.Where(pair => pair.Key.Contains('!', StringComparison.Ordinal)))
             if (
                 await ImportLineStore.FindAsync(database, import.Number, place) is
-                { Line: not null, Told.Choices.IsDefaultOrEmpty: false } row
+                { Line: not null, Remarks.Choices.IsDefaultOrEmpty: false } row
             )
             {
                 var line = MemberRows.Taken(row);
@@ -381,17 +381,19 @@ public sealed class ImportCommands(
                         new PersonId(await ImportLineStore.ReservePersonIdsAsync(database, 1, default))
                     );
                 // Keep the question with the line, so that the user can choose again.
-                var told = staged.RemarksJson is { } words ? ImportJson.Read<LineRemarks>(words) : LineRemarks.Nothing;
+                var remarks = staged.RemarksJson is { } words
+                    ? ImportJson.Read<LineRemarks>(words)
+                    : LineRemarks.Nothing;
                 calls.Add(
                     (
                         staged with
                         {
                             Line = ImportJson.Write(row.Line),
                             RemarksJson = ImportJson.Write(
-                                told with
+                                remarks with
                                 {
-                                    Reason = row.Told.Reason,
-                                    Choices = row.Told.Choices,
+                                    Reason = row.Remarks.Reason,
+                                    Choices = row.Remarks.Choices,
                                 }
                             ),
                         }

@@ -169,7 +169,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
         var difference = await imports.NewMembersAsync(number);
         foreach (
             var change in (await ImportLineStore.OfAsync(database, number, RowState.Changed, 0, MostMoves))
-                .Lines.SelectMany(line => line.Told.Changes)
+                .Lines.SelectMany(line => line.Remarks.Changes)
                 .Where(change => change.Field == Comparison.Cell)
         )
         {
@@ -250,7 +250,7 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
             line.State is RowState.New ? null : line.Person?.Value,
             line.Organisation is { } at && context.Organisations.Find(at) is not null ? context.Organisation(at) : null,
             [
-                .. Or((ImmutableArray<FieldChange>?)line.Told.Changes)
+                .. Or((ImmutableArray<FieldChange>?)line.Remarks.Changes)
                     .Select(change => new ImportChangeView(
                         change.Field,
                         context.Say(ImportWords.Field(change.Field, import.Kind)),
@@ -258,13 +258,13 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
                         ImportWords.Value(change.Field, change.New, context.Organisations, context.English)
                     )),
             ],
-            line.Told.Reason is { } reason ? context.Say(reason) : null,
+            line.Remarks.Reason is { } reason ? context.Say(reason) : null,
             Choices(
-                Or((ImmutableArray<RowChoice>?)line.Told.Choices).Select(choice => (choice.Id, choice.Words)),
+                Or((ImmutableArray<RowChoice>?)line.Remarks.Choices).Select(choice => (choice.Id, choice.Words)),
                 context
             ),
             import.Answers.GetValueOrDefault(place),
-            [.. Or((ImmutableArray<Text>?)line.Told.Notes).Select(context.Say)],
+            [.. Or((ImmutableArray<Text>?)line.Remarks.Notes).Select(context.Say)],
             line.PostWords
         );
     }

@@ -136,9 +136,9 @@ public sealed class ImportReader(
         );
         if (
             await preview.RunAsync(file, lines => imports.ProgressAsync(import, lines, cancel), cancel)
-            is var (found, told, seen)
+            is var (found, memberHead, seen)
         )
-            await imports.FinishAsync(import, ImportStates.Read, scope, asOf, found, told, seen, cancel);
+            await imports.FinishAsync(import, ImportStates.Read, scope, asOf, found, memberHead, seen, cancel);
     }
 
     public RegisterPeople People() =>

@@ -272,7 +272,7 @@ internal sealed class MemberRows(
             probation,
             chosen
         );
-        var (record, told) = (
+        var (record, remarksJson) = (
             compared.Followed,
             Describe(line, compared.Changes, compared.Reason, compared.Choices.IsDefault ? [] : compared.Choices)
         );
@@ -281,7 +281,7 @@ internal sealed class MemberRows(
             State = compared.State,
             Seen = known.Seen,
             Organisation = record.Cell,
-            RemarksJson = told,
+            RemarksJson = remarksJson,
         };
         if (compared.State is RowState.Same or RowState.Conflict)
             return staged with { Line = compared.State == RowState.Same ? null : staged.Line };
@@ -390,7 +390,7 @@ internal sealed class MemberRows(
         PersonId[] candidates =
         [
             .. line
-                .Told.Choices.Where(choice => choice.Id.StartsWith("person/", StringComparison.Ordinal))
+                .Remarks.Choices.Where(choice => choice.Id.StartsWith("person/", StringComparison.Ordinal))
                 .Select(choice => new PersonId(int.Parse(choice.Id["person/".Length..], CultureInfo.InvariantCulture))),
         ];
         var found =
@@ -402,7 +402,7 @@ internal sealed class MemberRows(
             Post = line.Post,
             PostAt = line.PostAt,
             PostWords = line.PostWords,
-            Notes = line.Told.Notes.IsDefault ? [] : line.Told.Notes,
+            Notes = line.Remarks.Notes.IsDefault ? [] : line.Remarks.Notes,
         };
     }
 }

@@ -45,7 +45,7 @@ public sealed class DigestQueries(DigestStore store, ReferenceDataCache referenc
     public async Task<DigestView> ViewAsync(Viewer viewer, Language language, CancellationToken cancel = default)
     {
         var (current, today) = (referenceData.Current, clock.Today);
-        var (told, off, queued) = await store.MailedLinesAsync(
+        var (mailed, off, queued) = await store.MailedLinesAsync(
             viewer.Person,
             MorningMails.KeyOf(viewer.Person, today),
             cancel
@@ -64,7 +64,7 @@ public sealed class DigestQueries(DigestStore store, ReferenceDataCache referenc
             .ToDictionary(item => (item.Item.Case, item.Item.Deadline));
         var lines = Digest.Lines(
             new DigestBoard(found.Values.Select(item => item.Item), current.Directory, today).For(leader),
-            told,
+            mailed,
             today,
             soon
         );
@@ -85,12 +85,12 @@ public sealed class DigestQueries(DigestStore store, ReferenceDataCache referenc
                             .. group.Select(line =>
                             {
                                 var open = found[(line.Item.Case, line.Item.Deadline)];
-                                var told = LineOf(line, open, today);
+                                var mailLine = LineOf(line, open, today);
                                 return new DigestLineView(
                                     line.Item.Case.ToString(),
                                     line.Item.CaseNumber,
-                                    words.Lead(told),
-                                    words.Text(told, open.Case),
+                                    words.Lead(mailLine),
+                                    words.Text(mailLine, open.Case),
                                     line.Told?.On,
                                     line.IsNews
                                 );

@@ -12,12 +12,12 @@ namespace Procedures.Api.Application.Mailing;
 
 /// <param name="Allowed">the rhythms that the office allows</param>
 /// <param name="HasGateway">the office can send short messages</param>
-/// <param name="TellsBelow">whether the mails report other people's work; null for somebody who leads nothing</param>
+/// <param name="ReportsBelow">whether the mails report other people's work; null for somebody who leads nothing</param>
 public sealed record MailChoiceView(
     MailChoice Choice,
     IReadOnlyList<string> Allowed,
     bool HasGateway,
-    bool? TellsBelow
+    bool? ReportsBelow
 );
 
 /// <summary>Each person's own choice of mails and short messages.</summary>
@@ -37,7 +37,7 @@ public sealed partial class MailChoices(
     public async Task<MailChoiceView> OfAsync(Viewer viewer)
     {
         var choice = await store.OfAsync(viewer.Person);
-        bool? tellsBelow =
+        bool? reportsBelow =
             viewer.May(PostRight.Lead) || viewer.Administrator ? !await digests.IsOffAsync(viewer.Person) : null;
         var current = referenceData.Current;
         return new(
@@ -47,7 +47,7 @@ public sealed partial class MailChoices(
             },
             [.. Allowed(current, viewer.Today)],
             gateway.Value.IsConfigured,
-            tellsBelow
+            reportsBelow
         );
     }
 

@@ -79,8 +79,8 @@ public sealed class MorningMails(
         var soon = Soon(current, today);
         await store.ForgetAsync(cancel);
         var readers = await store.ReadersAsync(cancel);
-        var (untold, waiting, unsent) = (
-            await store.UntoldAsync(cancel),
+        var (unmailed, waiting, unsent) = (
+            await store.UnmailedAsync(cancel),
             await store.WaitingAsync(cancel),
             await store.UnsentAsync(cancel)
         );
@@ -88,11 +88,11 @@ public sealed class MorningMails(
         var items = (await deadlines.ItemsAsync("/", Until(current, today, soon), current, today, cancel))
             .Select(item => item.Item)
             .ToArray();
-        var (told, off) = await deadlines.MailedLinesAsync(cancel);
+        var (mailed, off) = await deadlines.MailedLinesAsync(cancel);
         var board = new DigestBoard(items, current.Directory, today);
         var people = leaders
             .Keys.Concat(items.SelectMany(item => item.Handlers))
-            .Concat(untold.Select(grouped => grouped.Key))
+            .Concat(unmailed.Select(grouped => grouped.Key))
             .Concat(waiting.Select(grouped => grouped.Key))
             .Concat(unsent.Select(grouped => grouped.Key))
             .Distinct();
@@ -102,7 +102,7 @@ public sealed class MorningMails(
             .. people
                 .Select(ReaderOf)
                 .OfType<MorningReader>()
-                .Where(reader => reader.MayHaveNews || untold.Contains(reader.Person)),
+                .Where(reader => reader.MayHaveNews || unmailed.Contains(reader.Person)),
         ];
 
         var lateWork = await late.ReadAsync(current.Directory.Root, today);
@@ -133,7 +133,8 @@ public sealed class MorningMails(
         {
             var leader = leaders.GetValueOrDefault(person)
                 ?? new Leader(person, readers.GetValueOrDefault(person, ""), [], [], false);
-            bool Works(DateOnly day) => IsWorkingDayOf(leader, untold[person].Select(work => work.Place), current, day);
+            bool Works(DateOnly day) =>
+                IsWorkingDayOf(leader, unmailed[person].Select(work => work.Place), current, day);
             if (!Works(today))
                 return null;
             var firstWorkingDay = Enumerable.Range(0, 7).Select(Weeks.MondayOf(today).AddDays).First(Works);
@@ -143,7 +144,7 @@ public sealed class MorningMails(
             var getsBrief = readers.ContainsKey(person) && rhythm != MailChoice.UrgentOnly;
             return new(concerned, rhythm, today)
             {
-                Lines = Digest.Lines(board.For(concerned), Known(told[person], unsent[person]), today, soon),
+                Lines = Digest.Lines(board.For(concerned), Known(mailed[person], unsent[person]), today, soon),
                 Waiting = [.. waiting[person]],
                 Unsent = [.. unsent[person]],
                 // a host that was down on Monday begins the week when it is back
@@ -171,11 +172,14 @@ public sealed class MorningMails(
     {
         var current = await referenceData.RefreshAsync(cancel);
         var today = now.Day;
-        if (!current.Calendars.IsWorkedAnywhere(today) || await store.UntoldAsync(cancel) is not { Count: > 0 } untold)
+        if (
+            !current.Calendars.IsWorkedAnywhere(today)
+            || await store.UnmailedAsync(cancel) is not { Count: > 0 } unmailed
+        )
             return 0;
         var readers = await store.ReadersAsync(cancel);
         var hadOne = await store.WrittenAsync(
-            untold.Select(person => person.Key),
+            unmailed.Select(person => person.Key),
             person => [.. Parts.Select(part => KeyOf(person, today) + part)],
             cancel
         );
@@ -183,7 +187,7 @@ public sealed class MorningMails(
         var round = new MorningRound(current, now, KeyEndAt(now));
         var written = 0;
         foreach (
-            var person in untold.Where(person =>
+            var person in unmailed.Where(person =>
                 readers.ContainsKey(person.Key)
                 && (!hadOne.Contains(person.Key) || person.Any(work => work.Due <= today))
             )
@@ -201,10 +205,10 @@ public sealed class MorningMails(
     }
 
     /// <summary>Keeps only the reported lines whose mail has really been sent.</summary>
-    private static IEnumerable<ToldLine> Known(IEnumerable<ToldLine> told, IEnumerable<OutboxMail> unsent) =>
+    private static IEnumerable<ToldLine> Known(IEnumerable<ToldLine> mailed, IEnumerable<OutboxMail> unsent) =>
         unsent.Select(mail => (DateOnly?)mail.QueuedAt.Day).Min() is { } first
-            ? told.Where(line => line.On < first)
-            : told;
+            ? mailed.Where(line => line.On < first)
+            : mailed;
 
     /// <summary>Returns the key of the mail, which is the same on every host and at every try.</summary>
     internal static string KeyOf(PersonId person, DateOnly day) =>

@@ -39,13 +39,13 @@ public sealed class MorningWriter(
             new List<(string Key, string Kind, Confidentiality Class, MailModel Says, IReadOnlyList<OwnWork> Tasks)>();
 
         var brief = reader.IsBriefDue ? await BriefAsync(reader, own, round) : null;
-        var tellsOrdinary = brief is not null || reader.WantsMail(own, restricted: false);
-        if (tellsOrdinary && Compose(reader, own, brief, round) is { } says)
+        var sendsOrdinary = brief is not null || reader.WantsMail(own, restricted: false);
+        if (sendsOrdinary && Compose(reader, own, brief, round) is { } says)
             mails.Add(
                 (key, brief is null ? MailKinds.Morning : MailKinds.Brief, Confidentiality.B, says, [.. tasks[false]])
             );
-        var tellsRestricted = reader.WantsMail(own, restricted: true);
-        if (tellsRestricted && tasks[true].ToArray() is [_, ..] restricted)
+        var sendsRestricted = reader.WantsMail(own, restricted: true);
+        if (sendsRestricted && tasks[true].ToArray() is [_, ..] restricted)
             mails.Add(
                 (
                     $"{key}/restricted",
@@ -58,7 +58,7 @@ public sealed class MorningWriter(
 
         // what this mail leaves out waits for the next mail, unless the reader wants urgent mails only
         var isInThisMail = reader.Waiting.ToLookup(
-            row => row.Mail.Class.IsNeedToKnow() ? tellsRestricted : tellsOrdinary,
+            row => row.Mail.Class.IsNeedToKnow() ? sendsRestricted : sendsOrdinary,
             row => row.Mail.Id
         );
         long[] gathered = [.. isInThisMail[true]];
@@ -78,7 +78,7 @@ public sealed class MorningWriter(
             reader.Leader.Name,
             reader.Today,
             mails,
-            Lines: tellsOrdinary ? [.. reader.MailedLines()] : [],
+            Lines: sendsOrdinary ? [.. reader.MailedLines()] : [],
             gathered,
             outdated,
             addresses.MessageId(key)

@@ -133,7 +133,7 @@ public sealed class PaperPrinter(
         var rows = paper.Drawn.List
             ? draftRows ?? await listed.OnAsync(paper, state, found.Drawings, reader, context)
             : [];
-        var tellsQuotas = paper.Drawn.List && type.Contains(paper.Drawn.Template, "{{#each quotas}}");
+        var printsQuotas = paper.Drawn.List && type.Contains(paper.Drawn.Template, "{{#each quotas}}");
         var citesCompetence = paper.Drawn.Grounds.Contains(PrintedPaper.ByCompetence);
         var writer = new PaperWriter(paper, state, made, definition, context, people, press.Citations)
         {
@@ -141,7 +141,7 @@ public sealed class PaperPrinter(
             Competence = citesCompetence ? await dryRuns.CompetenceOfPaperAsync(state, paper.Date, then) : null,
             List = [.. rows.Select(RowOf)],
             Missing = paper.Drawn.List ? await listed.WithoutAsync(paper, state, found.Drawings, reader, context) : [],
-            Quotas = tellsQuotas ? await listed.QuotasAsync(paper, state, definition, rows, reader, context) : [],
+            Quotas = printsQuotas ? await listed.QuotasAsync(paper, state, definition, rows, reader, context) : [],
         };
         return (writer, type, context);
 

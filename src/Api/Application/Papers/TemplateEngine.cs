@@ -39,8 +39,8 @@ internal sealed partial class TemplateEngine
     }
 
     /// <summary>Adds the compile check for code that saves or tries a template. It compiles the template as for printing.</summary>
-    public static OwnLook Compiling(OwnLook look) =>
-        look with
+    public static OwnLook Compiling(OwnLook context) =>
+        context with
         {
             CompileTemplate = (texts, name) => new TemplateEngine(texts).Compile(name).Fault,
         };

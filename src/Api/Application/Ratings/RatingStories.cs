@@ -40,7 +40,7 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
         var years = new List<RatedYearView>();
         foreach (var rows in noted.GroupBy(row => (row.Year, row.Object)))
         {
-            var (told, before, all) = (new List<string>(), (NotedRating?)null, rows.ToArray());
+            var (sentences, before, all) = (new List<string>(), (NotedRating?)null, rows.ToArray());
             foreach (var row in all)
             {
                 // The votes of earlier years can be read in their cases.
@@ -48,7 +48,7 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
                     row.Year == noted[0].Year && IsDecided(row, before)
                         ? await VotesAsync(viewer, page, row, language)
                         : [];
-                told.AddRange(Describe(row, before, all.Length == 1, votes, context));
+                sentences.AddRange(Describe(row, before, all.Length == 1, votes, context));
                 before = row;
             }
             years.Add(
@@ -57,7 +57,7 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
                     rows.Key.Object == ByPost,
                     ResultOf(all[^1], context),
                     all[^1].State == RegisterRecord.UnderReview,
-                    told
+                    sentences
                 )
             );
         }

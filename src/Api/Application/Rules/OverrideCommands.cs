@@ -55,13 +55,13 @@ public sealed class OverrideCommands(
         DateOnly from
     )
     {
-        var look = referenceData.Current.ContextOn(clock.Today);
+        var context = referenceData.Current.ContextOn(clock.Today);
         if (key is null)
-            return kind.New is null ? null : (kind.Form(variant, null, look), null);
-        if (look.Find(kind, key) is not { } thing)
+            return kind.New is null ? null : (kind.Form(variant, null, context), null);
+        if (context.Find(kind, key) is not { } thing)
             return null;
         var now = (thing.On(from) ?? thing.Shown(from)).Content;
-        return (kind.Form(key, now, look), JsonSerializer.SerializeToElement(kind.Fill(key, now, look)));
+        return (kind.Form(key, now, context), JsonSerializer.SerializeToElement(kind.Fill(key, now, context)));
     }
 
     /// <summary>Reads what somebody wants to enter; nothing is written.</summary>
@@ -76,8 +76,8 @@ public sealed class OverrideCommands(
     {
         if (!viewer.KeepsRules())
             return (null, Refusal.NotAllowed);
-        var look = referenceData.Current.ContextOn(clock.Today);
-        var thing = key is null ? null : look.Find(kind, key);
+        var context = referenceData.Current.ContextOn(clock.Today);
+        var thing = key is null ? null : context.Find(kind, key);
         if (key is null ? kind.New is null : thing is null)
             return (null, Refusals.NotFound);
         var errors = new Dictionary<string, ImmutableArray<Text>>();
@@ -118,12 +118,12 @@ public sealed class OverrideCommands(
         else
         {
             JsonElement? now = thing is null ? null : (thing.On(from) ?? thing.Shown(from)).Content;
-            var form = OwnForm.Read(kind.Form(key ?? variant, now, look), request.Typed ?? default, clock.Today);
+            var form = OwnForm.Read(kind.Form(key ?? variant, now, context), request.Typed ?? default, clock.Today);
             foreach (var error in form.Errors)
                 Wrong($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
             if (form.IsValid)
             {
-                var read = kind.Read(key ?? variant, form.Data, now, TemplateEngine.Compiling(look));
+                var read = kind.Read(key ?? variant, form.Data, now, TemplateEngine.Compiling(context));
                 foreach (var error in read.Errors)
                     Wrong($"typed.{error.Path}", error.Sentence.Vi, error.Sentence.En);
                 content = read.Content;
@@ -132,7 +132,7 @@ public sealed class OverrideCommands(
         }
         if (errors.Count > 0)
             return (null, Refusal.Invalid(errors.ToImmutableSortedDictionary()));
-        if (thing is null && look.Find(kind, key!) is not null)
+        if (thing is null && context.Find(kind, key!) is not null)
             return (
                 null,
                 Refusal.Invalid(
@@ -160,7 +160,7 @@ public sealed class OverrideCommands(
         )
             return (null, Same);
         return (
-            new OwnEntry(look.Layer.Last + 1, kind.Id, key!, from, to, content)
+            new OwnEntry(context.Layer.Last + 1, kind.Id, key!, from, to, content)
             {
                 Basis = basis,
                 State = state,
@@ -208,10 +208,10 @@ public sealed class OverrideCommands(
         if (!viewer.KeepsRules())
             return Refusal.NotAllowed;
         await referenceData.RefreshAsync(cancel);
-        var look = referenceData.Current.ContextOn(clock.Today);
+        var context = referenceData.Current.ContextOn(clock.Today);
         if (
             OwnKinds.Find(kind) is not { } known
-            || look.Find(known, key) is not { } thing
+            || context.Find(known, key) is not { } thing
             || thing.Standing.FirstOrDefault(otherEntry => otherEntry.Number == entry) is not { } kept
         )
             return Refusals.NotFound;
@@ -306,14 +306,14 @@ public sealed class OverrideCommands(
 
     private AuditLogEntry AuditEntryOf(OwnEntry entry)
     {
-        var (kind, look) = (OwnKinds.Find(entry.Kind)!, referenceData.Current.ContextOn(clock.Today));
-        var content = entry.Content ?? look.Find(kind, entry.Key)?.Shown(entry.From).Content;
+        var (kind, context) = (OwnKinds.Find(entry.Kind)!, referenceData.Current.ContextOn(clock.Today));
+        var content = entry.Content ?? context.Find(kind, entry.Key)?.Shown(entry.From).Content;
         return new(
             First: entry.From,
             Last: entry.To,
             Other: kind.Name.Vi,
             Reason: entry.Reason,
-            Detail: content is { } says ? Cut(kind.Words(entry.Key, says, look).Vi) : entry.Key
+            Detail: content is { } says ? Cut(kind.Words(entry.Key, says, context).Vi) : entry.Key
         );
     }
 

@@ -70,9 +70,9 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         if (!viewer.KeepsRules())
             return (null, Refusal.NotAllowed);
         var current = await referenceData.RefreshAsync(cancel);
-        var look = current.ContextOn(clock.Today);
+        var context = current.ContextOn(clock.Today);
         return OverrideFileReader.Read(name, text, current, clock.Today, (_, _) => true) is { } lines
-            ? ([.. lines.Select((line, at) => View(line, at, look, language))], null)
+            ? ([.. lines.Select((line, at) => View(line, at, context, language))], null)
             : (null, Unreadable);
     }
 
@@ -110,7 +110,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
     /// <summary>Enters lines that have no fault, all of them or none.</summary>
     internal Task<Refusal?> EnterAsync(Viewer viewer, OwnProposal[] taken, string? reason, CancellationToken cancel)
     {
-        var look = referenceData.Current.ContextOn(clock.Today);
+        var context = referenceData.Current.ContextOn(clock.Today);
         return acts.AddAsync(
             viewer,
             [
@@ -119,7 +119,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
                     Basis = line.Basis,
                     State = line.State,
                     Reason = string.IsNullOrWhiteSpace(reason) ? line.Reason : reason.Trim(),
-                    Over = look.Find(OwnKinds.Find(line.Kind)!, line.Key)?.ShippedAsJson,
+                    Over = context.Find(OwnKinds.Find(line.Kind)!, line.Key)?.ShippedAsJson,
                     ByName = viewer.Name,
                     At = clock.Now,
                 }),
@@ -147,10 +147,10 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
         }
     }
 
-    private static OverrideLineView View(OwnProposal line, int at, OwnLook look, Language language)
+    private static OverrideLineView View(OwnProposal line, int at, OwnLook context, Language language)
     {
         var kind = OwnKinds.Find(line.Kind);
-        var thing = kind is null ? null : look.Find(kind, line.Key);
+        var thing = kind is null ? null : context.Find(kind, line.Key);
         var now = thing?.On(line.From);
         return new(
             at,
@@ -162,9 +162,9 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
             line.From,
             line.To,
             kind is not null && line is { Fault: null, Content: { } content }
-                ? kind.Words(line.Key, content, look).In(language)
+                ? kind.Words(line.Key, content, context).In(language)
                 : null,
-            now is null ? null : kind!.Words(line.Key, now.Content, look).In(language),
+            now is null ? null : kind!.Words(line.Key, now.Content, context).In(language),
             line.IsKnown,
             line.Replaces is { } replaced ? $"{replaced.ByName}, {replaced.At.InVietnam:dd/MM/yyyy}" : null,
             line.Fault?.In(language)

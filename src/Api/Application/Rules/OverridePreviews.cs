@@ -43,9 +43,9 @@ public sealed class OverridePreviews(
         if (entry is null)
             return (null, refusal);
 
-        var (look, after) = (current.ContextOn(clock.Today), current.With(entry));
+        var (context, after) = (current.ContextOn(clock.Today), current.With(entry));
         var (then, first) = (after.ContextOn(clock.Today), entry.From > clock.Today ? entry.From : clock.Today);
-        var thing = look.Find(known, entry.Key);
+        var thing = context.Find(known, entry.Key);
         var later = then.Find(known, entry.Key);
         var follows = entry.To is { } last
             ? later?.On(last.AddDays(1))
@@ -90,7 +90,7 @@ public sealed class OverridePreviews(
                         current.Directory.NameOf(reached.Organisation, language == Language.English),
                         NameOf(reached.Procedure),
                         StepOf(reached),
-                        known.ChangeFor(reached.Organisation, entry.Key, first, look, then)?.In(language)
+                        known.ChangeFor(reached.Organisation, entry.Key, first, context, then)?.In(language)
                     )),
                 ],
                 moves.Length,
@@ -125,7 +125,7 @@ public sealed class OverridePreviews(
         );
 
         string? Words(Stretch? stretch) =>
-            stretch is null ? null : known.Words(entry.Key, stretch.Content, look).In(language);
+            stretch is null ? null : known.Words(entry.Key, stretch.Content, context).In(language);
         bool BecomesOverdue(DeadlineMove move) => move.To < clock.Today && move.From >= clock.Today;
         string NameOf(string procedure) =>
             procedures.First(use => use.Definition.Id == procedure).Definition.Name.In(language);

@@ -66,7 +66,7 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         CancellationToken cancel = default
     )
     {
-        var look = referenceData.Current.ContextOn(viewer.Today);
+        var context = referenceData.Current.ContextOn(viewer.Today);
         string[] words = Folded.Of(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var after = filter.Cursor?.Split('/', 2) is [var kindThere, var keyThere]
             ? (Kind: kindThere, Key: keyThere)
@@ -78,11 +78,11 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
             if (!past && kind.Id != after.Kind)
                 continue;
             foreach (
-                var thing in look.All(kind).Where(thing => past || string.CompareOrdinal(thing.Key, after.Key) > 0)
+                var thing in context.All(kind).Where(thing => past || string.CompareOrdinal(thing.Key, after.Key) > 0)
             )
             {
                 if (
-                    !Fits(thing, filter, words, look, language)
+                    !Fits(thing, filter, words, context, language)
                     || filter.Procedure is { } asked
                         && !(await uses.OfAsync(kind, thing.Key, cancel)).Any(use => use.Definition.Id == asked)
                 )
@@ -114,32 +114,32 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         CancellationToken cancel = default
     )
     {
-        var look = referenceData.Current.ContextOn(viewer.Today);
-        if (OwnKinds.Find(kind) is not { } known || look.Find(known, key) is not { } thing)
+        var context = referenceData.Current.ContextOn(viewer.Today);
+        if (OwnKinds.Find(kind) is not { } known || context.Find(known, key) is not { } thing)
             return null;
         return new(
             await ItemAsync(thing, viewer.Today, await reach.RunningAsync(viewer.ForReads(), cancel), language, cancel),
-            [.. thing.Laid.Reverse().Select(stretch => StretchView(thing, stretch, look, language))],
+            [.. thing.Laid.Reverse().Select(stretch => StretchView(thing, stretch, context, language))],
             [
-                .. look
+                .. context
                     .Layer.Entries.Where(entry => entry.Kind == known.Id && entry.Key == key)
                     .Reverse()
-                    .Select(entry => EntryView(thing, entry, look, language)),
+                    .Select(entry => EntryView(thing, entry, context, language)),
             ],
             viewer.KeepsRules(),
             !thing.Shipped.IsEmpty,
-            OverrideTables.Of(known, key, thing.Shown(viewer.Today).Content, look, language)
+            OverrideTables.Of(known, key, thing.Shown(viewer.Today).Content, context, language)
         );
     }
 
     /// <summary>Lists the overrides whose shipped content a later release has changed, with the old and the new shipped content.</summary>
     public IReadOnlyList<OverrideChangedView> Changed(Viewer viewer, Language language)
     {
-        var look = referenceData.Current.ContextOn(viewer.Today);
+        var context = referenceData.Current.ContextOn(viewer.Today);
         return
         [
             .. OwnKinds
-                .All.SelectMany(look.All)
+                .All.SelectMany(context.All)
                 .Where(thing => thing.ChangedByBoth(viewer.Today))
                 .Select(thing =>
                 {
@@ -152,11 +152,11 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
                         StretchView(
                             thing,
                             thing.Laid.First(stretch => stretch.Entry?.Number == own.Number),
-                            look,
+                            context,
                             language
                         ),
-                        [.. OwnThing.Remembered(own).Select(stretch => StretchView(thing, stretch, look, language))],
-                        [.. thing.Shipped.Select(stretch => StretchView(thing, stretch, look, language))],
+                        [.. OwnThing.Remembered(own).Select(stretch => StretchView(thing, stretch, context, language))],
+                        [.. thing.Shipped.Select(stretch => StretchView(thing, stretch, context, language))],
                         own.Number
                     )
                     {
@@ -169,20 +169,20 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
         ];
     }
 
-    private static bool Fits(OwnThing thing, OverrideFilter filter, string[] words, OwnLook look, Language language)
+    private static bool Fits(OwnThing thing, OverrideFilter filter, string[] words, OwnLook context, Language language)
     {
-        var shown = thing.Shown(look.Today);
+        var shown = thing.Shown(context.Today);
         if (filter.State is { } state && (!thing.Kind.HasBasis || StateOf(shown.State) != state))
             return false;
         if (
-            filter.Only == OverrideFilter.Own && thing.Own(look.Today) is null
-            || filter.Only == OverrideFilter.Changed && !thing.ChangedByBoth(look.Today)
+            filter.Only == OverrideFilter.Own && thing.Own(context.Today) is null
+            || filter.Only == OverrideFilter.Changed && !thing.ChangedByBoth(context.Today)
         )
             return false;
         if (words.Length == 0)
             return true;
         var text = Folded.Of(
-            $"{thing.Key} {thing.Kind.NameOf(thing.Key, shown.Content).In(language)} {thing.Kind.Words(thing.Key, shown.Content, look).In(language)} {thing.Kind.Short(thing.Key, shown.Content)?.In(language)} {shown.Basis?.InFull}"
+            $"{thing.Key} {thing.Kind.NameOf(thing.Key, shown.Content).In(language)} {thing.Kind.Words(thing.Key, shown.Content, context).In(language)} {thing.Kind.Short(thing.Key, shown.Content)?.In(language)} {shown.Basis?.InFull}"
         );
         return words.All(word => text.Contains(word, StringComparison.Ordinal));
     }
@@ -222,26 +222,31 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
     private static string Name(OwnThing thing, DateOnly today, Language language) =>
         thing.Kind.NameOf(thing.Key, thing.Shown(today).Content).In(language);
 
-    private static OverridePeriodView StretchView(OwnThing thing, Stretch stretch, OwnLook look, Language language) =>
+    private static OverridePeriodView StretchView(
+        OwnThing thing,
+        Stretch stretch,
+        OwnLook context,
+        Language language
+    ) =>
         new(
             stretch.From,
             stretch.To,
-            thing.Kind.Words(thing.Key, stretch.Content, look).In(language),
+            thing.Kind.Words(thing.Key, stretch.Content, context).In(language),
             thing.Kind.Short(thing.Key, stretch.Content)?.In(language),
             BasisOf(stretch, language),
             thing.Kind.HasBasis ? StateOf(stretch.State) : null,
             NoteOf(thing, stretch, language),
-            stretch.Covers(look.Today),
+            stretch.Covers(context.Today),
             stretch.Content,
-            stretch.Entry is { } entry ? EntryView(thing, entry, look, language) : null
+            stretch.Entry is { } entry ? EntryView(thing, entry, context, language) : null
         );
 
-    private static OverrideEntryView EntryView(OwnThing thing, OwnEntry entry, OwnLook look, Language language) =>
+    private static OverrideEntryView EntryView(OwnThing thing, OwnEntry entry, OwnLook context, Language language) =>
         new(
             entry.Number,
             entry.From,
             entry.To,
-            entry.Content is { } content ? thing.Kind.Words(thing.Key, content, look).In(language) : null,
+            entry.Content is { } content ? thing.Kind.Words(thing.Key, content, context).In(language) : null,
             entry.Reason,
             entry.ByName,
             entry.At.InVietnam

@@ -18,16 +18,16 @@ internal static class OverrideTables
         OwnKind kind,
         string key,
         JsonElement content,
-        OwnLook look,
+        OwnLook context,
         Language language
     )
     {
         if (!kind.TellsRows)
             return [];
-        var filled = kind.Fill(key, content, look);
+        var filled = kind.Fill(key, content, context);
         return
         [
-            .. kind.Form(key, content, look)
+            .. kind.Form(key, content, context)
                 .Where(field => field.Type == FieldType.Repeat && filled[field.Id] is JsonArray { Count: > 0 })
                 .Select(field => Table(field, (JsonArray)filled[field.Id]!, language)),
         ];
@@ -40,7 +40,7 @@ internal static class OverrideTables
             )
             .ToArray();
         // Leave out columns that are empty or only repeat the first column.
-        int[] told =
+        int[] shown =
         [
             .. Enumerable
                 .Range(0, field.Fields.Length)
@@ -48,8 +48,8 @@ internal static class OverrideTables
         ];
         return new(
             field.Label.In(language),
-            [.. told.Select(column => field.Fields[column].Label.In(language))],
-            [.. cells.Select(row => (IReadOnlyList<string>)[.. told.Select(column => row[column])])]
+            [.. shown.Select(column => field.Fields[column].Label.In(language))],
+            [.. cells.Select(row => (IReadOnlyList<string>)[.. shown.Select(column => row[column])])]
         );
     }
 

@@ -52,13 +52,13 @@ public sealed class SwitchCommands
         [
             .. definitions
                 .Drawn.Where(definition => definitions.Switches.ContainsKey(definition.Id))
-                .Select(one => (one, Order: definitions.Switches[one.Id]))
+                .Select(definition => (definition, Order: definitions.Switches[definition.Id]))
                 .Select(each => new SwitchView(
-                    each.one.Id,
-                    each.one.Name.In(language),
+                    each.definition.Id,
+                    each.definition.Name.In(language),
                     each.Order?.Number,
                     each.Order?.Date,
-                    each.one.About?.In(language)
+                    each.definition.About?.In(language)
                 )),
         ];
     }

@@ -154,13 +154,13 @@ public sealed class WorkItemQueries(
         ViewContext context
     )
     {
-        var told = given is { } shown ? FieldWords.Strangers([(fields, shown)], context) : [];
-        var chosen = typed is { } data ? FieldWords.Strangers([(fields, data)], context).Except(told).ToArray() : [];
-        if (told.Count == 0 && chosen.Length == 0)
+        var inGiven = given is { } shown ? FieldWords.Strangers([(fields, shown)], context) : [];
+        var chosen = typed is { } data ? FieldWords.Strangers([(fields, data)], context).Except(inGiven).ToArray() : [];
+        if (inGiven.Count == 0 && chosen.Length == 0)
             return context;
         return context with
         {
-            Members = (await members.NamesAsync(told))
+            Members = (await members.NamesAsync(inGiven))
                 .Concat(await members.NamesAsync(viewer.ForReads(), chosen))
                 .ToDictionary(),
         };

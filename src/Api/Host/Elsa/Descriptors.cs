@@ -139,17 +139,17 @@ internal static class Descriptors
 
     private static JsonObject PathOf(RecordPath path)
     {
-        var told = new JsonObject
+        var json = new JsonObject
         {
             ["path"] = path.Path,
             ["type"] = path.Type,
             ["label"] = Both(path.Label),
         };
         if (path.EachOf is { } list)
-            told["eachOf"] = list;
+            json["eachOf"] = list;
         if (!path.Columns.IsEmpty)
-            told["columns"] = new JsonArray([.. path.Columns.Select(PathOf)]);
-        return told;
+            json["columns"] = new JsonArray([.. path.Columns.Select(PathOf)]);
+        return json;
     }
 
     /// <summary>Describes how our own designer edits an input. For lists and objects, also describes their properties.</summary>

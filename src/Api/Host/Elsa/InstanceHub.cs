@@ -55,13 +55,13 @@ internal sealed class InstanceWatch(
     private readonly ConcurrentDictionary<CaseId, int> seen = [];
 
     /// <summary>How many entries of each case the watchers were notified of. Entries that an outsider cannot see do not count.</summary>
-    private readonly ConcurrentDictionary<CaseId, int> told = [];
+    private readonly ConcurrentDictionary<CaseId, int> notified = [];
 
     /// <summary>Adds a watcher and notifies it once, because a step may be committed between the page's read and its connection.</summary>
     public void Add(string connection, PersonId person, CaseId @case)
     {
         watching[connection] = (person, @case);
-        told[@case] = 0;
+        notified[@case] = 0;
         seen[@case] = 0;
     }
 
@@ -70,7 +70,7 @@ internal sealed class InstanceWatch(
         if (!watching.TryRemove(connection, out var left) || watching.Values.Any(watcher => watcher.Case == left.Case))
             return;
         seen.TryRemove(left.Case, out _);
-        told.TryRemove(left.Case, out _);
+        notified.TryRemove(left.Case, out _);
     }
 
     protected override async Task WorkAsync(CancellationToken stopping)
@@ -99,10 +99,10 @@ internal sealed class InstanceWatch(
     {
         if (
             await finder.FindAsync(id.ToString(), Outsider) is not { } instance
-            || told.GetValueOrDefault(id) == instance.Entries
+            || notified.GetValueOrDefault(id) == instance.Entries
         )
             return;
-        told[id] = instance.Entries;
+        notified[id] = instance.Entries;
         // remove the watchers whose administrator post has ended
         var directory = (await referenceData.RefreshAsync(cancel)).Directory;
         foreach (var (connection, entry) in watching)

@@ -14,10 +14,10 @@ internal sealed class DelimitedBook(string path, string fileName, Encoding encod
     public override IEnumerable<BookRow> Rows(int sheet)
     {
         using var text = new StreamReader(path, encoding);
-        var separator = SeparatorOf(path, encoding, out var told);
+        var separator = SeparatorOf(path, encoding, out var hasSepLine);
         var row = new BookRow();
         var number = 0;
-        if (told)
+        if (hasSepLine)
             text.ReadLine();
         foreach (var fields in Records(text, separator))
         {
@@ -30,16 +30,16 @@ internal sealed class DelimitedBook(string path, string fileName, Encoding encod
     }
 
     /// <summary>Returns the separator from Excel's "sep=;" line, or else the most frequent one outside quotes at the start of the file.</summary>
-    private static char SeparatorOf(string path, Encoding encoding, out bool told)
+    private static char SeparatorOf(string path, Encoding encoding, out bool hasSepLine)
     {
         using var text = new StreamReader(path, encoding);
         var head = new char[16_384];
         var start = head.AsSpan(0, text.ReadBlock(head));
-        told =
+        hasSepLine =
             start.StartsWith("sep=", StringComparison.OrdinalIgnoreCase)
             && start.Length > 5
             && start[5] is '\r' or '\n';
-        if (told)
+        if (hasSepLine)
             return start[4];
         Span<int> found = stackalloc int[4];
         var quoted = false;

@@ -88,9 +88,9 @@ internal sealed partial class XlsxBook : Book
                     xml.GetAttribute("r"),
                     NumberStyles.None,
                     CultureInfo.InvariantCulture,
-                    out var told
+                    out var stated
                 )
-                    ? told
+                    ? stated
                     : number + 1;
                 row.Begin(number, xml.GetAttribute("hidden") is "1" or "true" || xml.GetAttribute("ht") == "0");
                 if (!xml.IsEmptyElement)

@@ -36,7 +36,7 @@ internal sealed class Group(OrganisationNames names, OrganisationId scope)
             OrganisationNames.Key(heading).StartsWith("chi bo", StringComparison.Ordinal) || found.Any(names.IsCell);
         (Words, State, Cells) = (heading, null, isCell && !unknownCommittee ? [.. found.Where(names.IsCell)] : []);
         if (!isCell)
-            (committee, unknownCommittee) = found is [var one] ? (one, false) : (scope, true);
+            (committee, unknownCommittee) = found is [var only] ? (only, false) : (scope, true);
         return true;
     }
 

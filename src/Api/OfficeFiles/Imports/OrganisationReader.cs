@@ -167,12 +167,12 @@ internal sealed class OrganisationReader(
         Stack<Draft> above
     )
     {
-        if (draft.Parent is { } told)
+        if (draft.Parent is { } parent)
         {
-            if (OrganisationNames.Code(told) is { } code && (codes.Contains(code) || names.ByCode(code) is not null))
+            if (OrganisationNames.Code(parent) is { } code && (codes.Contains(code) || names.ByCode(code) is not null))
                 return (code, true);
-            return byName[OrganisationNames.Key(told)].Distinct().ToArray() is [var line] ? (line, true)
-                : names.Anywhere(told) is [var organisation] ? (context.Directory.Get(organisation).Code, true)
+            return byName[OrganisationNames.Key(parent)].Distinct().ToArray() is [var line] ? (line, true)
+                : names.Anywhere(parent) is [var organisation] ? (context.Directory.Get(organisation).Code, true)
                 : (null, false);
         }
         if (draft.Code is { } own)

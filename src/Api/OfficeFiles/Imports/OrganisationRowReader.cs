@@ -33,8 +33,8 @@ internal static class OrganisationRowReader
             findings.OldFont.Add(name);
         if (name.Length == 0)
             Fault("no-name", "name", "Thiếu tên tổ chức đảng.", "The name is missing.");
-        var code = Text(Field.Code) is { } told
-            ? OrganisationNames.Code(told, At(Field.Code).Kind == CellKind.Number)
+        var code = Text(Field.Code) is { } typedCode
+            ? OrganisationNames.Code(typedCode, At(Field.Code).Kind == CellKind.Number)
             : null;
         if (code is null && Text(Field.Code) is { } wrong)
             Fault(

@@ -46,7 +46,7 @@ internal sealed class PersonRowReader(
         var (cells, words) = Cells(name);
         var joined = DaysOf(Field.JoinDate, "joinDate");
         var official =
-            DaysOf(Field.OfficialDate, "officialDate") is { Length: > 0 } told ? told[^1]
+            DaysOf(Field.OfficialDate, "officialDate") is { Length: > 0 } officialDays ? officialDays[^1]
             : joined.Length > 1 ? joined[^1]
             : (KnownDay?)null;
         KnownDay? join = joined.Length > 0 ? joined[0] : null;
@@ -157,11 +157,11 @@ internal sealed class PersonRowReader(
             : ofSheet;
         if (found.IsEmpty)
         {
-            var told = string.Join(" ", new[] { code, words }.OfType<string>());
-            if (told.Length == 0)
+            var typed = string.Join(" ", new[] { code, words }.OfType<string>());
+            if (typed.Length == 0)
                 Fault("unknown-cell", "cell", "Không rõ thuộc chi bộ nào.", "The cell is not told.");
             else
-                Fault("unknown-cell", "cell", $"Không tìm thấy chi bộ “{told}”.", $"No cell “{told}” was found.");
+                Fault("unknown-cell", "cell", $"Không tìm thấy chi bộ “{typed}”.", $"No cell “{typed}” was found.");
         }
         if (found.Length < 2)
             return (found, words ?? code);

@@ -322,11 +322,11 @@ internal static class WordStyles
 
     private static W.Style Table(string id, string name, int padding, OpenXmlElement[] edges)
     {
-        var looks = new W.StyleTableProperties();
+        var properties = new W.StyleTableProperties();
         if (edges.Length > 0)
-            looks.Append(new W.TableBorders(edges));
+            properties.Append(new W.TableBorders(edges));
         var above = padding == 0 ? "0" : $"{Above}";
-        looks.Append(
+        properties.Append(
             new W.TableCellMarginDefault(
                 new W.TopMargin { Width = above, Type = W.TableWidthUnitValues.Dxa },
                 new W.TableCellLeftMargin { Width = (short)padding, Type = W.TableWidthValues.Dxa },
@@ -334,7 +334,7 @@ internal static class WordStyles
                 new W.TableCellRightMargin { Width = (short)padding, Type = W.TableWidthValues.Dxa }
             )
         );
-        return new W.Style(new W.StyleName { Val = name }, looks)
+        return new W.Style(new W.StyleName { Val = name }, properties)
         {
             Type = W.StyleValues.Table,
             StyleId = id,

@@ -286,8 +286,8 @@ public sealed class SubCaseStore(IDatabase database)
         var milestone = id is null
             ? -1
             : drawn
-                .Milestones.Select((one, at) => (one, at))
-                .FirstOrDefault(entry => entry.one.Id == id, (null!, -1))
+                .Milestones.Select((candidate, at) => (candidate, at))
+                .FirstOrDefault(entry => entry.candidate.Id == id, (null!, -1))
                 .Item2;
         var n = milestone + 1;
         const string begun = "s.state in ('open', 'done', 'ended')";

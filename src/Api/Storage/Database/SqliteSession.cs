@@ -149,12 +149,12 @@ internal sealed class SqliteSession : IDisposable
             : writes[statement] = Prepare(statement.Sql, statement.Columns.Length);
 
     // With "or fail", SQLite keeps no page copies to undo this one statement. On a failure the whole step is rolled back anyway.
-    private Prepared PrepareRows(Statement one, int rows) =>
-        listed.TryGetValue((one, rows), out var prepared)
+    private Prepared PrepareRows(Statement statement, int rows) =>
+        listed.TryGetValue((statement, rows), out var prepared)
             ? prepared
-            : listed[(one, rows)] = Prepare(
-                one.OfRows(rows).Sql.Replace("insert into", "insert or fail into", StringComparison.Ordinal),
-                one.Columns.Length * rows
+            : listed[(statement, rows)] = Prepare(
+                statement.OfRows(rows).Sql.Replace("insert into", "insert or fail into", StringComparison.Ordinal),
+                statement.Columns.Length * rows
             );
 
     private Prepared Prepare(string sql, int parameters)

@@ -153,10 +153,10 @@ public sealed class PublicationStore(IDatabase database)
             })
             .ToListAsync(cancel);
         return counted
-            .GroupBy(one => one.DefinitionVersion)
+            .GroupBy(tally => tally.DefinitionVersion)
             .ToDictionary(
                 group => group.Key,
-                group => (group.Sum(one => one.Count), group.Where(one => one.Open).Sum(one => one.Count))
+                group => (group.Sum(tally => tally.Count), group.Where(tally => tally.Open).Sum(tally => tally.Count))
             );
     }
 

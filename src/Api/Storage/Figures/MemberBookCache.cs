@@ -114,7 +114,7 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
     private sealed class Histories(long from)
     {
         private static readonly Instant Always = new(long.MaxValue);
-        private readonly List<MemberRow> one = [];
+        private readonly List<MemberRow> history = [];
         private readonly List<CountedMember> stretches = [];
 
         public List<PersonId> People { get; } = [];
@@ -125,9 +125,9 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
         public void Add(Row row)
         {
             var person = row.Person(5);
-            if (one.Count > 0 && one[0].Person != person)
+            if (history.Count > 0 && history[0].Person != person)
                 Close();
-            one.Add(MemberJson.Read(row));
+            history.Add(MemberJson.Read(row));
             var id = row.Long(6);
             (Rows, Last) = (Rows + 1, Math.Max(Last, id));
             if (id > from)
@@ -136,16 +136,16 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
 
         public List<CountedMember> End()
         {
-            if (one.Count > 0)
+            if (history.Count > 0)
                 Close();
             return stretches;
         }
 
         private void Close()
         {
-            People.Add(one[0].Person);
-            stretches.AddRange(CountedMember.Of(one, Always));
-            one.Clear();
+            People.Add(history[0].Person);
+            stretches.AddRange(CountedMember.Of(history, Always));
+            history.Clear();
         }
     }
 }

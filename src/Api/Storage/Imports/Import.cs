@@ -124,7 +124,7 @@ public sealed record ImportLine(
     OrganisationId? Organisation,
     PersonId? Person,
     ListedMember? Line,
-    LineRemarks Told
+    LineRemarks Remarks
 )
 {
     /// <summary>The organisation's code, if it has its own.</summary>

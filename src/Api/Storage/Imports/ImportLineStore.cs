@@ -106,7 +106,7 @@ public static class ImportLineStore
             row.OrganisationOrNull(5),
             row.PersonOrNull(6),
             row.TextOrNull(7) is { } line && IsMember(line) ? ImportJson.Read<ListedMember>(line) : null,
-            row.TextOrNull(8) is { } told ? ImportJson.Read<LineRemarks>(told) : LineRemarks.Nothing
+            row.TextOrNull(8) is { } remarks ? ImportJson.Read<LineRemarks>(remarks) : LineRemarks.Nothing
         )
         {
             Code =

@@ -180,7 +180,7 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
                 row.Person(1),
                 MemberJson.Read(row.Text(2)),
                 row.TextOrNull(3),
-                row.TextOrNull(4) is { } told ? ImportJson.Read<LineRemarks>(told) : LineRemarks.Nothing
+                row.TextOrNull(4) is { } remarks ? ImportJson.Read<LineRemarks>(remarks) : LineRemarks.Nothing
             ));
             if (block.Count == 0)
                 yield break;

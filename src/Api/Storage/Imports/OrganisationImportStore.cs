@@ -182,6 +182,6 @@ public static class OrganisationImportStore
     private static OrganisationDirectory With(OrganisationDirectory directory, IEnumerable<Organisation> all) =>
         new(directory.Version, all, directory.AllPosts, directory.AllAbsences, directory.AllSeats);
 
-    private static LineRemarks RemarksOf(string? told) =>
-        told is null ? LineRemarks.Nothing : ImportJson.Read<LineRemarks>(told);
+    private static LineRemarks RemarksOf(string? json) =>
+        json is null ? LineRemarks.Nothing : ImportJson.Read<LineRemarks>(json);
 }

@@ -172,13 +172,13 @@ public sealed class DigestStore
         CancellationToken cancel = default
     )
     {
-        var (told, off) = (new List<(PersonId, ToldLine)>(), new HashSet<PersonId>());
+        var (mailed, off) = (new List<(PersonId, ToldLine)>(), new HashSet<PersonId>());
         await database.ReadAsync(
             cancel,
-            new Query(ReadLines.With(), row => told.Add(ReadLine(row))),
+            new Query(ReadLines.With(), row => mailed.Add(ReadLine(row))),
             new Query(ReadOff.With(), row => off.Add(row.Person(0)))
         );
-        return (told.ToLookup(line => line.Item1, line => line.Item2), off);
+        return (mailed.ToLookup(line => line.Item1, line => line.Item2), off);
     }
 
     /// <summary>
@@ -190,14 +190,14 @@ public sealed class DigestStore
         CancellationToken cancel = default
     )
     {
-        var (told, off, queued) = (new List<ToldLine>(), false, (Instant?)null);
+        var (mailed, off, queued) = (new List<ToldLine>(), false, (Instant?)null);
         await database.ReadAsync(
             cancel,
-            new Query(ReadLinesOf.With(person), row => told.Add(ReadLine(row).Line)),
+            new Query(ReadLinesOf.With(person), row => mailed.Add(ReadLine(row).Line)),
             new Query(ReadIsOff.With(person), _ => off = true),
             new Query(ReadQueued.With(key), row => queued = row.Instant(0))
         );
-        return (told, off, queued);
+        return (mailed, off, queued);
     }
 
     public Task<bool> IsOffAsync(PersonId person) => database.AnyAsync(ReadIsOff.With(person));
@@ -252,8 +252,8 @@ public sealed class DigestStore
             }
             var head = new CaseSummary(id, row.Text(8), row.Text(9), row.Text(10), row.Organisation(11));
             var (of, due) = (row.Text(2), row.Day(5));
-            var (told, every) = Drawn(head.DefinitionVersion, of, due);
-            if (!told)
+            var (isWork, every) = Drawn(head.DefinitionVersion, of, due);
+            if (!isWork)
                 return;
             var secret = ((Confidentiality)row.Int(3)).IsNeedToKnow() || ((Confidentiality)row.Int(13)).IsNeedToKnow();
             Found.Add(

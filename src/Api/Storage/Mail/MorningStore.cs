@@ -38,7 +38,7 @@ public sealed class MorningStore
     private const string Work =
         $"from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id where a.box in ('mine', 'queue') and c.status = 'running'";
 
-    private static readonly Statement ReadUntold = new(
+    private static readonly Statement ReadUnmailed = new(
         $"select a.person, a.organisation, w.due {Work} and not {ComesRound} and not {WasMailed}"
     );
     private static readonly Statement ReadOwn = new(
@@ -97,16 +97,16 @@ public sealed class MorningStore
     }
 
     /// <summary>Returns each person's work that no mail has mentioned yet, with its organisation and due day.</summary>
-    public async Task<ILookup<PersonId, (OrganisationId Place, DateOnly? Due)>> UntoldAsync(
+    public async Task<ILookup<PersonId, (OrganisationId Place, DateOnly? Due)>> UnmailedAsync(
         CancellationToken cancel = default
     )
     {
-        var untold = await database.ListAsync<(PersonId Person, OrganisationId Place, DateOnly? Due)>(
-            ReadUntold.With(),
+        var unmailed = await database.ListAsync<(PersonId Person, OrganisationId Place, DateOnly? Due)>(
+            ReadUnmailed.With(),
             row => (row.Person(0), row.Organisation(1), row.DayOrNull(2)),
             cancel
         );
-        return untold.ToLookup(line => line.Person, line => (line.Place, line.Due));
+        return unmailed.ToLookup(line => line.Person, line => (line.Place, line.Due));
     }
 
     /// <summary>A person's open work; need-to-know work is marked and never named.</summary>

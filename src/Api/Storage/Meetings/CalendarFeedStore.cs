@@ -69,12 +69,12 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
             var news = entries.SelectMany(entry =>
                 entry.Events.OfType<MeetingCalled>().Select(called => (Entry: entry, Called: called))
             );
-            foreach (var ofStep in news.GroupBy(told => told.Called.Step))
+            foreach (var ofStep in news.GroupBy(call => call.Called.Step))
             {
                 var (entry, called) = ofStep.Last();
                 var isOwn =
                     called.To.Any(invited => invited.Person == person)
-                    || ofStep.Any(told => told.Entry.Person == person);
+                    || ofStep.Any(call => call.Entry.Person == person);
                 var isOrdinary =
                     drawing.Nodes.GetValueOrDefault(ofStep.Key) is HumanStep step && !step.Class.IsNeedToKnow();
                 if (isOwn && isOrdinary && called.News != MeetingNews.CalledOff)

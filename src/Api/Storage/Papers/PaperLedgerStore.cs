@@ -68,7 +68,7 @@ public static class PaperLedgerStore
             new Query(ReadNumbers.With(book.Issuer, book.Series, book.Begins), row =>
             {
                 // for a case's paper, show only what everybody may read
-                var told =
+                var isReadable =
                     row.CaseOrNull(9) is null
                     || row.TextOrNull(7) is not null && !((Confidentiality)row.Int(10)).IsNeedToKnow();
                 numbers.Add(
@@ -77,7 +77,7 @@ public static class PaperLedgerStore
                         row.Int(1),
                         StateOf(row.TextOrNull(2), row.Flag(4), row.TextOrNull(8)),
                         row.Day(3),
-                        told ? new(WordsOf(row.TextOrNull(6), row.TextOrNull(7))) : null,
+                        isReadable ? new(WordsOf(row.TextOrNull(6), row.TextOrNull(7))) : null,
                         row.DayOrNull(5)
                     )
                 );

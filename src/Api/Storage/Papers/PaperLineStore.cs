@@ -54,7 +54,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
     private static readonly Statement ReadTerms = new(
         "select first_day, name from term_names where organisation = $1:int"
     );
-    private static readonly Statement ReadUntold = new(
+    private static readonly Statement ReadUnsummarised = new(
         $"""
         select p.number, p.case_id, p.code, p.step, p.serial from papers p join {CaseRows.ForSystem} c on c.id = p.case_id and c.{ByClass.Open}
         where p.issuer = $1:int and p.series = $2:text and p.book = $3:int and p.serial < $4:int and p.paper is null order by p.serial desc limit $5:int
@@ -100,14 +100,14 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
 
     /// <summary>Returns the latest papers of cases that have no description in the register yet.</summary>
     /// <param name="below">only those with a smaller number</param>
-    public async Task<List<UnsummarisedPaper>> UntoldAsync(
+    public async Task<List<UnsummarisedPaper>> UnsummarisedAsync(
         PaperBook book,
         int below,
         int count,
         CancellationToken cancel = default
     ) =>
         await database.ListAsync(
-            ReadUntold.With(book.Issuer, book.Series, book.Begins, below, count),
+            ReadUnsummarised.With(book.Issuer, book.Series, book.Begins, below, count),
             row => new UnsummarisedPaper(book, row.Text(0), row.Int(4), row.Case(1), row.Text(2), row.Text(3)),
             cancel
         );

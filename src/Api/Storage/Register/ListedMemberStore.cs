@@ -46,13 +46,13 @@ public sealed class ListedMemberStore(IDatabase database)
             {
                 var read = MemberJson.Read(row);
                 if (history.Count > 0 && history[0].Person != read.Person)
-                    Told();
+                    FinishPerson();
                 history.Add(read);
             }), .. Cards.Of(people, row => cards[row.Person(0)] = row.TextOrNull(1)), .. Emails.Of(people, row => emails[row.Person(0)] = row.Text(1))];
         if (queries.Length > 0)
             await database.ReadAsync(cancel, queries);
         if (history.Count > 0)
-            Told();
+            FinishPerson();
         return
         [
             .. people
@@ -65,7 +65,7 @@ public sealed class ListedMemberStore(IDatabase database)
         ];
 
         // a person whose history begins later is shown with their first record
-        void Told()
+        void FinishPerson()
         {
             records[history[0].Person] = MemberHistory.AsOf(history, on, new Instant(long.MaxValue))
                 ?? history.MinBy(row => row.ValidFrom)!.Record;

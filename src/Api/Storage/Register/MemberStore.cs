@@ -215,17 +215,18 @@ public sealed class MemberStore
             rows = rows.Where(row => people.Contains(row.Id));
         rows = filter.State switch
         {
-            null when filter.WithExpelled && CellsWithVisibleSanctions(scope) is var told => rows.Where(
+            null when filter.WithExpelled && CellsWithVisibleSanctions(scope) is var visibleCells => rows.Where(
                     PersonRow.IsMember
                 )
-                .Concat(rows.Where(row => row.State == MemberStates.Expelled && told.Contains(row.Cell))),
+                .Concat(rows.Where(row => row.State == MemberStates.Expelled && visibleCells.Contains(row.Cell))),
             null => rows.Where(PersonRow.IsMember),
             // readers who may not see sanctions do not see expulsions: for them an expelled member is simply "out"
-            MemberStates.Expelled when !scope.IsHost && CellsWithVisibleSanctions(scope) is var told => rows.Where(
-                row => row.State == MemberStates.Expelled && told.Contains(row.Cell)
-            ),
-            MemberStates.Out when !scope.IsHost && CellsWithVisibleSanctions(scope) is var told => rows.Where(row =>
-                row.State == MemberStates.Out || (row.State == MemberStates.Expelled && !told.Contains(row.Cell))
+            MemberStates.Expelled when !scope.IsHost && CellsWithVisibleSanctions(scope) is var visibleCells =>
+                rows.Where(row => row.State == MemberStates.Expelled && visibleCells.Contains(row.Cell)),
+            MemberStates.Out when !scope.IsHost && CellsWithVisibleSanctions(scope) is var visibleCells => rows.Where(
+                row =>
+                    row.State == MemberStates.Out
+                    || (row.State == MemberStates.Expelled && !visibleCells.Contains(row.Cell))
             ),
             var state => rows.Where(row => row.State == state),
         };

@@ -145,17 +145,17 @@ public sealed class CircleStore(IDatabase database)
             && int.TryParse(who, CultureInfo.InvariantCulture, out var last)
                 ? (ms, last)
                 : (long.MaxValue, 0);
-        var looks = new List<(AccessLogEntry Entry, long Hour)>();
+        var accesses = new List<(AccessLogEntry Entry, long Hour)>();
         size = Cursor.Size(size);
         await database.ReadAsync(
             cancel,
             new Query(ReadAccesses.With(id, hour, person, size + 1), row =>
-                looks.Add((new(row.Person(0), row.Instant(1), row.Instant(2), row.Int(3)), row.Long(4)))
+                accesses.Add((new(row.Person(0), row.Instant(1), row.Instant(2), row.Int(3)), row.Long(4)))
             )
         );
         return new(
-            [.. looks.Take(size).Select(look => look.Entry)],
-            looks.Count > size ? Cursor.Write(looks[size - 1].Hour, looks[size - 1].Entry.Person) : null
+            [.. accesses.Take(size).Select(access => access.Entry)],
+            accesses.Count > size ? Cursor.Write(accesses[size - 1].Hour, accesses[size - 1].Entry.Person) : null
         );
     }
 }

@@ -49,12 +49,12 @@ internal static class Circles
     }
 
     /// <summary>Removes what the state still holds of other steps: its title, and the events that happened in between.</summary>
-    public static CaseState Part(CaseState told, Confidentiality @class, IReadOnlyCollection<string> steps) =>
-        told with
+    public static CaseState Part(CaseState state, Confidentiality @class, IReadOnlyCollection<string> steps) =>
+        state with
         {
             Class = @class,
             Title = null,
-            Visits = told.Visits.RemoveRange(told.Visits.Keys.Where(step => !steps.Contains(step))),
+            Visits = state.Visits.RemoveRange(state.Visits.Keys.Where(step => !steps.Contains(step))),
         };
 
     /// <summary>Returns the versions on which the case has run, as shown to a reader who may know only these steps.</summary>

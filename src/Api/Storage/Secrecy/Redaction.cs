@@ -179,19 +179,19 @@ internal sealed class Redaction
         {
             if (visit.By == reader)
                 continue;
-            var told = visit;
+            var redacted = visit;
             foreach (var (outcome, times) in visit.Outcomes)
                 if (secrets.VisibleOutcome(step, outcome) is { } name)
-                    told = told with
+                    redacted = redacted with
                     {
-                        Outcomes = told
+                        Outcomes = redacted
                             .Outcomes.Remove(outcome)
-                            .SetItem(name, told.Outcomes.GetValueOrDefault(name) + times),
+                            .SetItem(name, redacted.Outcomes.GetValueOrDefault(name) + times),
                     };
             if (secrets.VisibleOutcome(step, visit.Outcome) is { } last)
-                told = told with { Outcome = last, Data = Nothing, Record = null, Words = null };
-            if (told != visit)
-                visits = visits.SetItem(step, told);
+                redacted = redacted with { Outcome = last, Data = Nothing, Record = null, Words = null };
+            if (redacted != visit)
+                visits = visits.SetItem(step, redacted);
         }
         return visits;
     }
@@ -202,27 +202,27 @@ internal sealed class Redaction
         var secret = entry
             .Events.OfType<WorkItemCompleted>()
             .FirstOrDefault(done => secrets.HasStep(done.Step) || IsVeiled(done));
-        var told = trail.Follow(entry.Events).Select(Redact).OfType<CaseEvent>().ToImmutableArray();
+        var visible = trail.Follow(entry.Events).Select(Redact).OfType<CaseEvent>().ToImmutableArray();
         if (
-            told.Length < entry.Events.Length
-            && told.All(@event =>
+            visible.Length < entry.Events.Length
+            && visible.All(@event =>
                 @event is TokenPlaced or TokenConsumed or ScopeOpened or RouteTaken or RulesApplied or SubjectLookedUp
             )
         )
             return null;
         if (secret is null)
-            return entry with { Events = told };
+            return entry with { Events = visible };
         var words = secrets.WordsOf(secret.Step, secret.Outcome);
-        told = [.. told.Select(@event => Hushed(@event, secret, words))];
+        visible = [.. visible.Select(@event => Hushed(@event, secret, words))];
         // the effects of a secret step must not name the person who did it
         return !secrets.HasStep(secret.Step)
             ? entry with
             {
-                Events = told,
+                Events = visible,
             }
             : entry with
             {
-                Events = told,
+                Events = visible,
                 Person = null,
                 PersonName = Actor.Clock.Name,
                 Role = null,

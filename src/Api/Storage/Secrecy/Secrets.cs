@@ -29,10 +29,10 @@ internal sealed record Secrets
             .ToImmutableDictionary(same => same.Key, same => same.Last().NeutralName);
         outcomes = all.SelectMany(step =>
                 step.Outcomes.Where(outcome => outcome.Class.IsNeedToKnow())
-                    .Select(outcome => (Key: (step.Id, outcome.Id), Told: step.InPlaceOf(outcome)))
+                    .Select(outcome => (Key: (step.Id, outcome.Id), Visible: step.InPlaceOf(outcome)))
             )
             .GroupBy(entry => entry.Key)
-            .ToImmutableDictionary(same => same.Key, same => (same.Last().Told.Id, same.Last().Told.Label));
+            .ToImmutableDictionary(same => same.Key, same => (same.Last().Visible.Id, same.Last().Visible.Label));
         spans =
         [
             .. versions
@@ -113,7 +113,7 @@ internal sealed record Secrets
 
     /// <summary>Returns the outcome that outsiders see in place of this one, or null if it is not secret.</summary>
     public string? VisibleOutcome(string step, string outcome) =>
-        outcomes.TryGetValue((step, outcome), out var told) ? told.Visible : null;
+        outcomes.TryGetValue((step, outcome), out var substitute) ? substitute.Visible : null;
 
     /// <summary>Returns the text that is shown in place of the reasons given with a secret step or outcome.</summary>
     public Text WordsOf(string step, string outcome) =>

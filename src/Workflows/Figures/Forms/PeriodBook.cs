@@ -83,7 +83,13 @@ public sealed class PeriodBook
                 .. within
                     .Select(tree.Get)
                     .Where(organisation => organisation.Exists(facts.On))
-                    .Select(one => (one, tree.TypeAt(one.Id, facts.On), TreeCounts.KindOf(one, tree, facts.On))),
+                    .Select(organisation =>
+                        (
+                            organisation,
+                            tree.TypeAt(organisation.Id, facts.On),
+                            TreeCounts.KindOf(organisation, tree, facts.On)
+                        )
+                    ),
             ],
             GrassrootsAdmitting = moves.AdmittedIn(unit).Select(GrassrootsOf).Distinct().Count(),
             Noted = within

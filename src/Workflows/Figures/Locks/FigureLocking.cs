@@ -61,7 +61,7 @@ public static class FigureLocking
                         $"{tree.NameOf(organisation, true)}: {fault.En}"
                     )
                 );
-        return new(null, [.. open.Append(unit).Select(one => (one, book.Of(one)))]);
+        return new(null, [.. open.Append(unit).Select(organisation => (organisation, book.Of(organisation)))]);
     }
 
     /// <summary>Those below that have not locked, the lowest first.</summary>

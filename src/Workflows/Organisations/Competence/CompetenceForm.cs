@@ -27,7 +27,7 @@ public static class CompetenceFields
 }
 
 /// <summary>Builds the form for the rows of a matter (who decides, for whom, on which legal basis) and reads the rows from its input.</summary>
-internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook look)
+internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook context)
 {
     private const string Of = "of",
         Body = "body",
@@ -42,7 +42,7 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
         With = "with:",
         Without = "without:";
 
-    private readonly ImmutableArray<TermWords> terms = [.. look.Competence.ConditionsOf(matter)];
+    private readonly ImmutableArray<TermWords> terms = [.. context.Competence.ConditionsOf(matter)];
 
     public ImmutableArray<Field> Fields()
     {
@@ -52,13 +52,13 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
             .SelectMany(row => row.Named)
             .SelectMany(party => new[] { party.Body, party.OrElse, party.Rule })
             .ToHashSet();
-        var bodies = look.Known.Bodies.Kinds.Where(body => !body.Retired || named.Contains(body.Id)).ToArray();
-        var shares = look
+        var bodies = context.Known.Bodies.Kinds.Where(body => !body.Retired || named.Contains(body.Id)).ToArray();
+        var shares = context
             .Rules.All.Where(value =>
-                value.Content is ThresholdRule && (value.CoversDay(look.Today) || named.Contains(value.Id))
+                value.Content is ThresholdRule && (value.CoversDay(context.Today) || named.Contains(value.Id))
             )
             .GroupBy(value => value.Id)
-            .Select(same => same.FirstOrDefault(value => value.CoversDay(look.Today)) ?? same.Last());
+            .Select(same => same.FirstOrDefault(value => value.CoversDay(context.Today)) ?? same.Last());
         Field row = new(Rows, FieldType.Repeat, new("Các dòng", "Rows"))
         {
             Required = true,
@@ -415,8 +415,8 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
             .ToHashSet();
         return
         [
-            .. look
-                .Rules.All.Where(value => value.CoversDay(look.Today))
+            .. context
+                .Rules.All.Where(value => value.CoversDay(context.Today))
                 .Select(value => value.Content)
                 .OfType<GradesRule>()
                 .Where(rule => named.Count > 0 && named.IsSubsetOf(rule.Grades.Select(grade => grade.Id)))

@@ -184,8 +184,8 @@ internal sealed class CompetenceKind : OwnKind
             _ => Confidence.Assumed,
         };
 
-    private static CompetenceWords WordsOf(string key, OwnLook look) =>
-        new(look.Known.Bodies, look.Rules, look.Competence.ConditionsOf(key), look.Today);
+    private static CompetenceWords WordsOf(string key, OwnLook context) =>
+        new(context.Known.Bodies, context.Rules, context.Competence.ConditionsOf(key), context.Today);
 
     private static string Numbered(IEnumerable<string> rows) =>
         string.Join("\n", rows.Select((row, at) => $"{at + 1}. {row}"));

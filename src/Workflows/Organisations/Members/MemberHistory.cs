@@ -78,16 +78,16 @@ public static class MemberHistory
                 ? first
                 : from;
         var added = ImmutableArray.CreateBuilder<MemberRow>();
-        MemberRecord? told = null;
+        MemberRecord? firstBefore = null;
         foreach (var (record, begins, ends) in Stretches(known, start, recordedAt, effect.Last))
         {
             if (begins > effect.Last)
                 break;
             // a change that is dated too early holds from the first day on which it is possible
-            if (told is null && effect.MayApply(record) is not null)
+            if (firstBefore is null && effect.MayApply(record) is not null)
                 continue;
-            var changed = told is null ? effect.Apply(record) : effect.CarryInto(record, told);
-            told ??= record;
+            var changed = firstBefore is null ? effect.Apply(record) : effect.CarryInto(record, firstBefore);
+            firstBefore ??= record;
             // A new state may start before the first known day (the person applied earlier). A change of a detail, such as the helper, does
             // not extend the state backwards.
             Add(

@@ -54,9 +54,9 @@ public sealed record AnswerAlike(string With, string Step, string Outcome, JsonE
             [
                 .. from done in accepted.Events.OfType<WorkItemCompleted>()
                 where definition.Step(done.Step).Outcome(done.Outcome) is { ForJoined: true }
-                from one in joined
+                from joinedCase in joined
                 select (
-                    one,
+                    joinedCase,
                     new AnswerAlike(accepted.State.Number, done.Step, done.Outcome, done.Data, done.Comment)
                     {
                         By = actor,

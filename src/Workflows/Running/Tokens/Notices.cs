@@ -28,19 +28,19 @@ internal sealed class Notices(Run run) : RunPart(run)
                     .Select(value => value.Whole)
                     .OfType<int>()
                     .Distinct()
-                    .SelectMany(one =>
+                    .SelectMany(id =>
                         who.Person is null
-                            ? Facts.Organisations.Find(new OrganisationId(one)) is null
+                            ? Facts.Organisations.Find(new OrganisationId(id)) is null
                                 ? []
                                 : Run
-                                    .Routing.Holders(who.Role!, new OrganisationId(one))
+                                    .Routing.Holders(who.Role!, new OrganisationId(id))
                                     .Select(holder => new Recipient(holder.Person, holder.Name, holder.Role))
-                            : Facts.HasAccount(new PersonId(one))
+                            : Facts.HasAccount(new PersonId(id))
                                 ?
                                 [
                                     new Recipient(
-                                        new PersonId(one),
-                                        Facts.Member(new PersonId(one), Today)?.Name ?? "",
+                                        new PersonId(id),
+                                        Facts.Member(new PersonId(id), Today)?.Name ?? "",
                                         "person"
                                     ),
                                 ]

@@ -233,11 +233,11 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     ];
 
     // if the scenario gives no counts, everybody has given the same answer
-    internal override Command? Automatic(WorkItem item, JsonObject? told)
+    internal override Command? Automatic(WorkItem item, JsonObject? shortForm)
     {
         if (!AtOnce && item.Part != Adjusting)
             return null;
-        var counts = told is null
+        var counts = shortForm is null
             ? new CampaignCounts
             {
                 Scope = 1,
@@ -245,7 +245,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
                 Done = 1,
                 Count = ImmutableSortedDictionary<string, int>.Empty.Add(Answers.IsEmpty ? Agree : Answers[0].Id, 1),
             }
-            : told.Deserialize<CampaignCounts>(CaseJson.Options)!;
+            : shortForm.Deserialize<CampaignCounts>(CaseJson.Options)!;
         return new EndCampaign(Id, counts) { By = Actor.Clock };
     }
 }

@@ -226,19 +226,19 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         };
 
     // if the scenario gives no counts, all sub-cases are done
-    internal override Command? Automatic(WorkItem item, JsonObject? told) =>
+    internal override Command? Automatic(WorkItem item, JsonObject? shortForm) =>
         !AtOnce && item.Part != Adjusting
             ? null
             : new EndCampaign(
                 Id,
-                told is null
+                shortForm is null
                     ? new CampaignCounts
                     {
                         Scope = 1,
                         ScopeAtLaunch = 1,
                         Done = 1,
                     }
-                    : told.Deserialize<CampaignCounts>(CaseJson.Options)!
+                    : shortForm.Deserialize<CampaignCounts>(CaseJson.Options)!
             )
             {
                 By = Actor.Clock,

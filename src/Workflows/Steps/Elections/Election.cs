@@ -104,16 +104,16 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
     /// Applies a scenario's short form, <c>{"of": 17, "votes": [16, 14, 11, 8]}</c>: the ballots issued (all valid by default), and the
     /// votes for each name in the order of the list.
     /// </summary>
-    internal override void Lay(JsonObject example, JsonObject told)
+    internal override void Lay(JsonObject example, JsonObject shortForm)
     {
-        foreach (var (name, value) in told)
+        foreach (var (name, value) in shortForm)
             if (name is not ("of" or "votes"))
                 example[name] = value?.DeepClone();
-        if (told["of"] is { } ballots)
+        if (shortForm["of"] is { } ballots)
             foreach (var count in (string[])["issued", "collected", "valid"])
-                if (told[count] is null)
+                if (shortForm[count] is null)
                     example[count] = ballots.DeepClone();
-        if (told["votes"] is not JsonArray votes || example["counts"] is not JsonArray rows)
+        if (shortForm["votes"] is not JsonArray votes || example["counts"] is not JsonArray rows)
             return;
         for (var i = 0; i < Math.Min(votes.Count, rows.Count); i++)
             if (votes[i] is JsonObject both)

@@ -11,7 +11,7 @@ namespace Procedures.Steps;
 internal sealed class ElectionBallotWork : IElectionWork
 {
     private readonly Election step;
-    private readonly StepContext look;
+    private readonly StepContext context;
     private readonly ElectionRecord before;
     private readonly ImmutableArray<RollChange> changes;
     private readonly ElectionDay day;
@@ -19,23 +19,23 @@ internal sealed class ElectionBallotWork : IElectionWork
     private readonly VoteBase @base;
     private readonly int present;
 
-    public ElectionBallotWork(Election step, StepContext look)
+    public ElectionBallotWork(Election step, StepContext context)
     {
-        (this.step, this.look, before) = (step, look, ElectionListWork.SoFar(step, look));
-        changes = [.. before.Changes, .. ElectionForm.Changes(look.Typed)];
-        day = new(step, look, changes);
+        (this.step, this.context, before) = (step, context, ElectionListWork.SoFar(step, context));
+        changes = [.. before.Changes, .. ElectionForm.Changes(context.Typed)];
+        day = new(step, context, changes);
         threshold = day.Rule(step.Threshold);
         @base = day.Base(threshold);
         present = day.Present(@base);
     }
 
     private Round Ahead => before.Course.Next!;
-    private bool IsVoid => ElectionForm.Yes(look.Typed, ElectionFields.Void);
+    private bool IsVoid => ElectionForm.Yes(context.Typed, ElectionFields.Void);
 
     public ImmutableArray<Field> Sheet(ImmutableArray<Field> drawn)
     {
         var tooFew = day.TooFew() is not null;
-        var left = Counted(look.Typed) is { Stage: ElectionStage.Asks } after ? after.Next : null;
+        var left = Counted(context.Typed) is { Stage: ElectionStage.Asks } after ? after.Next : null;
         return
         [
             .. day.Asked(drawn)
@@ -97,7 +97,7 @@ internal sealed class ElectionBallotWork : IElectionWork
             .. Ahead.Names.Select(name => new JsonObject { ["member"] = name.Member.Value }),
         ]);
         if (
-            Board.Where(person => person != look.By.Person).Select(person => (PersonId?)person).FirstOrDefault() is
+            Board.Where(person => person != context.By.Person).Select(person => (PersonId?)person).FirstOrDefault() is
             { } second
         )
             data[ElectionFields.SecondPerson] = second.Value;
@@ -118,14 +118,15 @@ internal sealed class ElectionBallotWork : IElectionWork
         return data;
     }
 
-    private ImmutableArray<PersonId> Board => ElectionForm.People(look.Values.At($"{step.Id}.{ElectionFields.Board}"));
+    private ImmutableArray<PersonId> Board =>
+        ElectionForm.People(context.Values.At($"{step.Id}.{ElectionFields.Board}"));
 
     public OfferedSheet Offer()
     {
         if (@base.Size == 0)
             return new() { Trouble = day.TooFew() };
         var needed = threshold.Threshold.Threshold.VotesNeeded(@base.Size);
-        var after = Counted(look.Typed);
+        var after = Counted(context.Typed);
         return new()
         {
             Numbers =
@@ -170,7 +171,7 @@ internal sealed class ElectionBallotWork : IElectionWork
 
     private Text? Note(PersonId member, ElectionCourse? after, int needed)
     {
-        if (Counts(look.Typed)?.FirstOrDefault(otherCount => otherCount.Member == member) is not { } count)
+        if (Counts(context.Typed)?.FirstOrDefault(otherCount => otherCount.Member == member) is not { } count)
             return null;
         if (after is null)
             return count.For < needed && !IsTie
@@ -200,7 +201,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                 TookPlace = false,
                 Record = Settled.Recorded(before with { Changes = changes }),
             };
-        if (ElectionForm.Person(look.Typed, ElectionFields.SecondPerson) is { } second && !Board.Contains(second))
+        if (ElectionForm.Person(context.Typed, ElectionFields.SecondPerson) is { } second && !Board.Contains(second))
             errors.Add(
                 ElectionFields.SecondPerson,
                 new(
@@ -209,7 +210,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                 )
             );
         if (
-            ElectionForm.Person(look.Typed, ElectionFields.SecondPerson) is { } teller
+            ElectionForm.Person(context.Typed, ElectionFields.SecondPerson) is { } teller
             && day.Absence(teller) is { } absent
         )
             errors.Add(ElectionFields.SecondPerson, absent);
@@ -217,7 +218,7 @@ internal sealed class ElectionBallotWork : IElectionWork
         {
             if (!errors.IsEmpty)
                 return null;
-            var reason = Value.At(look.Typed, ElectionFields.VoidReason).Print();
+            var reason = Value.At(context.Typed, ElectionFields.VoidReason).Print();
             var voided = before.Course.Voided(Count([]), @base.Size, reason);
             return Settled.Then(
                 Election.Ballot,
@@ -227,7 +228,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                 Record = Settled.Recorded(Record(voided, null)),
             };
         }
-        if (Counts(look.Typed) is not { } counts)
+        if (Counts(context.Typed) is not { } counts)
         {
             errors.Add(
                 ElectionFields.Counts,
@@ -243,12 +244,12 @@ internal sealed class ElectionBallotWork : IElectionWork
         if (!errors.IsEmpty)
             return null;
 
-        var course = Counted(look.Typed)!;
+        var course = Counted(context.Typed)!;
         if (course.Stage == ElectionStage.Asks)
-            switch (Value.At(look.Typed, ElectionFields.Next).Print())
+            switch (Value.At(context.Typed, ElectionFields.Next).Print())
             {
                 case ElectionFields.Again:
-                    course = course.Again(ElectionForm.Yes(look.Typed, ElectionFields.ReopenList));
+                    course = course.Again(ElectionForm.Yes(context.Typed, ElectionFields.ReopenList));
                     break;
                 case ElectionFields.Stop:
                     course = course.Stopped();
@@ -301,7 +302,7 @@ internal sealed class ElectionBallotWork : IElectionWork
             names
         );
 
-    private int Number(string field) => ElectionForm.Count(look.Typed, field) ?? 0;
+    private int Number(string field) => ElectionForm.Count(context.Typed, field) ?? 0;
 
     /// <summary>One row for each name, in the order of the form; null while one is missing.</summary>
     private ImmutableArray<NameCount>? Counts(JsonElement data)
@@ -346,7 +347,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                 Invalid = held.Count.Collected - held.Count.Valid,
                 Threshold = threshold.Cited.Vi,
                 Voided = held.Void,
-                Complaint = Value.TextAt(look.Typed, ElectionFields.Complaints),
+                Complaint = Value.TextAt(context.Typed, ElectionFields.Complaints),
                 HadBoxes = !held.Round.HasSurplus,
                 Held =
                 [
@@ -358,7 +359,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                 ],
                 Decided = course.Stage switch
                 {
-                    _ when Value.At(look.Typed, ElectionFields.Next).IsEmpty => null,
+                    _ when Value.At(context.Typed, ElectionFields.Next).IsEmpty => null,
                     ElectionStage.List => "bầu tiếp, lập lại danh sách",
                     ElectionStage.Ballot => "bầu tiếp",
                     _ => "dừng bầu",
@@ -387,7 +388,7 @@ internal sealed class ElectionBallotWork : IElectionWork
     /// <summary>Returns an elected member with the details that the level above asks for.</summary>
     private ElectedRow ElectedRow(ElectedMember member)
     {
-        var record = look.Facts.Member(member.Member, day.On);
+        var record = context.Facts.Member(member.Member, day.On);
         return new(
             member.Member,
             member.Name,

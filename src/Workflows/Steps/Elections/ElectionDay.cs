@@ -12,7 +12,7 @@ namespace Procedures.Steps;
 /// </summary>
 internal sealed class ElectionDay
 {
-    private readonly StepContext look;
+    private readonly StepContext context;
     private readonly MeetingRoll roll;
     private readonly ImmutableHashSet<PersonId> came;
     private readonly string threshold;
@@ -27,10 +27,10 @@ internal sealed class ElectionDay
     public ElectionDay(Election step, StepContext asked, IEnumerable<RollChange> now)
     {
         On = step.DayOfEvent(asked);
-        look = asked with { On = On };
-        var visit = look.Visit(step.Meeting);
-        Organisation = look.Case.Organisation;
-        meeting = look.Definition.Nodes.GetValueOrDefault(step.Meeting) as Meeting;
+        context = asked with { On = On };
+        var visit = context.Visit(step.Meeting);
+        Organisation = context.Case.Organisation;
+        meeting = context.Definition.Nodes.GetValueOrDefault(step.Meeting) as Meeting;
         quorum = meeting?.Quorum;
         var states = (visit is null ? Value.Empty : Value.At(visit.Data, "roll"))
             .Items.OfType<ObjectValue>()
@@ -40,13 +40,13 @@ internal sealed class ElectionDay
             .ToDictionary(rows => rows.Key, rows => rows.Last().State);
         // a committee's members come from its seats, but the register says who may stand and vote
         ImmutableArray<RollMember> members = IsOfCell
-            ? look.Facts.Roll(Organisation, On)
+            ? context.Facts.Roll(Organisation, On)
             :
             [
                 .. MeetingForm
-                    .Members(meeting!, look)
+                    .Members(meeting!, context)
                     .Select(member =>
-                        look.Facts.Member(member.Person, On) is { } record ? RollMember.Of(record) : member
+                        context.Facts.Member(member.Person, On) is { } record ? RollMember.Of(record) : member
                     ),
             ];
         roll = new([
@@ -58,10 +58,10 @@ internal sealed class ElectionDay
 
         Before =
         [
-            .. look
+            .. context
                 .Definition.Nodes.Values.OfType<Election>()
                 .Where(other => other.Meeting == step.Meeting && other.Id != step.Id)
-                .Select(other => (Step: other, Visit: look.Visit(other.Id)))
+                .Select(other => (Step: other, Visit: context.Visit(other.Id)))
                 .Where(other => other.Visit is { Lapsed: false } && other.Visit.Number > visit?.Number)
                 .OrderBy(other => other.Visit!.Number)
                 .Select(other => (other.Step, ElectionRecord.Read(other.Visit!.Record) ?? new())),
@@ -89,10 +89,10 @@ internal sealed class ElectionDay
     public ImmutableArray<(Election Step, ElectionRecord Record)> Before { get; }
     public ImmutableArray<RollMember> Members => [.. roll.Rows.Select(row => row.Member)];
 
-    public RuleValue Rule(string id) => look.Rule(id);
+    public RuleValue Rule(string id) => context.Rule(id);
 
     /// <summary>Everybody who belongs to the meeting, including temporary members.</summary>
-    public ImmutableArray<RollMember> Everybody => IsOfCell ? look.Facts.WhoMeets(Organisation, On) : Members;
+    public ImmutableArray<RollMember> Everybody => IsOfCell ? context.Facts.WhoMeets(Organisation, On) : Members;
 
     /// <summary>
     /// Adapts the fields, which by default offer the people of the cell. In any other meeting, its own members count the ballots, and
@@ -133,11 +133,11 @@ internal sealed class ElectionDay
                 .. named
                     .Distinct()
                     .Where(person => Members.All(member => member.Person != person))
-                    .Select(person => look.Facts.Member(person, On))
+                    .Select(person => context.Facts.Member(person, On))
                     .OfType<MemberRecord>()
                     .Where(record =>
-                        look.Facts.Organisations.Find(record.Cell) is not null
-                        && look.Facts.Organisations.IsWithin(record.Cell, Organisation, On)
+                        context.Facts.Organisations.Find(record.Cell) is not null
+                        && context.Facts.Organisations.IsWithin(record.Cell, Organisation, On)
                     )
                     .Select(RollMember.Of),
             ];
@@ -150,11 +150,11 @@ internal sealed class ElectionDay
         VoteBase.OfCell(
             threshold.Threshold.Base == WhoCounts.MembersOfBody
                 ? WhoCounts.Everybody
-                : WhoCounts.By(look.Rule(threshold.Threshold.Base)),
+                : WhoCounts.By(context.Rule(threshold.Threshold.Base)),
             Members,
             On,
             attendance,
-            look.Concerned
+            context.Concerned
         );
 
     /// <summary>Returns the votes needed for each size of the base, from the quorum up to everybody.</summary>
@@ -206,7 +206,7 @@ internal sealed class ElectionDay
     /// </summary>
     public bool Sat(Election step, PersonId person)
     {
-        var roles = look
+        var roles = context
             .Facts.Organisations.PostsOf(person, On.AddDays(-1))
             .Where(post => post.Organisation == Organisation)
             .Select(post => post.Role);
@@ -219,15 +219,15 @@ internal sealed class ElectionDay
     /// <summary>The committee that convened the meeting.</summary>
     public ImmutableHashSet<PersonId> Committee(Election step) =>
         [
-            .. look
+            .. context
                 .Facts.Organisations.Body(Organisation, step.Body ?? Bodies.CellCommittee, On.AddDays(-1))
                 .Select(seat => seat.Person),
         ];
 
-    public string OrganisationName => look.Facts.Organisations.NameOf(Organisation);
+    public string OrganisationName => context.Facts.Organisations.NameOf(Organisation);
 
     public string? NameOf(PersonId person) =>
-        look.Facts.Organisations.NameOf(person) ?? look.Facts.Member(person, On)?.Name;
+        context.Facts.Organisations.NameOf(person) ?? context.Facts.Member(person, On)?.Name;
 }
 
 /// <summary>Reads typed values, both from the text of a draft and from numbers.</summary>

@@ -9,24 +9,24 @@ namespace Procedures.Steps;
 internal sealed class ElectionListWork : IElectionWork
 {
     private readonly Election step;
-    private readonly StepContext look;
+    private readonly StepContext context;
     private readonly ElectionRecord before;
     private readonly ElectionDay day;
     private readonly VoteBase @base;
     private readonly Electorate electorate;
     private readonly ListRules rules;
 
-    public ElectionListWork(Election step, StepContext look)
+    public ElectionListWork(Election step, StepContext context)
     {
-        (this.step, this.look, before) = (step, look, SoFar(step, look));
-        day = new(step, look, before.Changes);
+        (this.step, this.context, before) = (step, context, SoFar(step, context));
+        day = new(step, context, before.Changes);
         var threshold = day.Rule(step.Threshold);
         @base = day.Base(threshold);
-        var among = ElectionForm.People(step.Among is null ? Value.Empty : look.Values.At(step.Among));
+        var among = ElectionForm.People(step.Among is null ? Value.Empty : context.Values.At(step.Among));
         electorate = new(
             day.OrganisationName,
             day.On,
-            day.Electable(Proposed.Concat(Floor(look.Typed).Select(name => name.Member))),
+            day.Electable(Proposed.Concat(Floor(context.Typed).Select(name => name.Member))),
             day.Present(@base),
             @base.Size
         )
@@ -41,8 +41,8 @@ internal sealed class ElectionListWork : IElectionWork
                 .ToImmutableHashSet(),
             NameElsewhere = day.NameOf,
             Barred = Proposed
-                .Concat(Floor(look.Typed).Select(name => name.Member))
-                .Where(look.MayHoldNoPost)
+                .Concat(Floor(context.Typed).Select(name => name.Member))
+                .Where(context.MayHoldNoPost)
                 .ToImmutableHashSet(),
         };
         rules = new(threshold.Threshold.Threshold)
@@ -88,7 +88,7 @@ internal sealed class ElectionListWork : IElectionWork
     {
         if (IsNobodyLeft)
             return [.. drawn.Where(field => field.Id == ElectionFields.MeetingDate)];
-        var list = List(look.Typed);
+        var list = List(context.Typed);
         return
         [
             .. day.Asked(drawn)
@@ -119,7 +119,7 @@ internal sealed class ElectionListWork : IElectionWork
                         // all nominate.
                         ElectionFields.Floor => field with
                         {
-                            Required = Proposed.Length < Seats(look.Typed),
+                            Required = Proposed.Length < Seats(context.Typed),
                             Fields =
                             [
                                 .. field
@@ -144,13 +144,14 @@ internal sealed class ElectionListWork : IElectionWork
     public JsonObject Prefill()
     {
         var data = new JsonObject { [ElectionFields.ListFor] = electorate.Present, [ElectionFields.ListAgainst] = 0 };
-        if (AsksSeats && step.Seats?.Of(look.Values).Number is { } seats)
+        if (AsksSeats && step.Seats?.Of(context.Values).Number is { } seats)
             data[ElectionFields.Seats] = seats;
         // start with the counting board of the previous list, without those who are candidates or absent
         var earlier = day.Before.Reverse().Select(other => other.Step.Id);
         var board = (IsAnew ? earlier.Prepend(step.Id) : earlier)
             .Select(other =>
-                look.Values.At($"{other}.{ElectionFields.Board}")
+                context
+                    .Values.At($"{other}.{ElectionFields.Board}")
                     .Items.OfType<ObjectValue>()
                     .Where(row =>
                         ElectionForm.Person(row.Json, "member") is { } teller
@@ -172,7 +173,7 @@ internal sealed class ElectionListWork : IElectionWork
         var data = Prefill();
         var seats = AsksSeats
             ? Math.Max((int?)(data[ElectionFields.Seats]?.GetValue<decimal>()) ?? 1, rules.SeatsMin ?? 1)
-            : Seats(look.Typed);
+            : Seats(context.Typed);
         if (AsksSeats)
             data[ElectionFields.Seats] = seats;
         var names = List(JsonSerializer.SerializeToElement(new JsonObject { [ElectionFields.Seats] = seats })).Accepted;
@@ -220,7 +221,7 @@ internal sealed class ElectionListWork : IElectionWork
             return new() { Trouble = day.TooFew() };
         if (IsNobodyLeft)
             return new() { Result = NobodyLeft };
-        var list = List(look.Typed);
+        var list = List(context.Typed);
         return new()
         {
             Numbers =
@@ -270,10 +271,10 @@ internal sealed class ElectionListWork : IElectionWork
                 TookPlace = false,
                 Record = Settled.Recorded(before with { Office = Office, Words = NobodyLeft.Vi }),
             };
-        var list = List(look.Typed);
+        var list = List(context.Typed);
         foreach (var problem in list.Problems)
             errors.Add(problem.Path, new(problem.Vi, problem.En));
-        foreach (var (index, row) in ElectionForm.Rows(look.Typed, ElectionFields.Board).Index())
+        foreach (var (index, row) in ElectionForm.Rows(context.Typed, ElectionFields.Board).Index())
             if (ElectionForm.Person(row, "member") is { } teller && day.Absence(teller) is { } absent)
                 errors.Add($"{ElectionFields.Board}[{index}].member", absent);
         if (!errors.IsEmpty)
@@ -304,8 +305,8 @@ internal sealed class ElectionListWork : IElectionWork
     private string Office =>
         (
             step.Role is { } role
-                ? look.Facts.Organisations.Roles.NameOf(role)
-                : look.Facts.Organisations.Bodies.NameOf(step.Body!)
+                ? context.Facts.Organisations.Roles.NameOf(role)
+                : context.Facts.Organisations.Bodies.NameOf(step.Body!)
         )
             is var name
             ? char.ToLowerInvariant(name[0]) + name[1..]
@@ -327,7 +328,7 @@ internal sealed class ElectionListWork : IElectionWork
         IsAnew ? before.Course.Open
         : AsksSeats
             ? ElectionForm.Count(data, ElectionFields.Seats)
-                ?? (int)(step.Seats?.Of(look.Values).Number ?? rules.SeatsMin ?? 1)
+                ?? (int)(step.Seats?.Of(context.Values).Number ?? rules.SeatsMin ?? 1)
         : 1;
 
     private CandidateList List(JsonElement data) =>
@@ -362,7 +363,7 @@ internal sealed class ElectionListWork : IElectionWork
     private ImmutableArray<PersonId> Proposed =>
         IsAnew
             ? [.. before.Course.NotElected.Select(who => who.Member)]
-            : ElectionForm.People(step.Proposed is null ? Value.Empty : look.Values.At(step.Proposed));
+            : ElectionForm.People(step.Proposed is null ? Value.Empty : context.Values.At(step.Proposed));
 
     private static IEnumerable<FloorName> Floor(JsonElement data)
     {
@@ -383,7 +384,7 @@ internal sealed class ElectionListWork : IElectionWork
             return new("chưa trúng cử ở lần bầu trước", "not elected in the round before");
         if (Proposed.Contains(person))
             return new("cấp ủy giới thiệu", "put forward by the committee");
-        var name = Floor(look.Typed).FirstOrDefault(otherName => otherName.Member == person);
+        var name = Floor(context.Typed).FirstOrDefault(otherName => otherName.Member == person);
         var support =
             name?.Supporters is { } supporters && rules.Support is not null
                 ? (

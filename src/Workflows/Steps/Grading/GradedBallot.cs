@@ -11,7 +11,7 @@ namespace Procedures.Steps;
 internal sealed class GradedBallot
 {
     private readonly GradedVote step;
-    private readonly StepContext look;
+    private readonly StepContext context;
     private readonly GradesRule grades;
     private readonly RuleValue threshold,
         quorum;
@@ -22,28 +22,29 @@ internal sealed class GradedBallot
     /// <summary>The key, in the record of a meeting that did not take place, that holds the result of the previous ballot.</summary>
     internal const string Before = "before";
 
-    public GradedBallot(GradedVote step, StepContext look)
+    public GradedBallot(GradedVote step, StepContext context)
     {
-        (this.step, this.look) = (step, look);
+        (this.step, this.context) = (step, context);
         (grades, threshold, quorum) = (
-            look.Rule(step.Grades).Grades,
-            look.Threshold(step.Threshold, step.Body),
-            look.Rule(step.Quorum)
+            context.Rule(step.Grades).Grades,
+            context.Threshold(step.Threshold, step.Body),
+            context.Rule(step.Quorum)
         );
-        @base = look.Base(
+        @base = context
+            .Base(
                 step.Body,
                 threshold.Threshold.Base == WhoCounts.Present ? quorum.Threshold.Base : threshold.Threshold.Base,
                 step.ListsEverybody
             )
-            .Without(VoteSheetFields.ExcludedIn(look.Typed));
-        barred = step.Gates is { } gates ? look.Barred(gates) : ImmutableSortedDictionary<string, Text>.Empty;
-        may = look.PowersOf(step.Body);
+            .Without(VoteSheetFields.ExcludedIn(context.Typed));
+        barred = step.Gates is { } gates ? context.Barred(gates) : ImmutableSortedDictionary<string, Text>.Empty;
+        may = context.PowersOf(step.Body);
     }
 
-    private int Typed(string field) => Value.At(look.Typed, field).Whole ?? 0;
+    private int Typed(string field) => Value.At(context.Typed, field).Whole ?? 0;
 
     private int Present => Typed(VoteSheetFields.Present);
-    private string Name => look.Case.Subject.Name;
+    private string Name => context.Case.Subject.Name;
 
     /// <summary>The number from which the share is calculated: the size of the base, or the number present.</summary>
     private int Whole => threshold.Threshold.Base == WhoCounts.Present ? Present : @base.Size;
@@ -65,12 +66,12 @@ internal sealed class GradedBallot
     private BallotGrade OnBallot(Grade grade) =>
         may(grade.Id) == Power.Decide
             ? new(grade, Needed, true)
-            : new(grade, grade.ToPropose is { } rule ? NeededBy(look.Rule(rule)) : Needed, false);
+            : new(grade, grade.ToPropose is { } rule ? NeededBy(context.Rule(rule)) : Needed, false);
 
     /// <summary>Returns the result of the votes; null: no votes were entered.</summary>
     public GradedResult? Count()
     {
-        var votes = GradedFields.VotesIn(look.Typed);
+        var votes = GradedFields.VotesIn(context.Typed);
         return votes.All(vote => vote.Count == 0)
             ? null
             : GradedCounting.Count(
@@ -124,7 +125,7 @@ internal sealed class GradedBallot
         var came = Present >= Math.Max(Needed, PresentNeeded) && Present <= @base.Size ? Present : @base.Size;
         PersonId[] others =
         [
-            .. @base.Counted.Select(member => member.Member).Where(person => person != look.Concerned),
+            .. @base.Counted.Select(member => member.Member).Where(person => person != context.Concerned),
         ];
         var sheet = new JsonObject { [VoteSheetFields.For] = step.Asked is null ? null : came };
         foreach (
@@ -149,7 +150,7 @@ internal sealed class GradedBallot
             sheet[count] = came;
         foreach (var (part, member) in ((string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker]).Zip(others))
             sheet[part] = member.Value;
-        foreach (var second in others.Skip(2).Concat(others).Where(person => person != look.By.Person).Take(1))
+        foreach (var second in others.Skip(2).Concat(others).Where(person => person != context.By.Person).Take(1))
             sheet[VoteSheetFields.SecondPerson] = second.Value;
         sheet[GradedFields.Votes] = GradedFields.Rows(
             Open.Select((on, at) => KeyValuePair.Create(on.Grade.Id, at == 0 ? came : 0))
@@ -172,7 +173,7 @@ internal sealed class GradedBallot
             );
         var problems = VoteCounting.Check(
             new(
-                look.On,
+                context.On,
                 VoteForm.SecretBallot,
                 Present,
                 Typed(VoteSheetFields.Issued),
@@ -194,7 +195,7 @@ internal sealed class GradedBallot
             return new(GradedVote.NoMeeting, few)
             {
                 TookPlace = false,
-                Record = Record(null, null, 0, few, look.LastVoted),
+                Record = Record(null, null, 0, few, context.LastVoted),
             };
 
         if (step.Asked is { } question && Asked(question) is var motion)
@@ -210,12 +211,12 @@ internal sealed class GradedBallot
                 return new(GradedVote.None, no) { Record = Record(null, null, motion.For, no) };
             }
         }
-        if (Value.TextAt(look.Typed, GradedFields.Listed) is { } listed)
+        if (Value.TextAt(context.Typed, GradedFields.Listed) is { } listed)
             return OnList(listed, errors);
 
         foreach (var problem in problems)
             errors.Add(problem.Path, new(problem.Vi, problem.En));
-        var (votes, valid) = (GradedFields.VotesIn(look.Typed), Typed(VoteSheetFields.Valid));
+        var (votes, valid) = (GradedFields.VotesIn(context.Typed), Typed(VoteSheetFields.Valid));
         foreach (var vote in votes.Where(vote => vote.Count > 0))
             if (NotOpen(vote.Grade) is { } why)
                 errors.Add($"{GradedFields.Votes}[{vote.Row}].{GradedFields.Count}", why);
@@ -275,7 +276,7 @@ internal sealed class GradedBallot
     {
         if (
             result is not null
-            && Value.At(look.Typed, GradedFields.Down).YesNo == true
+            && Value.At(context.Typed, GradedFields.Down).YesNo == true
             && result.Grade.Id == step.Quota?.Grade
             && Open.SkipWhile(on => on.Grade.Id != result.Grade.Id).Skip(1).FirstOrDefault() is { } lower
         )
@@ -293,7 +294,7 @@ internal sealed class GradedBallot
             return new(outcome, words) { Record = Record(result, how, sum, words) };
         return Refuse(
             errors,
-            Value.At(look.Typed, GradedFields.Listed).IsEmpty ? GradedFields.Votes : GradedFields.Listed,
+            Value.At(context.Typed, GradedFields.Listed).IsEmpty ? GradedFields.Votes : GradedFields.Listed,
             OnlyProposes(result.Grade)
         );
     }
@@ -305,7 +306,7 @@ internal sealed class GradedBallot
         );
 
     private Text Body =>
-        look.Facts.Organisations.Bodies is var bodies && look.Seat(step.Body).Body is var body
+        context.Facts.Organisations.Bodies is var bodies && context.Seat(step.Body).Body is var body
             ? new(bodies.NameOf(body), bodies.NameOf(body, true))
             : new("");
 
@@ -335,11 +336,11 @@ internal sealed class GradedBallot
 
     /// <summary>False once it is known that no ballot was held: too few came, or the question put first was answered with no.</summary>
     public bool IsHeld =>
-        Value.At(look.Typed, VoteSheetFields.Present).IsEmpty
+        Value.At(context.Typed, VoteSheetFields.Present).IsEmpty
         || TooFew() is null
             && (
                 step.Asked is not { } question
-                || Value.At(look.Typed, VoteSheetFields.For).IsEmpty
+                || Value.At(context.Typed, VoteSheetFields.For).IsEmpty
                 || Asked(question).IsAdopted
             );
 
@@ -351,13 +352,13 @@ internal sealed class GradedBallot
             @base.Size,
             Present,
             question.Threshold is { } rule
-                ? look.Rule(rule).Threshold.Threshold.VotesNeeded(Math.Max(1, @base.Size))
+                ? context.Rule(rule).Threshold.Threshold.VotesNeeded(Math.Max(1, @base.Size))
                 : @base.Size / 2 + 1
         );
 
     private Text? TooFew()
     {
-        if (step.Minimum is { } rule && look.Rule(rule).Count is var minimum && @base.Size < minimum)
+        if (step.Minimum is { } rule && context.Rule(rule).Count is var minimum && @base.Size < minimum)
             return new(
                 $"Có {@base.Size} người được tính, cần ít nhất {minimum}: không đủ điều kiện họp.",
                 $"The base is {@base.Size}, at least {minimum} are needed: no valid meeting."
@@ -373,16 +374,16 @@ internal sealed class GradedBallot
     /// <summary>Checks that the person who is graded does not chair, take the minutes or count the votes for his own row.</summary>
     private void SeeWhoActs(Errors errors)
     {
-        if (look.Concerned is not { } concerned)
+        if (context.Concerned is not { } concerned)
             return;
         var own = new Text(
             $"Đồng chí {Name} là người được xét nên không chủ trì, không ghi biên bản, không kiểm phiếu dòng này.",
             $"{Name} is the person concerned: neither chairs, nor takes the minutes, nor counts this row."
         );
         foreach (var part in (string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker])
-            if (GradedFields.PersonIn(look.Typed, part) == concerned)
+            if (GradedFields.PersonIn(context.Typed, part) == concerned)
                 errors.Add(part, own);
-        foreach (var (at, row) in Value.At(look.Typed, GradedFields.Tellers).Items.OfType<ObjectValue>().Index())
+        foreach (var (at, row) in Value.At(context.Typed, GradedFields.Tellers).Items.OfType<ObjectValue>().Index())
             if (GradedFields.PersonIn(row.Json, GradedFields.Member) == concerned)
                 errors.Add($"{GradedFields.Tellers}[{at}].{GradedFields.Member}", own);
     }
@@ -390,7 +391,7 @@ internal sealed class GradedBallot
     /// <summary>A grade that is only proposed may need more votes of its own than the others.</summary>
     private RuleValue ThresholdOf(BallotGrade? result, string? how) =>
         result is { Decides: false, Grade.ToPropose: { } rule } && how != GradedCounting.Accumulated
-            ? look.Rule(rule)
+            ? context.Rule(rule)
             : threshold;
 
     /// <param name="before">the earlier ballot that stays valid when this one did not take place</param>
@@ -411,7 +412,7 @@ internal sealed class GradedBallot
                         otherGrade.Id,
                         (JsonNode?)
                             GradedFields
-                                .VotesIn(look.Typed)
+                                .VotesIn(context.Typed)
                                 .Where(vote => vote.Grade == otherGrade.Id)
                                 .Sum(vote => vote.Count)
                     )
@@ -420,7 +421,7 @@ internal sealed class GradedBallot
             ["threshold"] = measure.Cited.Vi,
             ["words"] = words.Vi,
         };
-        if (Value.At(look.Typed, GradedFields.Listed).IsEmpty && Count() is { Running: { IsEmpty: false } sums })
+        if (Value.At(context.Typed, GradedFields.Listed).IsEmpty && Count() is { Running: { IsEmpty: false } sums })
             record["added"] = new JsonArray([
                 .. sums.Select(otherSum => new JsonObject { ["name"] = otherSum.Grade.Vi, ["sum"] = otherSum.Sum }),
             ]);

@@ -290,9 +290,10 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     /// Applies a scenario's short form: <c>"grades": {"excellent": 12, "good": 4, "of": 17, "invalid": 1}</c>. It may also contain fields
     /// of the sheet.
     /// </summary>
-    internal override void Lay(JsonObject example, JsonObject told)
+    internal override void Lay(JsonObject example, JsonObject shortForm)
     {
-        var votes = told.Where(pair => Field(pair.Key) is null && pair.Key is not ("of" or "invalid"))
+        var votes = shortForm
+            .Where(pair => Field(pair.Key) is null && pair.Key is not ("of" or "invalid"))
             .Select(pair => KeyValuePair.Create(pair.Key, Whole(pair.Value)))
             .ToArray();
         if (votes.Length > 0)
@@ -303,9 +304,9 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             foreach (
                 var count in (string[])[VoteSheetFields.Present, VoteSheetFields.Issued, VoteSheetFields.Collected]
             )
-                example[count] = told["of"] is { } of ? Whole(of) : valid + Whole(told["invalid"]);
+                example[count] = shortForm["of"] is { } of ? Whole(of) : valid + Whole(shortForm["invalid"]);
         }
-        foreach (var (name, value) in told.Where(pair => Field(pair.Key) is not null))
+        foreach (var (name, value) in shortForm.Where(pair => Field(pair.Key) is not null))
             example[name] = value?.DeepClone();
 
         static int Whole(JsonNode? number) =>

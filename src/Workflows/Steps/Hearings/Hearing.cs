@@ -303,12 +303,12 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 
     private ImmutableArray<Invitation> Invited(StepContext context, JsonElement data) =>
         [
-            .. from one in Value.At(data, HearingFields.Invitations).Items.OfType<ObjectValue>().Index()
-            let row = one.Item.Json
+            .. from entry in Value.At(data, HearingFields.Invitations).Items.OfType<ObjectValue>().Index()
+            let row = entry.Item.Json
             let day = Value.At(row, HearingFields.ForDate).Day
             where day is not null
             select new Invitation(
-                one.Index,
+                entry.Index,
                 day.Value,
                 Value.At(row, HearingFields.ReceivedOn).Day is { } received ? context.After(received, Notice) : null,
                 Value.At(row, HearingFields.Answer).Print() == HearingFields.AsksDelay
@@ -353,7 +353,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 ]
             );
         var members = (body.Length == 0 ? directory.Bodies.All : [body])
-            .SelectMany(one => directory.Body(at, one, context.On))
+            .SelectMany(bodyId => directory.Body(at, bodyId, context.On))
             .DistinctBy(seat => seat.Person)
             .Where(seat => !heard.Contains(seat.Person));
         return new(

@@ -181,11 +181,11 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         return IsSitting && settled is not null ? SittingForm.WithAgenda(settled, this, context, data) : settled;
     }
 
-    internal override void Lay(JsonObject example, JsonObject told)
+    internal override void Lay(JsonObject example, JsonObject shortForm)
     {
         var members = MeetingDuties.MembersOn(example);
-        base.Lay(example, told);
-        MeetingDuties.GiveToPresent(example, told, members);
+        base.Lay(example, shortForm);
+        MeetingDuties.GiveToPresent(example, shortForm, members);
     }
 
     internal override ImmutableArray<CaseEvent> Abandon(StepContext context, string reason) =>

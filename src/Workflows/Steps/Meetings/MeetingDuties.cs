@@ -35,7 +35,7 @@ internal static class MeetingDuties
     }
 
     /// <summary>A scenario names the absent and leaves the duties to the example. Those go to people who came.</summary>
-    public static void GiveToPresent(JsonObject example, JsonObject told, IReadOnlyCollection<int> members)
+    public static void GiveToPresent(JsonObject example, JsonObject shortForm, IReadOnlyCollection<int> members)
     {
         var form = JsonSerializer.SerializeToElement(example);
         var absent = Value
@@ -48,7 +48,7 @@ internal static class MeetingDuties
             .Where(member => !absent.Contains(member))
             .Select(member => (int?)member)
             .FirstOrDefault();
-        foreach (var duty in Duties.Where(duty => !told.ContainsKey(duty)))
+        foreach (var duty in Duties.Where(duty => !shortForm.ContainsKey(duty)))
             if (present is not null && Value.At(form, duty).Whole is { } holder && absent.Contains(holder))
                 example[duty] = present;
     }

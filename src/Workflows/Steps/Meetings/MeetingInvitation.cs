@@ -7,7 +7,7 @@ namespace Procedures.Steps;
 /// <summary>Builds the notifications that the members of a body get about its meeting.</summary>
 internal static class MeetingInvitation
 {
-    private static readonly ImmutableArray<string> Told =
+    private static readonly ImmutableArray<string> Announced =
     [
         MeetingFields.PlannedOn,
         MeetingFields.Time,
@@ -70,11 +70,13 @@ internal static class MeetingInvitation
             .Where(call => call.Step == meeting.Id);
         var lastCalls = calls
             .SelectMany(call => call.To.Select(recipient => (Recipient: recipient, Call: call)))
-            .GroupBy(told => told.Recipient.Person, (_, all) => all.Last());
+            .GroupBy(notice => notice.Recipient.Person, (_, all) => all.Last());
         var invited = lastCalls
-            .Where(told => told.Call.News != MeetingNews.CalledOff && told.Call.On >= context.Today)
-            .Where(told => staying.All(member => member.Person != told.Recipient.Person))
-            .Where(told => context.Facts.Member(told.Recipient.Person, context.Today)?.State != MemberStates.Deceased)
+            .Where(notice => notice.Call.News != MeetingNews.CalledOff && notice.Call.On >= context.Today)
+            .Where(notice => staying.All(member => member.Person != notice.Recipient.Person))
+            .Where(notice =>
+                context.Facts.Member(notice.Recipient.Person, context.Today)?.State != MemberStates.Deceased
+            )
             .ToArray();
         if (invited is not [.., var last])
             return [];
@@ -83,7 +85,7 @@ internal static class MeetingInvitation
             last.Call with
             {
                 News = MeetingNews.CalledOff,
-                To = [.. invited.Select(told => told.Recipient)],
+                To = [.. invited.Select(notice => notice.Recipient)],
                 Changed = null,
                 Reason = reason,
             },
@@ -134,7 +136,7 @@ internal static class MeetingInvitation
     {
         var changed = MeetingFields
             .OfConvening.Where(field =>
-                Told.Contains(field.Id) && Value.At(before, field.Id).Print() != Value.At(now, field.Id).Print()
+                Announced.Contains(field.Id) && Value.At(before, field.Id).Print() != Value.At(now, field.Id).Print()
             )
             .Select(field =>
                 field.Id == MeetingFields.Agenda

@@ -237,7 +237,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
         return new Settled(outcome, words) { Vote = record, TookPlace = outcome != NoMeeting };
     }
 
-    internal override void Lay(JsonObject example, JsonObject told) => VoteSheetFields.Lay(example, told);
+    internal override void Lay(JsonObject example, JsonObject shortForm) => VoteSheetFields.Lay(example, shortForm);
 }
 
 internal static class VoteKind

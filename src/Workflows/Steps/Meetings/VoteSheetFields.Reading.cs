@@ -60,26 +60,26 @@ public static partial class VoteSheetFields
     }
 
     /// <summary>Applies a scenario's short form of the counts: <c>for</c>, <c>of</c> and any other field that differs.</summary>
-    internal static void Lay(JsonObject example, JsonObject told)
+    internal static void Lay(JsonObject example, JsonObject shortForm)
     {
         string[] ballots = [Present, Issued, Collected, Valid];
-        if (told[Form]?.GetValue<string>() == MemberCard)
+        if (shortForm[Form]?.GetValue<string>() == MemberCard)
         {
             foreach (var count in ballots)
                 example.Remove(count);
-            example[Present] = new[] { For, Against, NoOpinion }.Sum(name => Whole(told, name) ?? 0);
+            example[Present] = new[] { For, Against, NoOpinion }.Sum(name => Whole(shortForm, name) ?? 0);
         }
-        else if (Whole(told, "of") is { } of)
+        else if (Whole(shortForm, "of") is { } of)
         {
             foreach (var count in ballots)
                 example[count] = of;
-            example[Against] = of - (Whole(told, For) ?? of);
+            example[Against] = of - (Whole(shortForm, For) ?? of);
         }
-        foreach (var (name, value) in told)
+        foreach (var (name, value) in shortForm)
             if (name != "of")
                 example[name] = value?.DeepClone();
     }
 
-    private static int? Whole(JsonObject told, string name) =>
-        told[name] is { } value ? int.Parse(value.ToString(), CultureInfo.InvariantCulture) : null;
+    private static int? Whole(JsonObject shortForm, string name) =>
+        shortForm[name] is { } value ? int.Parse(value.ToString(), CultureInfo.InvariantCulture) : null;
 }

@@ -103,18 +103,18 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     }
 
     /// <summary>Applies a scenario's short form: <c>summoned</c>, <c>present</c> and the <c>votes</c> in the order of the names.</summary>
-    internal override void Lay(JsonObject example, JsonObject told)
+    internal override void Lay(JsonObject example, JsonObject shortForm)
     {
         JsonNode? total = null;
         foreach (var id in PollFields.Totals)
-            example[id] = total = (told[id] ?? total ?? example[id])?.DeepClone();
+            example[id] = total = (shortForm[id] ?? total ?? example[id])?.DeepClone();
         foreach (
             var (row, votes) in (example[PollFields.Counts] as JsonArray ?? []).Zip(
-                told[PollFields.Votes] as JsonArray ?? []
+                shortForm[PollFields.Votes] as JsonArray ?? []
             )
         )
             row![PollFields.Votes] = votes?.DeepClone();
-        base.Lay(example, told);
+        base.Lay(example, shortForm);
         example.Remove(PollFields.Votes);
     }
 

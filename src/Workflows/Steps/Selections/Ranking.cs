@@ -137,14 +137,14 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
         var bonus = Numbers(Bonus);
         var tieBreak = Numbers(TieBreak);
         var scored =
-            from one in Contenders(context)
-            where !droppedOut.Contains(one.Code)
-            let own = points.ElementAtOrDefault(one.Row)
+            from contender in Contenders(context)
+            where !droppedOut.Contains(contender.Code)
+            let own = points.ElementAtOrDefault(contender.Row)
             where own >= minimum
-            let total = own.Value + (bonus.ElementAtOrDefault(one.Row) ?? 0)
-            select one with
+            let total = own.Value + (bonus.ElementAtOrDefault(contender.Row) ?? 0)
+            select contender with
             {
-                Merit = (total, own.Value, tieBreak.ElementAtOrDefault(one.Row) ?? 0),
+                Merit = (total, own.Value, tieBreak.ElementAtOrDefault(contender.Row) ?? 0),
             };
         return
         [

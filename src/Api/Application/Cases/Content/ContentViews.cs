@@ -22,13 +22,13 @@ internal sealed class ContentViews(
     public ContentView All()
     {
         var opening = Opening;
-        var told = recorded.Steps.Reverse().Where(step => step != opening).ToLookup(step => step.Says);
+        var byContent = recorded.Steps.Reverse().Where(step => step != opening).ToLookup(step => step.Says);
         return new ContentView(
             Attention.Of(recorded, words, context),
             Person(),
-            [.. told[true].Select(step => Describe(step))],
+            [.. byContent[true].Select(step => Describe(step))],
             [
-                .. told[false]
+                .. byContent[false]
                     .Reverse()
                     .Select(step => new BareStepView(
                         Words.Step(step.Last.Step, step.Last.Drawn, context).Name,
@@ -97,11 +97,11 @@ internal sealed class ContentViews(
     /// <summary>Returns what was filled in earlier, for a step that is not a decision. Null if nothing was filled in.</summary>
     public EarlierView? Earlier(string step)
     {
-        var (subject, told) = (Person(brief: true), KeyStepViews(step));
+        var (subject, keySteps) = (Person(brief: true), KeyStepViews(step));
         // whoever fills in the opening form again already sees its values in the form
         if (subject.Opening?.Step.Id == step)
             subject = subject with { Opening = null };
-        return told.Count == 0 && subject.Opening is null ? null : new EarlierView(subject, told);
+        return keySteps.Count == 0 && subject.Opening is null ? null : new EarlierView(subject, keySteps);
     }
 
     private IReadOnlyList<ContentStepView> KeyStepViews(string at) =>
@@ -253,7 +253,7 @@ internal sealed class ContentViews(
                     )
             )
             .ToList();
-        var told = new List<ContentRowView>();
+        var views = new List<ContentRowView>();
         foreach (var (row, index) in RowsAt(repeat, last).Select((row, index) => (row, index)))
         {
             var cells = repeat.Fields.Select(column => words.Of(column, row, last)).ToArray();
@@ -270,7 +270,7 @@ internal sealed class ContentViews(
                 .FirstOrDefault();
             if (was.Cells is not null)
                 old.Remove(was);
-            told.Add(
+            views.Add(
                 new ContentRowView(
                     [
                         .. repeat.Fields.Select(
@@ -281,13 +281,13 @@ internal sealed class ContentViews(
                 )
             );
         }
-        told.AddRange(
+        views.AddRange(
             old.Select(entry => new ContentRowView(
                 [.. repeat.Fields.Select(column => Describe(column, entry.Row, earlier!, []))],
                 true
             ))
         );
-        return told;
+        return views;
     }
 
     private static JsonElement[] RowsAt(Field repeat, Round? round) =>

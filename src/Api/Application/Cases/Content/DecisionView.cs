@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Cases.Content;
 /// <param name="Facts">at most three, the newest first</param>
 /// <param name="Said">what others said in their own words, and who did not agree</param>
 /// <param name="Subject">whom it is about, with the form that opened the case</param>
-/// <param name="Told">what was typed at the steps whose results matter, the newest first</param>
+/// <param name="KeySteps">what was typed at the steps whose results matter, the newest first</param>
 /// <param name="Way">the last steps in one line</param>
 public sealed record DecisionView(
     IReadOnlyList<KeyFactView> Facts,
@@ -16,7 +16,7 @@ public sealed record DecisionView(
     int DossierChecked,
     int DossierRequired,
     ContentSubjectView Subject,
-    IReadOnlyList<ContentStepView> Told,
+    IReadOnlyList<ContentStepView> KeySteps,
     string Way
 )
 {
@@ -28,8 +28,8 @@ public sealed record DecisionView(
 }
 
 /// <summary>What was filled in at earlier steps, shown to the person who continues the case.</summary>
-/// <param name="Told">the newest first</param>
-public sealed record EarlierView(ContentSubjectView Subject, IReadOnlyList<ContentStepView> Told);
+/// <param name="KeySteps">the newest first</param>
+public sealed record EarlierView(ContentSubjectView Subject, IReadOnlyList<ContentStepView> KeySteps);
 
 /// <param name="Note">when, or at which step</param>
 public sealed record KeyFactView(string Label, string Words, string Note);

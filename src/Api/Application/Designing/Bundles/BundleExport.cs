@@ -25,10 +25,10 @@ public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore
         );
     }
 
-    private static List<OwnThing> NeededBy(Drawing drawing, OwnLook look)
+    private static List<OwnThing> NeededBy(Drawing drawing, OwnLook context)
     {
-        var own = OwnKinds.All.SelectMany(look.All).Where(thing => thing.Own(look.Today) is not null).ToArray();
-        var templates = TemplateTexts.On(look.Shipped, look.Layer, look.Today);
+        var own = OwnKinds.All.SelectMany(context.All).Where(thing => thing.Own(context.Today) is not null).ToArray();
+        var templates = TemplateTexts.On(context.Shipped, context.Layer, context.Today);
         var needed = own.Where(IsUsed).ToList();
         for (var next = 0; next < needed.Count; next++)
             needed.AddRange([.. own.Except(needed).Where(other => Names(needed[next], other))]);

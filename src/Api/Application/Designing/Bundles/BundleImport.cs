@@ -119,11 +119,11 @@ public sealed class BundleImport(
         );
         if (read is not { } lines)
             return null;
-        var look = current.ContextOn(clock.Today);
+        var context = current.ContextOn(clock.Today);
         var items = lines.OrderBy(line => line.From).GroupBy(BundledOverride.IdOf);
         var here = (await scenarios.OfAsync(procedure, cancel)).ToDictionary(file => file.Name);
         return new(
-            [.. items.Select(item => BundledOverride.Of([.. item], look, language))],
+            [.. items.Select(item => BundledOverride.Of([.. item], context, language))],
             [
                 .. bundle.Scenarios.Select(file =>
                     BundledScenario.Of(file.Key, file.Value, here.GetValueOrDefault(file.Key), language)

@@ -11,11 +11,11 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<OwnPro
     public static string IdOf(OwnProposal line) => $"{line.Kind}/{line.Key}";
 
     /// <param name="lines">all lines about the item, by first day</param>
-    public static BundledOverride Of(OwnProposal[] lines, OwnLook look, Language language)
+    public static BundledOverride Of(OwnProposal[] lines, OwnLook context, Language language)
     {
         var first = lines[0];
         var kind = OwnKinds.Find(first.Kind);
-        var revision = string.Join(',', look.Layer.Standing(first.Kind, first.Key).Select(entry => entry.Number));
+        var revision = string.Join(',', context.Layer.Standing(first.Kind, first.Key).Select(entry => entry.Number));
         var view = new BundleItemView(IdOf(first), kind?.Name.In(language) ?? first.Kind, first.Key, revision)
         {
             Fault = lines.FirstOrDefault(line => line.Fault is not null)?.Fault?.In(language),
@@ -24,9 +24,9 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<OwnPro
             return new(view, []);
 
         // A province's value has its own key, but it replaces the country's value.
-        var existing = look.Find(kind, first.Key) ?? look.Find(kind, kind.CountsBy(first.Key) ?? first.Key);
-        var here = existing?.Shown(look.Today).Content;
-        var changes = existing is null ? [.. lines] : ChangesOf(lines, kind, look);
+        var existing = context.Find(kind, first.Key) ?? context.Find(kind, kind.CountsBy(first.Key) ?? first.Key);
+        var here = existing?.Shown(context.Today).Content;
+        var changes = existing is null ? [.. lines] : ChangesOf(lines, kind, context);
         var named = lines.LastOrDefault(line => line.Content is not null)?.Content ?? here;
         view = view with
         {
@@ -39,24 +39,24 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<OwnPro
         return new(view, changes);
 
         string Words(JsonElement? content) =>
-            (content is { } said ? kind.Words(first.Key, said, look) : new Text("Dùng lại bản gốc", "As shipped")).In(
-                language
-            );
+            (
+                content is { } said ? kind.Words(first.Key, said, context) : new Text("Dùng lại bản gốc", "As shipped")
+            ).In(language);
     }
 
     /// <summary>
     /// A rule keeps the dates of its legal basis. A template changes from today, so earlier papers print as before.
     /// The file's content also starts today where a later entry of this office would hide it.
     /// </summary>
-    private static List<OwnProposal> ChangesOf(OwnProposal[] lines, OwnKind kind, OwnLook look)
+    private static List<OwnProposal> ChangesOf(OwnProposal[] lines, OwnKind kind, OwnLook context)
     {
-        var today = look.Today;
+        var today = context.Today;
         var changes = lines.Where(line => !line.IsKnown && (kind.HasBasis || line.From > today)).ToList();
         if (
             lines.LastOrDefault(line => line.From <= today && !(line.To < today)) is not { Content: { } wanted } current
         )
             return changes;
-        var after = look.Layer.With(OverrideFileReader.EntriesOf(changes, look.Layer));
+        var after = context.Layer.With(OverrideFileReader.EntriesOf(changes, context.Layer));
         if (
             after.At(current.Kind, current.Key, today)?.Content is not { } holding
             || !JsonElement.DeepEquals(holding, wanted)

@@ -51,7 +51,7 @@ public sealed class SimulationViews(
             Mails =
             [
                 .. Simulated.Mails.SelectMany(Mails),
-                .. Simulated.Cases.SelectMany(told => SimulatedMessages.Of(told, language)),
+                .. Simulated.Cases.SelectMany(simulatedCase => SimulatedMessages.Of(simulatedCase, language)),
             ],
             Papers = @case is null ? [] : Papers(@case, context),
             History = @case is null

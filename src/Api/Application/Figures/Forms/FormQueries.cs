@@ -98,7 +98,7 @@ public sealed class FormQueries(
             figures.Concat(then).Where(pair => pair.Value.N is not (null or 0)).Select(pair => pair.Key).ToHashSet()
         );
         var least = context.Rules.At(SmallGroup, context.Today, referenceData.Current.Province).Count;
-        var told =
+        var seesSanctions =
             SanctionRights.Of(unit, context.Viewer.Person, context.Organisations, context.Today)
             != SanctionsTold.Nothing;
         return
@@ -116,7 +116,10 @@ public sealed class FormQueries(
             var (number, other) = (row.In(figures), row.In(then));
             // For a viewer who may not know of expulsions, a small number gets the same neutral name as in the list of members.
             var name =
-                row.Figure == MovementForm.Expelled && !told && (number.N ?? 0) < least && (other.N ?? 0) < least
+                row.Figure == MovementForm.Expelled
+                && !seesSanctions
+                && (number.N ?? 0) < least
+                && (other.N ?? 0) < least
                     ? new(MemberStates.NameOf(MemberStates.Out), MemberStates.NameOf(MemberStates.Out, true))
                     : row.Name;
             return new(

@@ -56,7 +56,7 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
         var least = referenceData
             .Current.Rules.At(GuardedOverrides.SmallGroup, context.Today, referenceData.Current.Province)
             .Count;
-        var told = new List<DisciplineHalfYear>();
+        var halfYears = new List<DisciplineHalfYear>();
         for (var half = 1; half <= Shown; half++)
         {
             int[] counted = [.. Grades.Select(grade => sanctions.GetValueOrDefault((half, grade)))];
@@ -73,7 +73,7 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
                 )
             );
             var first = end.AddMonths(-6 * half);
-            told.Add(
+            halfYears.Add(
                 new(
                     context.Say(
                         string.Create(
@@ -96,7 +96,7 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
                 )
             );
         }
-        return told;
+        return halfYears;
 
         string Words(ToldFigure figure) => figure.Number == 0 ? "" : context.Say(figure.Words(least));
     }

@@ -301,13 +301,13 @@ public sealed partial class PaperCommands(
                         "Give the whole number of the paper that revokes it, as the register has it, e.g. 31-QĐ/ĐU."
                     )
                 );
-            var (one, another) = (
+            var (revoked, another) = (
                 PaperNumbers.InFull(row.Number, row.Series),
                 PaperNumbers.InFull(other.Number, other.Series)
             );
             book.Add([
                 PaperLedgerStore.Changing(row with { RevokedBy = another, Entry = book.Entry }),
-                PaperLedgerStore.Changing(other with { Revokes = one, Entry = book.Entry }),
+                PaperLedgerStore.Changing(other with { Revokes = revoked, Entry = book.Entry }),
             ]);
             book.Says(PaperWords.Revoked, row.Number, $"Bãi bỏ bằng {another}", null);
             return null;

@@ -29,12 +29,12 @@ public sealed class PaperSummaries(
     {
         for (var below = int.MaxValue; ; )
         {
-            var untold = await lines.UntoldAsync(book, below, Page, cancel);
-            if (untold.Count > 0)
-                await WriteAsync(untold, cancel);
-            if (!whole || untold.Count < Page)
+            var unsummarised = await lines.UnsummarisedAsync(book, below, Page, cancel);
+            if (unsummarised.Count > 0)
+                await WriteAsync(unsummarised, cancel);
+            if (!whole || unsummarised.Count < Page)
                 return;
-            below = untold[^1].Serial;
+            below = unsummarised[^1].Serial;
         }
     }
 
@@ -42,15 +42,15 @@ public sealed class PaperSummaries(
     public async Task WriteAsync(PaperBook book, string number, CancellationToken cancel = default)
     {
         // two rows, because "28a" is next to "28"
-        if (await lines.UntoldAsync(book, PaperNumbers.SerialOf(number) + 1, 2, cancel) is { Count: > 0 } untold)
-            await WriteAsync(untold, cancel);
+        if (await lines.UnsummarisedAsync(book, PaperNumbers.SerialOf(number) + 1, 2, cancel) is { Count: > 0 } found)
+            await WriteAsync(found, cancel);
     }
 
-    private async Task WriteAsync(List<UnsummarisedPaper> untold, CancellationToken cancel)
+    private async Task WriteAsync(List<UnsummarisedPaper> unsummarised, CancellationToken cancel)
     {
         var anybody = views.ProvinceReader();
         var calls = new List<Call>();
-        foreach (var paper in untold)
+        foreach (var paper in unsummarised)
             if (await ReadAsync(anybody, paper, cancel) is { } row)
                 calls.Add(PaperLedgerStore.Describing(row));
         if (calls.Count > 0)

@@ -20,18 +20,18 @@ internal static class RowErrors
     {
         if (list.Value is not { ValueKind: JsonValueKind.Array } rows || rows.GetArrayLength() < 2)
             return errors;
-        var untold = RowWindow.IsLong(list) ? RowsOf(errors, list.Id).Skip(RowWindow.Size).ToHashSet() : [];
+        var omitted = RowWindow.IsLong(list) ? RowsOf(errors, list.Id).Skip(RowWindow.Size).ToHashSet() : [];
         var byPath = new OrderedDictionary<string, IReadOnlyList<string>>();
         foreach (var (path, sentences) in errors.ByPath)
         {
             if (RowAt(path, list.Id) is not { } row)
                 byPath[path] = sentences;
-            else if (!untold.Contains(row))
+            else if (!omitted.Contains(row))
                 byPath[path] = [.. sentences.Select(sentence => $"{NameOf(rows, row).In(language)} – {sentence}")];
         }
         var named = errors with { ByPath = byPath };
-        var more = new Text($"Còn {untold.Count} dòng khác cần sửa.", $"{untold.Count} more rows need correcting.");
-        return untold.Count == 0 ? named : named.With(list.Id, more.In(language));
+        var more = new Text($"Còn {omitted.Count} dòng khác cần sửa.", $"{omitted.Count} more rows need correcting.");
+        return omitted.Count == 0 ? named : named.With(list.Id, more.In(language));
     }
 
     private static Text NameOf(JsonElement rows, int row) =>

@@ -13,9 +13,9 @@ internal static class SheetErrors
     /// <param name="wrong">by the row's place in the sheet</param>
     public static FormErrors Of(BulkCompletionView sheet, IReadOnlyDictionary<int, Refusal> wrong, Language language)
     {
-        var told = new Dictionary<string, IReadOnlyList<string>>();
+        var byPath = new Dictionary<string, IReadOnlyList<string>>();
         void AddAt(string path, IEnumerable<string> words) =>
-            told[path] = [.. told.GetValueOrDefault(path, []).Concat(words).Distinct()];
+            byPath[path] = [.. byPath.GetValueOrDefault(path, []).Concat(words).Distinct()];
         foreach (var (at, refusal) in wrong)
         {
             var (row, line) = (sheet.Rows[at], sheet.LineOf(sheet.Rows[at]));
@@ -44,7 +44,7 @@ internal static class SheetErrors
         }
         return new FormErrors(
             new Text($"{wrong.Count} hồ sơ chưa ghi được", $"{wrong.Count} not recorded").In(language),
-            told
+            byPath
         );
     }
 }
