@@ -1,6 +1,8 @@
 using System.IO.Compression;
 using System.Xml.Linq;
 using ClosedXML.Excel;
+using DocumentFormat.OpenXml.Packaging;
+using DocumentFormat.OpenXml.Validation;
 using FsCheck;
 using FsCheck.Fluent;
 using Microsoft.FSharp.Core;
@@ -79,6 +81,42 @@ public sealed class SheetWriterTests : IDisposable
 
         using var book = new XLWorkbook(Path);
         book.Worksheets.Single().Name.ShouldBe(given);
+    }
+
+    [Fact]
+    public void A_workbook_of_a_list_and_a_form_is_valid_and_keeps_formulas_styles_and_merged_cells()
+    {
+        using var file = new MemoryStream();
+        using (var book = new Workbook(file))
+        {
+            var share = book.NumberOf(
+                new()
+                {
+                    Format = "#,##0.00",
+                    Bold = true,
+                    Fill = "FFF299",
+                    HasBorder = true,
+                }
+            );
+            var list = book.Add("Danh sách", new([18], HeaderRow: 1) { IsList = true });
+            list.BeginRow();
+            list.Cell(0, "=1+1", share);
+            var form = book.Add("Biểu 1", new([18, 18, 18], HeaderRow: 1));
+            form.BeginRow(height: 30);
+            form.Cell(0, default, share);
+            form.Merge(0, 1);
+            form.Formula(2, "IF(1<2,1/4,\"\")", (decimal?)0.25m, share);
+        }
+
+        using var package = SpreadsheetDocument.Open(new MemoryStream(file.ToArray()), isEditable: false);
+        new OpenXmlValidator().Validate(package).Select(fault => fault.Description).ShouldBeEmpty();
+        using var read = new XLWorkbook(file);
+        var computed = read.Worksheet("Biểu 1").Cell("C1");
+        computed.FormulaA1.ShouldBe("IF(1<2,1/4,\"\")");
+        computed.CachedValue.ShouldBe(0.25);
+        computed.Style.NumberFormat.Format.ShouldBe("#,##0.00");
+        read.Worksheet("Biểu 1").Cell("B1").IsMerged().ShouldBeTrue();
+        read.Worksheet("Danh sách").Cell("A1").Style.IncludeQuotePrefix.ShouldBeTrue();
     }
 
     [Fact]

@@ -39,7 +39,7 @@ public sealed partial class Worksheet
         xml.WriteRaw(
             $"""<pane ySplit="{setup.HeaderRow}" topLeftCell="A{setup.HeaderRow + 1}" activePane="bottomLeft" state="frozen"/>"""
         );
-        xml.WriteRaw("</sheetView></sheetViews><cols>");
+        xml.WriteRaw("""</sheetView></sheetViews><sheetFormatPr defaultRowHeight="15"/><cols>""");
         foreach (var (i, width) in setup.Widths.Index())
             xml.WriteRaw(Invariant($"""<col min="{i + 1}" max="{i + 1}" width="{width}" customWidth="1"/>"""));
         xml.WriteRaw("</cols>");

@@ -25,7 +25,7 @@ internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int last)
     /// <summary>Its titles take two lines.</summary>
     private const double HeaderHeight = 34;
 
-    private static readonly double[] Widths = [5, 52, 13, 13, 11, 13];
+    private static readonly double[] Widths = [5.7, 52.7, 13.7, 13.7, 11.7, 13.7];
     private static readonly string[] Titles =
     [
         "TT",
