@@ -108,7 +108,7 @@ public sealed class SubCaseStore(IDatabase database)
             and {(
                 key.ByDue
                     ? "(coalesce(s.next_due, $5:day) > $6:day or (coalesce(s.next_due, $5) = $6 and (s.unit_path > $7:text or (s.unit_path = $7 and s.\"row\" > $8:long))))"
-                    : "$5 >= $6 and (s.unit_path > $7 or (s.unit_path = $7 and s.\"row\" > $8))"
+                    : "$5:day >= $6:day and (s.unit_path > $7:text or (s.unit_path = $7 and s.\"row\" > $8:long))"
             )}
             order by {(key.ByDue ? "coalesce(s.next_due, $5), " : "")}s.unit_path, s."row" limit {Size + 1}
             """.Replace(

@@ -108,16 +108,13 @@ internal static class CaseActEndpoints
     }
 
     /// <summary>A request names a work item by its number in the case, or by its whole id.</summary>
-    private static int? ItemOf(JsonElement named, string @case) =>
-        named.ValueKind switch
-        {
-            JsonValueKind.Number when named.TryGetInt32(out var number) => number,
-            JsonValueKind.String when WorkItemKey.TryParse(named.GetString(), out var key) => key.Case
-            == CaseEndpoints.Id(@case)
-                ? key.Item
-                : null,
-            _ => null,
-        };
+    private static int? ItemOf(JsonElement named, string @case)
+    {
+        if (named.ValueKind == JsonValueKind.Number)
+            return named.TryGetInt32(out var number) ? number : null;
+        var id = named.ValueKind == JsonValueKind.String ? named.GetString() : null;
+        return WorkItemKey.TryParse(id, out var key) && key.Case == CaseEndpoints.Id(@case) ? key.Item : null;
+    }
 
     private static async Task<Answer> Tick([AsParameters] OnCase on, string code, DossierTickRequest body) =>
         body.Wrong() is { } wrong
