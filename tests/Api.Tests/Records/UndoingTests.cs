@@ -174,6 +174,23 @@ public abstract class UndoingTests(AHost host)
     }
 
     [Fact]
+    public async Task An_admission_is_suspended_when_its_applicant_turns_out_to_be_a_member()
+    {
+        var (_, _, item) = await host.UntilAsync("cv");
+        var id = item.GetProperty("case").Text("id");
+        var applicant = (await host.CaseAsync(id)).GetProperty("subject").Id();
+        var member = (await host.PlainMembersAsync(31))[0];
+
+        await host.DoAsync(Province, $"/api/members/{applicant}/join", new { sameAs = member, reason = "Ghi hai lần" });
+        await FollowedAsync();
+
+        var admission = await host.CaseAsync(id);
+        admission.Text("state").ShouldBe("suspended");
+        admission.GetRawText().ShouldContain("đã là đảng viên");
+        await host.ShouldVerifyAsync();
+    }
+
+    [Fact]
     public async Task A_merger_that_was_noted_by_mistake_is_undone_with_its_members()
     {
         var members = await host.PlainMembersAsync(28);

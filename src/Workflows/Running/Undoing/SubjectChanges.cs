@@ -57,19 +57,22 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
         }
         if (isRunning)
             Run.Suspensions.Halt(DiedReason, Today, null, drawn: false);
-        var handlers = State.WorkItems.Values.SelectMany(item => item.Assignees).DistinctBy(handler => handler.Person);
-        Emit(
-            new NoticeSent(
-                DeathNoted.Name,
-                [.. handlers.Select(handler => new Recipient(handler.Person, handler.Name, "handler"))],
-                new($"{State.Subject.Name} đã từ trần", $"{State.Subject.Name} has died"),
-                new(
-                    "Hồ sơ tạm dừng. Đề nghị giải quyết tiếp để kết thúc hồ sơ theo quy trình.",
-                    "The case is suspended. Resume it to end it as its procedure says."
-                )
+        NotifyHandlers(
+            DeathNoted.Name,
+            new($"{State.Subject.Name} đã từ trần", $"{State.Subject.Name} has died"),
+            new(
+                "Hồ sơ tạm dừng. Đề nghị giải quyết tiếp để kết thúc hồ sơ theo quy trình.",
+                "The case is suspended. Resume it to end it as its procedure says."
             )
         );
         return Accept(Nothing);
+    }
+
+    private void NotifyHandlers(string notice, Text subject, Text body)
+    {
+        var handlers = State.WorkItems.Values.SelectMany(item => item.Assignees).DistinctBy(handler => handler.Person);
+        var recipients = handlers.Select(handler => new Recipient(handler.Person, handler.Name, "handler"));
+        Emit(new NoticeSent(notice, [.. recipients], subject, body));
     }
 
     /// <summary>
@@ -106,8 +109,31 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
         if (Concerned == join.Person || Facts.Member(join.Person, Today) is not { } kept)
             return Accept(Nothing);
         Emit(new SubjectJoined(kept.Id, kept.Name));
-        return State.IsClosed
-            ? Accept(Nothing)
-            : Run.Rerouting.RerouteWork(new RerouteWork("Gộp hai mục của cùng một người.") { By = By });
+        if (State.IsClosed)
+            return Accept(Nothing);
+        var isNewcomer =
+            State.Subject.Kind == Subject.Applicant && !MemberStates.IsMember(State.Subject.Facts.State ?? "");
+        if (isNewcomer && kept.IsMember && State.Status == CaseStatus.Running)
+            HaltForMember();
+        return Run.Rerouting.RerouteWork(new RerouteWork("Gộp hai mục của cùng một người.") { By = By });
+    }
+
+    /// <summary>The applicant has turned out to be a member. The handlers decide whether to withdraw the case, before it admits him again.</summary>
+    private void HaltForMember()
+    {
+        var name = State.Subject.Name;
+        var found = new Text(
+            $"{name} đã là đảng viên theo sổ đảng viên",
+            $"By the register {name} is a member already"
+        );
+        Run.Suspensions.Halt($"{found.Vi}.", Today, null, drawn: false);
+        NotifyHandlers(
+            "subject-joined",
+            found,
+            new(
+                "Hồ sơ tạm dừng. Nếu hồ sơ không còn cần thiết, đề nghị rút hồ sơ.",
+                "The case is suspended. Withdraw it if it is no longer needed."
+            )
+        );
     }
 }

@@ -3,6 +3,8 @@ using Procedures.Api.Storage.Timers;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Definitions;
 using Procedures.Figures;
+using Procedures.Organisations;
+using Procedures.Running;
 
 namespace Procedures.Api.Tests.Storms;
 
@@ -39,26 +41,25 @@ internal sealed class FigureChecks(Turn turn)
 
         if (unit == turn.Tree.Root && figures.Count > 0)
         {
-            Compare(Figure.Members, figures[Figure.Members], await CountMembersAsync(), "the register");
-            await CompareDecidedAdmissionsAsync(query);
+            var everybody = turn.Office.Get<DueWorkStore>().MembersAsync(state: null, turn.Today);
+            var members = await everybody.Where(record => record.IsMember).ToDictionaryAsync(record => record.Id);
+            Compare(Figure.Members, figures[Figure.Members], members.Count, "the register");
+            await CompareDecidedAdmissionsAsync(query, members);
         }
     }
 
-    private async Task<int> CountMembersAsync()
-    {
-        var members = 0;
-        await foreach (var record in turn.Office.Get<DueWorkStore>().MembersAsync(state: null, turn.Today))
-            members += record.IsMember ? 1 : 0;
-        return members;
-    }
-
     /// <summary>Members who were entered by hand have no case, so only people with an admission are compared.</summary>
-    private async Task CompareDecidedAdmissionsAsync(string query)
+    private async Task CompareDecidedAdmissionsAsync(string query, Dictionary<PersonId, MemberRecord> members)
     {
         var list = await turn.GetAsync(reader, $"/api/figures/list/{Figure.AdmittedDecided}?{query}");
         if (list.Json.GetProperty("next").ValueKind != JsonValueKind.Null)
             return;
-        var admissions = turn.Desk.Cases.All.Where(@case => @case.Procedure == "admission").ToArray();
+        // an applicant may have been joined to the entry of an earlier member, and the register admits nobody twice
+        bool WasMember(CaseState @case) =>
+            members.GetValueOrDefault(@case.Subject.Person!.Value)?.JoinDate < @case.OpenedAt.Day;
+        var admissions = turn
+            .Desk.Cases.All.Where(@case => @case.Procedure == "admission" && !WasMember(@case))
+            .ToArray();
         var listed = list.Rows().Select(row => (PersonId?)new PersonId(row.GetProperty("person").GetInt32()));
         var decided =
             from @case in admissions
