@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
@@ -133,6 +134,19 @@ public abstract class PaperApprovalTests(AHost host) : IAsyncLifetime
 
         (await host.GetAsync(Signer, "/api/signing")).Items().ShouldBeEmpty();
         await CompleteAsync(paper).JsonAsync();
+    }
+
+    [Fact]
+    public async Task The_history_of_a_committee_shows_changes_of_the_register_and_not_the_switch_for_signing()
+    {
+        var correction = new { nameEn = "Central committee", reason = "Thêm tên tiếng Anh" };
+        await host.DoAsync(TheRecords.Province, $"/api/organisations/{Committee}/correct", correction);
+        var browser = await PortalSession.SignInAsync(host, Signer);
+
+        var page = WebUtility.HtmlDecode(await browser.GetAsync($"/organisations/{Committee}"));
+
+        page.ShouldContain("Thêm tên tiếng Anh");
+        page.ShouldNotContain("signing-switched");
     }
 
     private async Task<JsonElement> ApprovalAsync(APaper paper) =>

@@ -79,13 +79,11 @@ public sealed class OrganisationQueries(
     )
     {
         var context = views.Context(viewer, language);
+        // the audit log names an organisation in other acts too, such as figures, signing and service accounts
+        var changes = (await protocol.ActsAsync(id, [])).Where(RegisterWords.IsAboutRegister);
         return
         [
-            .. (await protocol.ActsAsync(id, [])).Select(row => new RegisterEntryView(
-                row.At.Day,
-                RegisterWords.Cause(row, context),
-                row.Detail
-            )),
+            .. changes.Select(row => new RegisterEntryView(row.At.Day, RegisterWords.Cause(row, context), row.Detail)),
         ];
     }
 

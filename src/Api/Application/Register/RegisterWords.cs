@@ -10,6 +10,8 @@ public sealed record RegisterEntryView(DateOnly On, string Words, string? Detail
 /// <summary>Describes manual changes to the register in words.</summary>
 internal static class RegisterWords
 {
+    public static bool IsAboutRegister(AuditLogRow row) => What(row.Act) is not null;
+
     /// <summary>The sentence for the audit log; null if the act is not about the register.</summary>
     public static string? Sentence(AuditLogRow row, ViewContext context)
     {

@@ -63,7 +63,6 @@ public sealed record AuditLogPart(OrganisationId[] Committees, string[] ActsForA
 public sealed class UserStore
 {
     private const string OfPapers = "paper-%";
-    private const string OfRequests = "request-%";
 
     private readonly IDatabase database;
     private readonly ReferenceDataCache register;
@@ -208,7 +207,7 @@ public sealed class UserStore
         );
     }
 
-    /// <summary>What people did to the register: to an organisation itself, or to the persons named by the entries' numbers. Latest first.</summary>
+    /// <summary>The acts that name an organisation and no person, or else the acts with these numbers. Latest first.</summary>
     public async Task<ImmutableArray<AuditLogRow>> ActsAsync(
         OrganisationId? organisation,
         IReadOnlyCollection<int> numbers,
@@ -220,10 +219,7 @@ public sealed class UserStore
         return await LatestAsync(
             organisation is { } at
                 ? db.AdministrationActs.Where(row =>
-                    row.Organisation == at
-                    && row.Person == default(PersonId)
-                    && !EF.Functions.Like(row.Act, OfPapers)
-                    && !EF.Functions.Like(row.Act, OfRequests)
+                    row.Organisation == at && row.Person == default(PersonId) && !EF.Functions.Like(row.Act, OfPapers)
                 )
                 : db.AdministrationActs.Where(row => numbers.Contains(row.Number)),
             cancel
