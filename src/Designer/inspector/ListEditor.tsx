@@ -11,7 +11,10 @@ import type { Edits } from './frame';
 import { useFrame } from './frame';
 import { addAbove } from './reach';
 
-/** Edits an ordered list. The user moves a row by its handle, its buttons or Alt+arrows. A screen reader announces each change, and the focus stays on the row. */
+/**
+ * Edits an ordered list. The user moves a row by its handle, its buttons or Alt+arrows.
+ * A screen reader announces each change, and the focus stays on the row.
+ */
 export function ListEditor({
   value,
   change,

@@ -181,9 +181,10 @@ public sealed class OverrideQueries(ReferenceDataCache referenceData, OverrideUs
             return false;
         if (words.Length == 0)
             return true;
-        var text = Folded.Of(
-            $"{thing.Key} {thing.Kind.NameOf(thing.Key, shown.Content).In(language)} {thing.Kind.Words(thing.Key, shown.Content, context).In(language)} {thing.Kind.Short(thing.Key, shown.Content)?.In(language)} {shown.Basis?.InFull}"
-        );
+        var name = thing.Kind.NameOf(thing.Key, shown.Content).In(language);
+        var wording = thing.Kind.Words(thing.Key, shown.Content, context).In(language);
+        var summary = thing.Kind.Short(thing.Key, shown.Content)?.In(language);
+        var text = Folded.Of($"{thing.Key} {name} {wording} {summary} {shown.Basis?.InFull}");
         return words.All(word => text.Contains(word, StringComparison.Ordinal));
     }
 
