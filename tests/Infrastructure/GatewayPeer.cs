@@ -32,7 +32,7 @@ public sealed class GatewayPeer(ChildProcess process) : IAsyncDisposable
         return new(process);
     }
 
-    /// <param name="answer">an HTTP status, or "slow"</param>
+    /// <param name="answer">an HTTP status, which the value of Retry-After may follow; or "slow"</param>
     public async Task AnswerAsync(string answer)
     {
         await process.TellAsync(answer);

@@ -1,5 +1,6 @@
 // An SMS gateway, or another system, that verifies every webhook with the package standardwebhooks.
 // node gateway.mjs PORT SECRET. Each line of its input sets the next answers: an HTTP status, or "slow".
+// The value of Retry-After may follow the status, after a space.
 // A line {id, at, body} asks for a signature.
 import { createServer } from 'node:http';
 import process from 'node:process';
@@ -23,7 +24,9 @@ const server = createServer(async (request, response) => {
   const payload = verified(await text(request), request.headers);
   say(JSON.stringify({ id: request.headers['webhook-id'], payload }));
   if (answer === 'slow') return;
-  response.writeHead(payload ? Number(answer) : 401, { 'retry-after': '120', location: '/elsewhere' }).end();
+  const [status, ...retryAfter] = answer.split(' ');
+  if (retryAfter.length > 0) response.setHeader('retry-after', retryAfter.join(' '));
+  response.writeHead(payload ? Number(status) : 401, { location: '/elsewhere' }).end();
 });
 server.listen(Number(port), '127.0.0.1', () => say('ready'));
 

@@ -37,8 +37,8 @@ public sealed class GatewayTests(PostgresServer postgres)
     }
 
     [Theory]
-    [InlineData("429", 120, 0)]
-    [InlineData("307", 120, 0)]
+    [InlineData("429 120", 120, 0)]
+    [InlineData("307 120", 120, 0)]
     [InlineData("500", 60, 1)]
     [InlineData("slow", 60, 1)]
     public async Task A_message_that_is_not_taken_comes_again_after_a_pause_with_the_same_id(

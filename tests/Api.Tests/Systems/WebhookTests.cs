@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Procedures.Api.Application.Systems;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Systems;
@@ -50,11 +52,96 @@ public abstract class WebhookTests(ConnectedHost host)
         await host.Receiver.AnswerAsync("204");
         (await host.SendAsync(sent)).State.ShouldBe(Webhook.Queued);
 
-        await host.RunSqlAsync("update webhook_outbox set due_at = due_at - 60000");
+        await PassMinutesAsync(1);
 
         (await host.SendAsync(sent)).State.ShouldBe(Webhook.Delivered);
         (await host.Receiver.RequestsAsync($"{sent}")).Length.ShouldBe(2);
     }
+
+    [Theory]
+    [InlineData("429 600", 10)]
+    [InlineData("503 {in 20 minutes}", 20)]
+    [InlineData("503 86400", 60)]
+    public async Task A_receiver_that_asks_for_a_pause_gets_no_message_until_it_is_over(string answer, int minutes)
+    {
+        var (sent, asked) = await host.FileAsync();
+        var date = host.Get<TimeProvider>().GetUtcNow().AddMinutes(20);
+        await host.Receiver.AnswerAsync(answer.Replace("{in 20 minutes}", $"{date:R}"));
+        (await host.SendAsync(sent)).LastAnswer.ShouldBe(Webhook.Busy);
+        await host.Receiver.AnswerAsync("204");
+
+        await PassMinutesAsync(minutes - 2);
+        (await host.SendAsync(asked)).Attempts.ShouldBe(0);
+        await PassMinutesAsync(2);
+
+        (await host.SendAsync(sent)).State.ShouldBe(Webhook.Delivered);
+        (await host.SendAsync(asked)).State.ShouldBe(Webhook.Delivered);
+    }
+
+    [Theory]
+    [InlineData("503 soon")]
+    [InlineData("503 Mon, 01 Jan 2001 00:00:00 GMT")]
+    public async Task A_pause_that_cannot_be_read_or_is_over_holds_nothing_back(string answer)
+    {
+        var (sent, asked) = await host.FileAsync();
+        await host.Receiver.AnswerAsync(answer);
+        (await host.SendAsync(sent)).LastAnswer.ShouldBe("HTTP 503");
+        await host.Receiver.AnswerAsync("204");
+
+        (await host.SendAsync(asked)).State.ShouldBe(Webhook.Delivered);
+    }
+
+    [Fact]
+    public async Task A_receiver_that_is_gone_gets_nothing_until_the_administrator_sends_again()
+    {
+        var (sent, asked) = await host.FileAsync();
+        await host.Receiver.AnswerAsync("410");
+        (await host.SendAsync(sent)).State.ShouldBe(Webhook.Failed);
+        await host.Receiver.AnswerAsync("204");
+        await PassMinutesAsync(600);
+        (await host.SendAsync(asked)).Attempts.ShouldBe(0);
+
+        var page = await host.AdministratorAtAsync(SystemsPage);
+        page.Text.ShouldContain("không dùng địa chỉ này nữa");
+        await page.PostAsync("trouble", ("resend", $"{sent}"));
+
+        (await host.SendAsync(sent)).State.ShouldBe(Webhook.Delivered);
+        (await host.SendAsync(asked)).State.ShouldBe(Webhook.Delivered);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task While_a_secret_is_changed_the_other_system_may_use_either(bool receiverHasChanged)
+    {
+        var connection = host.Get<Connections>().ById["archive"];
+        var ofReceiver = connection.Secret;
+        var another = $"whsec_{Convert.ToBase64String("another secret that only the tests use"u8)}";
+        var (sent, asked) = await host.FileAsync();
+        var service = await host.ServiceAsync(ServiceRight.Answer.Id);
+        try
+        {
+            connection.Secret = another;
+            (await AnswerAsync()).ShouldBe(HttpStatusCode.Unauthorized);
+
+            connection.Secret = receiverHasChanged ? ofReceiver : another;
+            connection.OldSecret = receiverHasChanged ? another : ofReceiver;
+
+            (await host.SendAsync(sent)).State.ShouldBe(Webhook.Delivered);
+            (await AnswerAsync()).ShouldBe(HttpStatusCode.OK);
+        }
+        finally
+        {
+            connection.Secret = ofReceiver;
+            connection.OldSecret = null;
+        }
+
+        async Task<HttpStatusCode> AnswerAsync() =>
+            (await service.PostAsync("/api/service/answers", await host.SignedAsync(AnswerTo(asked)))).StatusCode;
+    }
+
+    private Task PassMinutesAsync(int minutes) =>
+        host.RunSqlAsync($"update webhook_outbox set due_at = due_at - {minutes * 60_000}");
 
     [Fact]
     public async Task The_simulator_shows_what_would_be_sent()

@@ -12,7 +12,13 @@ public abstract class WebhookTarget
 
     public string? Url { get; set; }
     public string? Secret { get; set; }
+
+    /// <summary>The earlier secret, while the receiver changes to the new one. Messages then bear both signatures.</summary>
+    public string? OldSecret { get; set; }
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(15);
+
+    /// <summary>The old secret comes first, for a receiver that reads only the first signature.</summary>
+    internal string[] Secrets => string.IsNullOrEmpty(OldSecret) ? [Secret!] : [OldSecret, Secret!];
 
     /// <summary>Creates a client that follows no redirects, because they would lead to an address that the operator has not set.</summary>
     internal static HttpClient NewClient() =>
@@ -33,8 +39,16 @@ public abstract class WebhookTarget
         };
         request.Headers.Add("webhook-id", id);
         request.Headers.Add("webhook-timestamp", $"{now.ToUnixTimeSeconds()}");
-        request.Headers.Add("webhook-signature", new StandardWebhook(Secret!).Sign(id, now, body));
+        var signatures = Secrets.Select(secret => new StandardWebhook(secret).Sign(id, now, body));
+        request.Headers.Add("webhook-signature", string.Join(' ', signatures));
         return request;
+    }
+
+    /// <summary>Reads Retry-After, which is a number of seconds or a date. Zero if there is none that can be read.</summary>
+    internal static TimeSpan PauseAskedBy(HttpResponseMessage response, DateTimeOffset now)
+    {
+        var retryAfter = response.Headers.RetryAfter;
+        return retryAfter?.Delta ?? (retryAfter?.Date - now) ?? TimeSpan.Zero;
     }
 
     /// <summary>One sentence for each setting that cannot work.</summary>
@@ -45,13 +59,16 @@ public abstract class WebhookTarget
             || address is not ({ Scheme: "https" } or { Scheme: "http", IsLoopback: true })
         )
             yield return $"{section}:Url must begin with https://, or with http:// for a receiver on this machine.";
-        if (
-            Secret?.StartsWith(SecretPrefix, StringComparison.Ordinal) != true
-            || !Base64.IsValid(Secret.AsSpan(SecretPrefix.Length), out var bytes)
-            || bytes < LeastSecretBytes
-        )
+        if (!IsSecret(Secret))
             yield return $"{section}:Secret must be {SecretPrefix} followed by at least {LeastSecretBytes} random bytes in Base64.";
+        if (!string.IsNullOrEmpty(OldSecret) && !IsSecret(OldSecret))
+            yield return $"{section}:OldSecret must be the earlier value of {section}:Secret, or empty.";
         if (Timeout < TimeSpan.FromSeconds(1) || Timeout > TimeSpan.FromMinutes(1))
             yield return $"{section}:Timeout must lie between 00:00:01 and 00:01:00.";
     }
+
+    private static bool IsSecret(string? text) =>
+        text?.StartsWith(SecretPrefix, StringComparison.Ordinal) == true
+        && Base64.IsValid(text.AsSpan(SecretPrefix.Length), out var bytes)
+        && bytes >= LeastSecretBytes;
 }

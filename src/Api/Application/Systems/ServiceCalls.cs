@@ -59,7 +59,7 @@ public sealed class ServiceCalls(CaseStore cases, CaseRunner runner, Connections
             return (null, Refusals.BadRequest);
         if ((await FindAsync(account, id.Case))?.Message(id) is not { } sent)
             return (null, Refusal.NoSuchCase);
-        if (!connections.ById.TryGetValue(sent.Connection, out var asked) || !isSignedWith(asked.Secret!))
+        if (!connections.ById.TryGetValue(sent.Connection, out var asked) || !asked.Secrets.Any(isSignedWith))
             return (null, WrongSignature);
 
         var answer = new AnswerFromSystem(id.Number, fields)

@@ -24,6 +24,11 @@ public sealed record WebhookView(Webhook Message, string Receiver, string CaseNu
             _ when !Message.IsInTrouble => null,
             WebhookSender.Unreachable => new("Không nối được tới hệ thống nhận.", "The system cannot be reached."),
             WebhookSender.TimedOut => new("Hệ thống nhận không phản hồi kịp.", "The system did not respond in time."),
+            Webhook.Busy => new("Hệ thống nhận đề nghị chờ một lúc.", "The system has asked for a pause."),
+            Webhook.Gone => new(
+                "Hệ thống nhận báo không dùng địa chỉ này nữa (HTTP 410). Mọi thông tin khác gửi đến đó chờ đến khi dòng này được gửi lại hoặc thôi gửi.",
+                "The system no longer uses this address (HTTP 410). All its other messages wait until this one is sent again or given up."
+            ),
             WebhookSender.NotConnected => new(
                 "Người vận hành chưa kết nối hệ thống này.",
                 "The operator has not connected this system."

@@ -26,6 +26,8 @@ public sealed class WebhookSender(
         NotConnected = "not-connected",
         Withheld = "withheld";
 
+    private static readonly TimeSpan LongestPause = TimeSpan.FromHours(1);
+
     private readonly HttpClient http = WebhookTarget.NewClient();
 
     public void Dispose() => http.Dispose();
@@ -44,15 +46,19 @@ public sealed class WebhookSender(
             if (await SendAsync(message) is not { } fault)
                 continue;
             log.LogWarning("A message to {Connection} was not delivered ({Answer}).", connection, fault.Answer);
-            await outbox.NotTakenAsync(
-                message.Id,
-                fault.Answer,
-                fault.MayPass ? OutboxRetry.After(message.Attempts) : null
-            );
+            await outbox.NotTakenAsync(message.Id, fault.Answer, PauseAfter(fault, message.Attempts));
             // A system that is unavailable gets only one attempt in each round.
             if (fault.MayPass)
                 return;
         }
+    }
+
+    /// <summary>The longer of our pause and the receiver's. Null when the tries are over.</summary>
+    private static TimeSpan? PauseAfter(Fault fault, int tries)
+    {
+        if (!fault.MayPass || OutboxRetry.After(tries) is not { } usual)
+            return null;
+        return TimeSpan.FromTicks(Math.Clamp(fault.AskedPause.Ticks, usual.Ticks, LongestPause.Ticks));
     }
 
     private async Task<Fault?> SendAsync(Webhook message)
@@ -120,10 +126,7 @@ public sealed class WebhookSender(
                 HttpCompletionOption.ResponseHeadersRead,
                 patience.Token
             );
-            var status = (int)response.StatusCode;
-            return response.IsSuccessStatusCode
-                ? null
-                : new($"HTTP {status}", MayPass: status is not (400 or 410 or 413 or 422));
+            return response.IsSuccessStatusCode ? null : FaultOf(response);
         }
         catch (HttpRequestException)
         {
@@ -135,6 +138,19 @@ public sealed class WebhookSender(
         }
     }
 
+    private Fault FaultOf(HttpResponseMessage response)
+    {
+        var status = (int)response.StatusCode;
+        var askedPause = WebhookTarget.PauseAskedBy(response, time.GetUtcNow());
+        return status switch
+        {
+            410 => new(Webhook.Gone, MayPass: false),
+            400 or 413 or 422 => new($"HTTP {status}", MayPass: false),
+            _ when askedPause > TimeSpan.Zero => new(Webhook.Busy, MayPass: true, askedPause),
+            _ => new($"HTTP {status}", MayPass: true),
+        };
+    }
+
     /// <param name="MayPass">the fault is temporary, so the same message may be accepted later</param>
-    private sealed record Fault(string Answer, bool MayPass);
+    private sealed record Fault(string Answer, bool MayPass, TimeSpan AskedPause = default);
 }

@@ -31,5 +31,11 @@ public sealed record Webhook(
     /// <summary>The case no longer needs the message, or an administrator has given it up.</summary>
     public const string Dropped = "dropped";
 
+    /// <summary>The receiver answered with Retry-After. Its other messages wait until this one is due again.</summary>
+    public const string Busy = "busy";
+
+    /// <summary>The receiver answered 410. Its other messages wait until this one is sent again or given up.</summary>
+    public const string Gone = "gone";
+
     public bool IsInTrouble => State == Failed || (State == Queued && LastAnswer is not null);
 }

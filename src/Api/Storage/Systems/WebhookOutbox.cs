@@ -18,6 +18,14 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
     // No message is put off for so long. One that is due later was written before the clock was set back.
     private const long LongestWait = 65 * 60_000;
 
+    private static readonly string ReceiverIsBusy = $"""
+        select 1 from webhook_outbox
+        where state = 'queued' and connection = $1 and last_answer = '{Webhook.Busy}'
+          and due_at > $2 and due_at <= $2 + {LongestWait}
+        """;
+    private const string ReceiverIsGone =
+        $"select 1 from webhook_outbox where state = 'failed' and connection = $1 and last_answer = '{Webhook.Gone}'";
+
     private static readonly Statement Insert = new(
         "insert into webhook_outbox (case_id, number, entry, connection, queued_at, due_at, state, attempts) values ($1:case, $2:int, $3:int, $4:text, $5:long, $6:long, 'queued', 0)"
     );
@@ -55,6 +63,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
         where (case_id, number) = (
           select case_id, number from webhook_outbox
           where state = 'queued' and connection = $1:text and (due_at <= $2 or due_at > $2 + {LongestWait})
+            and not exists ({ReceiverIsBusy}) and not exists ({ReceiverIsGone})
           order by due_at, case_id, number limit 1{database.SkipLocked})
         returning {Columns}
         """
@@ -73,7 +82,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
     public async Task<IReadOnlyList<string>> ConnectionsWaitingAsync(CancellationToken cancel) =>
         await database.ListAsync(ReadConnections.With(), row => row.Text(0), cancel);
 
-    /// <summary>Claims the next due message, and counts the try.</summary>
+    /// <summary>Claims the next due message, and counts the try. A receiver that is busy or gone gets none.</summary>
     public Task<Webhook?> ClaimAsync(string connection) =>
         database.RunAsync(
             async transaction =>
