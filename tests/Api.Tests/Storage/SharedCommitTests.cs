@@ -1,3 +1,4 @@
+using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
@@ -76,7 +77,7 @@ public abstract class SharedCommitTests(StoreUnderTest store)
     protected Task<RunResult[]> OpenAllAsync(OpenCase[] openings) =>
         Task.WhenAll(openings.Select(opening => Task.Run(() => store.Runner.OpenAsync(LeaveProcedure.Id, opening))));
 
-    private async Task ShouldBeWholeAsync()
+    protected async Task ShouldBeWholeAsync()
     {
         var report = await store.Get<Verification>().RunAsync();
         report.Faults.ShouldBeEmpty();
@@ -93,6 +94,31 @@ public sealed class PostgresSharedCommitTests(PostgresUnderTest store)
     : SharedCommitTests(store),
         IClassFixture<PostgresUnderTest>
 {
+    [Fact]
+    public async Task A_locked_case_delays_only_its_own_step()
+    {
+        OpenCase[] openings = [.. InEveryCell().Concat(InEveryCell()).Concat(InEveryCell()).Take(20)];
+        await OpenAllAsync(openings);
+        // spread over the burst, so that one of them shares a commit however the steps are grouped
+        var locked = openings.Where((_, at) => at % 4 == 1).ToHashSet();
+        await using var other = Store.Store.Open();
+        await using var holding = await other.Database.BeginTransactionAsync();
+        foreach (var opening in locked)
+            await other.Database.ExecuteSqlAsync($"select 1 from cases where id = {opening.Id.Value} for update");
+
+        var steps = openings.ToLookup(locked.Contains, opening =>
+            Store.Runner.HandleAsync(opening.Id, new AddComment("Cùng lúc") { By = opening.By })
+        );
+
+        // shorter than the time limit of a command, after which a stalled step would be tried again
+        var free = await Task.WhenAll(steps[false]).WaitAsync(TimeSpan.FromSeconds(20));
+        free.ShouldAllBe(result => result is RunResult.Done);
+        steps[true].ShouldAllBe(step => !step.IsCompleted);
+        await holding.RollbackAsync();
+        (await Task.WhenAll(steps[true])).ShouldAllBe(result => result is RunResult.Done);
+        await ShouldBeWholeAsync();
+    }
+
     [Fact]
     public async Task Fewer_transactions_write_the_entries_than_there_are_entries()
     {

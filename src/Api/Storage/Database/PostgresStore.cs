@@ -28,6 +28,11 @@ internal sealed class PostgresStore : IStore
     private static readonly Call Commit = new Statement("commit").With();
     private static readonly Call Rollback = new Statement("rollback").With();
 
+    // A shared commit gives up on a locked row. Each step then commits alone, and only the locked one waits.
+    private static readonly Call WaitBrieflyForLocks = new Statement(
+        "select set_config('lock_timeout', '100ms', true)"
+    ).With();
+
     private readonly string connectionString;
     private readonly NpgsqlDataSource source;
     private readonly Lazy<PooledDbContextFactory<PostgresDb>> contexts;
@@ -342,17 +347,19 @@ internal sealed class PostgresStore : IStore
         /// <returns>false if nothing was written; each step then commits alone to find out whether it was the cause</returns>
         private async Task<bool> TryCommitTogetherAsync(IReadOnlyList<IReadOnlyList<Call>> steps)
         {
+            var calls = JoinedCalls.Of(OrdinarySteps.Merge(steps));
+            if (steps.Count == 1)
+            {
+                await store.WriteAsync(connection, calls, cancel);
+                return true;
+            }
             try
             {
                 // one caller who gives up must not cancel the others
-                await store.WriteAsync(
-                    connection,
-                    JoinedCalls.Of(OrdinarySteps.Merge(steps)),
-                    steps.Count == 1 ? cancel : CancellationToken.None
-                );
+                await store.WriteAsync(connection, calls.Prepend(WaitBrieflyForLocks), CancellationToken.None);
                 return true;
             }
-            catch (Exception failure) when (steps.Count > 1 && WroteNothing(failure))
+            catch (Exception failure) when (WroteNothing(failure))
             {
                 return false;
             }
