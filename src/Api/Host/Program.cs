@@ -51,6 +51,8 @@ try
     var builder = WebApplication.CreateBuilder(line.Options);
     if (line.Command is not null)
         builder.Configuration.LiftDatabaseTimeout();
+    if (UpgradeCommands.Has(line))
+        return await UpgradeCommands.RunAsync(line, builder.Configuration, Console.Out);
     builder.AddHost();
     builder.Services.AddStorage(builder.Configuration);
     builder.Services.AddApplication(builder.Configuration);

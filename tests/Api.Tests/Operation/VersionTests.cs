@@ -15,7 +15,7 @@ public sealed class VersionTests
         ProgramVersion
             .Describe()
             .ShouldMatch(
-                $@"^Procedures \d+\.\d+\.\d+, commit ([0-9a-f]{{40}}|unknown), data format {fixtures.Length}$"
+                $@"^Procedures \d+\.\d+\.([1-9]\d*, commit [0-9a-f]{{40}}|0, commit unknown), data format {fixtures.Length}$"
             );
     }
 }

@@ -21,6 +21,8 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
     public const string ReplaceKeys = "replace-keys";
     public const string ChangeDatabaseKey = "change-database-key";
     public const string ApproveRequest = "approve-request";
+    public const string Changes = "changes";
+    public const string SetAside = "set-aside";
     public const string Version = "--version";
     private const string Demo = "demo",
         DatabaseFile = "procedures.db";
@@ -31,6 +33,8 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         procedures backup FILE                  while the host works
         procedures test-copy FILE               the same without restricted cases, keys and passwords, to try the program out with
         procedures restore FILE                 into a database that is not there yet; verifies it
+        procedures set-aside                    moves the database out of the way of a restore; deletes nothing
+        procedures changes FOLDER [--format N]  what is new since the earlier program in FOLDER, which had data format N
         procedures verify [FILE]                replays every case, of the database or of a backup, and compares
         procedures replace-keys                 new keys for tokens and cookies; everybody signs in again
         procedures change-database-key          encrypts the database with Database:Key; an earlier key goes into Database:OldKey
@@ -68,13 +72,14 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         return args[0] switch
         {
             Demo when file is null => new(null, null, [.. OfDemo(args[1..])]) { IsDemo = true },
-            Backup or TestCopy or Restore when file is not null => new(
+            Backup or TestCopy or Restore or Changes when file is not null => new(
                 args[0],
                 Path.GetFullPath(file),
                 [.. Spelled(args[2..], demo: false)]
             ),
             Verify when file is not null => OfBackup(Path.GetFullPath(file), args[2..]),
             Verify
+            or SetAside
             or ReplaceKeys
             or ChangeDatabaseKey
             or CreateAdministrator

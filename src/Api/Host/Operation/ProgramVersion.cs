@@ -8,7 +8,7 @@ internal static class ProgramVersion
 {
     public static string Describe()
     {
-        // the SDK writes "1.0.0+commit", and leaves the commit out when it builds outside a git repository
+        // Host.csproj gives the number. The SDK adds "+commit", except when it builds outside a git repository.
         var attribute = typeof(ProgramVersion).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!;
         var parts = attribute.InformationalVersion.Split('+');
         var commit = parts.ElementAtOrDefault(1) ?? "unknown";

@@ -172,6 +172,7 @@ public sealed class Backups
                         $"{file} is no backup of this program."
                     );
                 await backup.MigrateAsync(cancel);
+                await RequireDatabaseKeyAsync(backup, file, cancel);
                 if (store is not SqliteStore)
                     await FillAsync(backup, cancel);
             }
@@ -192,6 +193,23 @@ public sealed class Backups
         finally
         {
             Remove(copy);
+        }
+    }
+
+    /// <summary>A database that was restored without its key could not be opened, and would stand in the way of the next try.</summary>
+    private async Task RequireDatabaseKeyAsync(SqliteStore backup, string file, CancellationToken cancel)
+    {
+        try
+        {
+            await new DatabaseEncryption(backup, databaseKey).UnlockAsync(cancel);
+        }
+        catch (ConfigurationFaultException locked)
+        {
+            throw new ConfigurationFaultException(
+                $"{file} cần Database:Key của ngày sao lưu; đề nghị ghi khóa đó vào cấu hình. Chưa ghi gì vào cơ sở dữ liệu.",
+                $"{file} needs the Database:Key of the day on which it was made; write that key into the settings. Nothing was written.",
+                locked
+            );
         }
     }
 
@@ -333,12 +351,15 @@ public sealed class Backups
         return options;
     }
 
+    /// <summary>The names of a SQLite file and of its companion files.</summary>
+    internal static string[] FilesOf(string file) => [file, file + Log, file + "-shm", file + "-journal"];
+
     /// <summary>Deletes a SQLite file and its companion files.</summary>
     /// <param name="owned">we hold its lock, so the lock file stays</param>
     internal static void Remove(string file, bool owned = false)
     {
-        foreach (var end in (string[])["", Log, "-shm", "-journal"])
-            File.Delete(file + end);
+        foreach (var part in FilesOf(file))
+            File.Delete(part);
         if (!owned)
             File.Delete(file + ".lock");
     }

@@ -1,0 +1,44 @@
+using Procedures.Api.Storage;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Host.Operation;
+
+/// <summary>The commands that the installer needs. They build no host, so they also work with settings that the host refuses.</summary>
+internal static class UpgradeCommands
+{
+    public static bool Has(CommandLine line) => line.Command is CommandLine.Changes or CommandLine.SetAside;
+
+    public static async Task<int> RunAsync(CommandLine line, IConfiguration configuration, TextWriter said)
+    {
+        if (line.Command == CommandLine.SetAside)
+        {
+            var place = await SetAsideAsync(configuration);
+            await said.WriteLineAsync(StartFaults.Both(place.Vi, place.En));
+            return 0;
+        }
+        var changes = new ShippedChanges(WorkflowsOf(line.File!), WorkflowsOf(AppContext.BaseDirectory));
+        await said.WriteAsync(UpgradeReport.Write(changes, configuration.GetValue<int?>("format"), configuration));
+        return 0;
+    }
+
+    private static async Task<Text> SetAsideAsync(IConfiguration configuration)
+    {
+        await using var storage = new ServiceCollection()
+            .AddStorage(configuration)
+            .AddSingleton<SettingAside>()
+            .BuildServiceProvider();
+        return await storage.GetRequiredService<SettingAside>().RunAsync();
+    }
+
+    private static string WorkflowsOf(string program)
+    {
+        var folder = Path.Combine(program, "workflows");
+        return Directory.Exists(folder)
+            ? folder
+            : throw new ConfigurationFaultException(
+                $"Không có thư mục {folder}. Đề nghị ghi thư mục của chương trình trước, như /opt/procedures.previous.",
+                $"There is no folder {folder}. Name the folder of the earlier program, such as /opt/procedures.previous."
+            );
+    }
+}

@@ -1,0 +1,90 @@
+using System.Text;
+using Procedures.Api.Storage.Schema;
+
+namespace Procedures.Api.Host.Operation;
+
+/// <summary>What the installer prints after an upgrade: what has changed, and what the operator must do.</summary>
+internal static class UpgradeReport
+{
+    private const int MostNames = 30;
+
+    /// <summary>Each task concerns those who upgrade from a data format below its own.</summary>
+    private static readonly (int Format, Text Task)[] TasksOfFormats =
+    [
+        (
+            13,
+            new(
+                "Đọc mục “Older installations” trong docs/operators/upgrading.md.",
+                "Read “Older installations” in docs/operators/upgrading.md."
+            )
+        ),
+        (
+            17,
+            new(
+                "Báo văn thư: dự thảo đang chờ người ký duyệt phải trình lại.",
+                "Tell the clerks: drafts that wait for a signer's approval must be submitted again."
+            )
+        ),
+    ];
+
+    private static readonly Text ReviewRules = new(
+        "Đề nghị người quản trị mở trang Quy định: trang này nêu những mục mà cả cơ quan và bản mới cùng sửa.",
+        "Ask the administrator to open the page Rules: it lists what both the office and this release have changed."
+    );
+    private static readonly Text OwnFolder = new(
+        "Cấu hình Workflows chỉ đến thư mục riêng, nên các thay đổi trên chưa có hiệu lực. Đề nghị cập nhật thư mục đó.",
+        "The setting Workflows names a folder of your own, so the changes above do not apply. Bring that folder up to date."
+    );
+    private static readonly Text RunDoctor = new(
+        "Chạy “sudo procedures doctor” và làm theo hướng dẫn.",
+        "Run “sudo procedures doctor”, and do what it says."
+    );
+
+    /// <param name="earlierFormat">null if it is not known; every task is then listed</param>
+    public static string Write(ShippedChanges changes, int? earlierFormat, IConfiguration configuration)
+    {
+        var report = new StringBuilder();
+        report.AppendLine($"Định dạng dữ liệu / data format: {FormatChange(earlierFormat)}");
+        Append(report, "Quy trình / procedures", changes.Procedures);
+        Append(report, "Quy định / rules", changes.Rules);
+        Append(report, "Lịch làm việc / calendars", changes.Calendars);
+        Append(report, "Mẫu văn bản và thư / templates", changes.Templates);
+
+        report.AppendLine().AppendLine("Việc cần làm / to do:");
+        foreach (var task in Tasks(earlierFormat ?? 0, configuration))
+            report.AppendLine($"  * {task.Vi}").AppendLine($"    {task.En}");
+        return report.ToString();
+    }
+
+    private static string FormatChange(int? earlier) =>
+        earlier == DataFormat.Current
+            ? $"{earlier}, không đổi / unchanged"
+            : $"{earlier?.ToString() ?? "?"} → {DataFormat.Current}";
+
+    private static void Append(StringBuilder report, string title, Difference difference)
+    {
+        report.AppendLine(difference is ([], [], []) ? $"{title}: không đổi / unchanged" : $"{title}:");
+        AppendNames("mới / new", difference.Added);
+        AppendNames("sửa / changed", difference.Changed);
+        AppendNames("bỏ / removed", difference.Removed);
+
+        void AppendNames(string kind, string[] names)
+        {
+            if (names.Length == 0)
+                return;
+            var more = names.Length > MostNames ? ", …" : "";
+            report.AppendLine($"  {kind} ({names.Length}): {string.Join(", ", names.Take(MostNames))}{more}");
+        }
+    }
+
+    private static IEnumerable<Text> Tasks(int earlierFormat, IConfiguration configuration)
+    {
+        foreach (var (format, task) in TasksOfFormats)
+            if (earlierFormat < format)
+                yield return task;
+        if (!string.IsNullOrEmpty(configuration["Workflows"]))
+            yield return OwnFolder;
+        yield return ReviewRules;
+        yield return RunDoctor;
+    }
+}

@@ -1,0 +1,121 @@
+using Microsoft.Extensions.DependencyInjection;
+using Procedures.Api.Storage;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Encryption;
+using Procedures.Api.Storage.Schema;
+using Procedures.Api.Tests.Infrastructure;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Operation;
+
+/// <summary>What the installer asks of the program.</summary>
+public sealed class UpgradeCommandTests(PostgresServer postgres) : IDisposable
+{
+    private const string Key = "the key of this test's database";
+    private const string Mark = "mark";
+
+    private readonly TemporaryFolder folder = new();
+
+    public void Dispose() => folder.Dispose();
+
+    [Fact]
+    public async Task The_changes_name_what_differs_and_the_tasks_of_later_formats()
+    {
+        await Bash.RunAsync(
+            $$"""
+            cp -r '{{AppContext.BaseDirectory}}/workflows' .
+            cd workflows
+            mv badge medal
+            echo >>admission/workflow.json
+            jq '.rules |= (.[1:] | .[0].state = "other")' rules/cadres.json >edited
+            mv edited rules/cadres.json
+            """,
+            folder.Path
+        );
+
+        var (code, said) = await InProcess.RunAsync("changes", folder.Path, "--format", "13");
+
+        code.ShouldBe(0, said);
+        said.ShouldContain($"data format: 13 → {DataFormat.Current}");
+        said.ShouldContain("new (1): badge\n  sửa / changed (1): admission\n  bỏ / removed (1): medal\n");
+        said.ShouldContain("new (1): cadres.ranks\n  sửa / changed (1): cadres.managed-above\n");
+        said.ShouldContain("calendars: không đổi");
+        said.ShouldContain("must be submitted again");
+        said.ShouldNotContain("Older installations");
+    }
+
+    [Fact]
+    public async Task A_folder_without_a_program_is_named()
+    {
+        var (code, said) = await InProcess.RunAsync("changes", folder.Path);
+
+        code.ShouldBe(1);
+        said.ShouldContain($"There is no folder {folder.File("workflows")}");
+    }
+
+    [Fact]
+    public async Task A_SQLite_file_is_set_aside_and_only_the_right_key_restores_in_its_place()
+    {
+        await SetAsideAndRestoreAsync("Database:Sqlite", folder.File("office.db"));
+
+        var aside = Directory.GetDirectories(folder.Path, "set_aside_*").ShouldHaveSingleItem();
+        (await MarkInAsync("Database:Sqlite", Path.Combine(aside, "office.db"))).ShouldBe("after the backup");
+    }
+
+    [Fact, Trait("needs", "postgres")]
+    public async Task PostgreSQL_tables_are_set_aside_and_only_the_right_key_restores_in_their_place()
+    {
+        var database = await postgres.NewDatabaseAsync();
+
+        var said = await SetAsideAndRestoreAsync("Database:Postgres", database);
+
+        var schema = said.Split(' ')[^1].TrimEnd('.', '\n');
+        (await MarkInAsync("Database:Postgres", $"{database};Search Path={schema}")).ShouldBe("after the backup");
+    }
+
+    /// <returns>what set-aside has said</returns>
+    private async Task<string> SetAsideAndRestoreAsync(string setting, string database)
+    {
+        var backup = folder.File("backup.db");
+        await using (var office = Storage(setting, database, Key))
+        {
+            await office.GetRequiredService<IStore>().MigrateAsync();
+            await office.GetRequiredService<DatabaseEncryption>().UnlockAsync(default);
+            await office.GetRequiredService<IStore>().WriteAsync([SettingStore.Setting(Mark, "in the backup")]);
+            await office.GetRequiredService<Backups>().WriteAsync(backup);
+            await office.GetRequiredService<IStore>().WriteAsync([SettingStore.Setting(Mark, "after the backup")]);
+        }
+
+        var (code, said) = await InProcess.RunAsync("set-aside", $"--{setting}={database}");
+        code.ShouldBe(0, said);
+
+        foreach (var wrong in new[] { "", "the key of another database" })
+        {
+            var refusal = await Should.ThrowAsync<ConfigurationFaultException>(() => RestoreAsync(wrong));
+            refusal.Message.ShouldContain("needs the Database:Key");
+        }
+        await RestoreAsync(Key);
+        (await MarkInAsync(setting, database)).ShouldBe("in the backup");
+        return said;
+
+        async Task RestoreAsync(string key)
+        {
+            await using var office = Storage(setting, database, key);
+            await office.GetRequiredService<Backups>().RestoreAsync(backup);
+        }
+    }
+
+    private static async Task<string?> MarkInAsync(string setting, string database)
+    {
+        await using var office = Storage(setting, database, Key);
+        return await office.GetRequiredService<SettingStore>().GetAsync(Mark);
+    }
+
+    private static ServiceProvider Storage(string setting, string database, string key)
+    {
+        var settings = new Dictionary<string, string?> { [setting] = database, ["Database:Key"] = key };
+        var configuration = new ConfigurationBuilder().AddInMemoryCollection(settings).Build();
+        return new ServiceCollection().AddStorage(configuration).BuildServiceProvider();
+    }
+}
