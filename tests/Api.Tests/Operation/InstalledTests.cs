@@ -9,8 +9,6 @@ public sealed class InstalledTests : IDisposable
 {
     private readonly TemporaryFolder folder = TemporaryFolder.OnDisk();
 
-    private static readonly Lazy<Task<string>> Archive = new(async () => (await Bash.RunAsync("./package")).Trim());
-
     public void Dispose() => folder.Dispose();
 
     [Fact]
@@ -21,7 +19,7 @@ public sealed class InstalledTests : IDisposable
         );
         var blocks = tutorial.Split("```bash").Skip(1).Select(rest => rest.Split("```")[0]);
         var script = string.Concat(blocks).Replace("5080", $"{Repository.FreePort()}");
-        File.Copy(Path.Combine(Repository.Root, await Archive.Value), folder.File("procedures-linux-x64.tar.gz"));
+        File.Copy(await Packages.ArchiveAsync(), folder.File("procedures-linux-x64.tar.gz"));
 
         var said = await Bash.RunAsync("trap 'kill $(jobs -p)' EXIT\n" + script, folder.Path);
 
@@ -34,7 +32,7 @@ public sealed class InstalledTests : IDisposable
     [Fact]
     public async Task The_package_runs_the_demo_in_an_empty_folder_as_another_user()
     {
-        var archive = await Archive.Value;
+        var archive = await Packages.ArchiveAsync();
         await Bash.RunAsync(
             $"""
             tar -xzf "$archive" -C "$folder"
