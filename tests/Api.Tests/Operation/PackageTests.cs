@@ -11,7 +11,7 @@ public sealed partial class PackageTests : IAsyncLifetime
     private const string Release = "8f68985e";
     private const int FormatOfRelease = 13;
     private const string Settings = "/etc/procedures/appsettings.json";
-    private const string InstallDebian = "dpkg -i /mnt/new.deb";
+    private const string InstallDebian = "apt-get install -y /mnt/new.deb";
     private const string InstallArchive = "tar -xzf /mnt/new.tar.gz -C /srv && /srv/procedures/install";
 
     private readonly TemporaryFolder shared = TemporaryFolder.OnDisk();
@@ -48,14 +48,14 @@ public sealed partial class PackageTests : IAsyncLifetime
         (await Server.RunAsync("procedures --version")).ShouldStartWith($"Procedures {version}, ");
         (await Server.RunAsync("dpkg --listfiles procedures")).ShouldContain("/docs/operators/upgrading.md");
         await Server.RunAsync("systemd-analyze verify /etc/systemd/system/procedures*");
-        await Server.RunAsync("/usr/bin/systemctl --root / is-enabled procedures-backup.timer");
+        await Server.RunAsync("systemctl.real --root / is-enabled procedures-backup.timer");
         var password = PasswordIn(
             await Server.RunAsync("procedures create-administrator --user-name quantri --name Bình")
         );
         (await SignsInAsync(password)).ShouldBeTrue();
         (await Server.FailAsync("procedures go-back")).ShouldContain("no previous program");
 
-        await Server.RunAsync("dpkg --purge procedures");
+        await Server.RunAsync("apt-get purge -y procedures");
 
         await ShouldBeRemovedAsync();
         await Server.RunAsync(InstallDebian);
@@ -74,7 +74,7 @@ public sealed partial class PackageTests : IAsyncLifetime
         await ShouldRunTheReleaseAsync(before);
 
         await Server.RunAsync("umount /var/backups/procedures; systemctl stop procedures");
-        await UpgradeAndGoBackAsync("dpkg --configure procedures", before, "The database is now in the folder");
+        await UpgradeAndGoBackAsync(InstallDebian, before, "The database is now in the folder");
 
         // a setting that the release ignores, and that keeps today's program from starting
         await Server.RunAsync(
@@ -83,11 +83,11 @@ public sealed partial class PackageTests : IAsyncLifetime
             cat /tmp/edited >{{Settings}}
             """
         );
-        (await Server.RunAsync(InstallDebian)).ShouldContain("has not started");
+        (await Server.RunAsync("apt-get reinstall -y /mnt/new.deb")).ShouldContain("has not started");
         await Server.RunAsync("procedures go-back");
         await ShouldRunTheReleaseAsync(before);
 
-        await Server.RunAsync("dpkg --remove procedures");
+        await Server.RunAsync("apt-get remove -y procedures");
         await ShouldBeRemovedAsync();
     }
 
