@@ -18,7 +18,7 @@ internal static class UpgradeCommands
             return 0;
         }
         var changes = new ShippedChanges(WorkflowsOf(line.File!), WorkflowsOf(AppContext.BaseDirectory));
-        await said.WriteAsync(UpgradeReport.Write(changes, configuration.GetValue<int?>("format"), configuration));
+        await said.WriteLineAsync(UpgradeReport.Write(changes, configuration.GetValue<int?>("format"), configuration));
         return 0;
     }
 

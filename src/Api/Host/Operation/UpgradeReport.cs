@@ -1,4 +1,3 @@
-using System.Text;
 using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Host.Operation;
@@ -43,38 +42,43 @@ internal static class UpgradeReport
     /// <param name="earlierFormat">null if it is not known; every task is then listed</param>
     public static string Write(ShippedChanges changes, int? earlierFormat, IConfiguration configuration)
     {
-        var report = new StringBuilder();
-        report.AppendLine($"Định dạng dữ liệu / data format: {FormatChange(earlierFormat)}");
-        Append(report, "Quy trình / procedures", changes.Procedures);
-        Append(report, "Quy định / rules", changes.Rules);
-        Append(report, "Lịch làm việc / calendars", changes.Calendars);
-        Append(report, "Mẫu văn bản và thư / templates", changes.Templates);
-
-        report.AppendLine().AppendLine("Việc cần làm / to do:");
-        foreach (var task in Tasks(earlierFormat ?? 0, configuration))
-            report.AppendLine($"  * {task.Vi}").AppendLine($"    {task.En}");
-        return report.ToString();
+        string[] lines =
+        [
+            $"Định dạng dữ liệu / data format: {FormatChange(earlierFormat)}",
+            .. Section("Quy trình / procedures", changes.Procedures),
+            .. Section("Quy định / rules", changes.Rules),
+            .. Section("Lịch làm việc / calendars", changes.Calendars),
+            .. Section("Mẫu văn bản và thư / templates", changes.Templates),
+            "",
+            "Việc cần làm / to do:",
+            .. Tasks(earlierFormat ?? 0, configuration).Select(task => $"  * {task.Vi}\n    {task.En}"),
+        ];
+        return string.Join('\n', lines);
     }
 
     private static string FormatChange(int? earlier) =>
-        earlier == DataFormat.Current
-            ? $"{earlier}, không đổi / unchanged"
-            : $"{earlier?.ToString() ?? "?"} → {DataFormat.Current}";
-
-    private static void Append(StringBuilder report, string title, Difference difference)
-    {
-        report.AppendLine(difference is ([], [], []) ? $"{title}: không đổi / unchanged" : $"{title}:");
-        AppendNames("mới / new", difference.Added);
-        AppendNames("sửa / changed", difference.Changed);
-        AppendNames("bỏ / removed", difference.Removed);
-
-        void AppendNames(string kind, string[] names)
+        earlier switch
         {
-            if (names.Length == 0)
-                return;
-            var more = names.Length > MostNames ? ", …" : "";
-            report.AppendLine($"  {kind} ({names.Length}): {string.Join(", ", names.Take(MostNames))}{more}");
-        }
+            null => $"? → {DataFormat.Current}",
+            DataFormat.Current => $"{earlier}, không đổi / unchanged",
+            _ => $"{earlier} → {DataFormat.Current}",
+        };
+
+    private static string[] Section(string title, Difference difference)
+    {
+        string[] lines =
+        [
+            .. Listed("mới / new", difference.Added),
+            .. Listed("sửa / changed", difference.Changed),
+            .. Listed("bỏ / removed", difference.Removed),
+        ];
+        return lines is [] ? [$"{title}: không đổi / unchanged"] : [$"{title}:", .. lines];
+    }
+
+    private static string[] Listed(string kind, string[] names)
+    {
+        var more = names.Length > MostNames ? ", …" : "";
+        return names is [] ? [] : [$"  {kind} ({names.Length}): {string.Join(", ", names.Take(MostNames))}{more}"];
     }
 
     private static IEnumerable<Text> Tasks(int earlierFormat, IConfiguration configuration)
