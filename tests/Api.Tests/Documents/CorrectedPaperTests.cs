@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json.Nodes;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
@@ -26,20 +27,20 @@ public sealed class CorrectedPaperTests(SignedFileTests.AHostWithRoots host)
         { "id": "three-papers-1", "definitionId": "three-papers", "name": "Ba văn bản", "version": 1, "isLatest": true, "isPublished": true,
           "customProperties": { "procedure": { "en": { "name": "Three papers" }, "prefix": "BA", "subject": "applicant", "class": "B",
             "start": { "who": [ { "role": "clerk", "of": "grassroots" } ] },
-            "papers": [ { "code": "A", "vi": "Biên bản", "en": "Minutes", "of": [ "first" ], "issuer": "grassroots", "template": "paper" },
-              { "code": "B", "vi": "Trích biên bản", "en": "Extract", "of": [ "first" ], "issuer": "grassroots", "template": "paper" },
+            "papers": [ { "code": "A", "vi": "Biên bản", "en": "Minutes", "of": [ "raise" ], "issuer": "grassroots", "template": "paper" },
+              { "code": "B", "vi": "Trích biên bản", "en": "Extract", "of": [ "raise" ], "issuer": "grassroots", "template": "paper" },
               { "code": "C", "vi": "Phiếu gửi", "en": "Slip", "of": [ "second" ], "issuer": "grassroots", "template": "paper" } ] } },
           "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1,
             "activities": [
               { "id": "start", "type": "Elsa.Start", "version": 1, "metadata": { "displayText": "Bắt đầu" } },
-              { "id": "first", "type": "Procedures.Task", "version": 1, "metadata": { "displayText": "Ghi biên bản" },
+              { "id": "raise", "type": "Procedures.Task", "version": 1, "metadata": { "displayText": "Ghi biên bản" },
                 "who": [ { "role": "clerk", "of": "grassroots" } ], "fields": [ { "id": "text", "type": "text", "vi": "Nội dung", "en": "Text" } ] },
               { "id": "second", "type": "Procedures.Task", "version": 1, "metadata": { "displayText": "Gửi biên bản" },
-                "who": [ { "role": "clerk", "of": "grassroots" } ], "fields": [ { "id": "to", "type": "text", "vi": "Nơi nhận", "en": "To" } ] },
+                "who": [ { "role": "clerk", "of": "grassroots" } ], "fields": [ { "id": "reply", "type": "text", "vi": "Trả lời", "en": "Reply" } ] },
               { "id": "end", "type": "Elsa.Finish", "version": 1, "result": "done", "metadata": { "displayText": "Xong" } } ],
             "connections": [
-              { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "first", "port": "In" } },
-              { "source": { "activity": "first", "port": "done" }, "target": { "activity": "second", "port": "In" } },
+              { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "raise", "port": "In" } },
+              { "source": { "activity": "raise", "port": "done" }, "target": { "activity": "second", "port": "In" } },
               { "source": { "activity": "second", "port": "done" }, "target": { "activity": "end", "port": "In" } } ] } }
         """;
 
@@ -108,32 +109,7 @@ public sealed class CorrectedPaperTests(SignedFileTests.AHostWithRoots host)
     [Fact]
     public async Task Each_paper_that_states_the_wrong_words_is_marked_and_the_case_file_has_the_correction_once()
     {
-        await host.Get<DefinitionStore>().ImportAsync(ThreePapers, publish: true);
-        var subject = new
-        {
-            kind = "applicant",
-            name = "Người Mẫu",
-            birthDate = "1998-05-17",
-        };
-        var opened = await host.DoAsync(
-            Clerk,
-            "/api/cases",
-            new
-            {
-                procedure = "three-papers",
-                organisation = host.Cell,
-                subject,
-            }
-        );
-        var id = opened.Text("id");
-        await host.SendAsync(id, new { text = Wrong }).JsonAsync();
-        await host.SendAsync(id, new { to = "Văn phòng" }).JsonAsync();
-
-        await host.DoAsync(
-            Clerk,
-            $"/api/cases/{id}/correct/first",
-            new { data = new { text = Right }, reason = "Ghi nhầm" }
-        );
+        var id = await CorrectedCaseAsync("three-papers", ThreePapers);
 
         var pages = await Poppler.PagesAsync(await DownloadAsync($"/api/cases/{id}/pdf"));
         pages[0].ShouldContain("(đã được đính chính)");
@@ -145,6 +121,25 @@ public sealed class CorrectedPaperTests(SignedFileTests.AHostWithRoots host)
                 return "corrected";
             return page.Contains("Lý do: Ghi nhầm", StringComparison.Ordinal) ? "correction" : "other";
         }
+    }
+
+    [Fact]
+    public async Task A_paper_is_marked_though_the_corrected_step_printed_nothing()
+    {
+        var drawing = JsonNode.Parse(ThreePapers.Replace("three-papers", "later-papers").Replace("\"BA\"", "\"SAU\""))!;
+        drawing["customProperties"]!["procedure"]!["papers"] = JsonNode.Parse(
+            """
+            [ { "code": "A", "vi": "Biên bản", "en": "Minutes", "of": [ "second" ], "issuer": "grassroots", "template": "proposal-reply" },
+              { "code": "C", "vi": "Phiếu gửi", "en": "Slip", "of": [ "second" ], "issuer": "grassroots", "template": "paper" } ]
+            """
+        );
+
+        var id = await CorrectedCaseAsync("later-papers", drawing.ToJsonString());
+
+        var stating = await Poppler.TextAsync(await DownloadAsync($"/api/cases/{id}/papers/second-1/pdf"));
+        stating.ShouldMatch($"(?s)ĐÃ ĐƯỢC SỬA TRONG HỒ SƠ.*05/01/2026.*{Wrong}");
+        var other = await Poppler.TextAsync(await DownloadAsync($"/api/cases/{id}/papers/second-2/pdf"));
+        other.ShouldNotContain("ĐÃ ĐƯỢC SỬA");
     }
 
     [Fact]
@@ -181,6 +176,38 @@ public sealed class CorrectedPaperTests(SignedFileTests.AHostWithRoots host)
         var phone = await PortalSession.SignInAsync(host, Signer);
         var scanned = await phone.Client.GetAsync($"/q/{paper.Case}/notice-1");
         WebUtility.HtmlDecode(await phone.GetAsync(scanned.Headers.Location!.OriginalString)).ShouldContain(Notice);
+    }
+
+    /// <returns>the id of a case whose first step was corrected after its second</returns>
+    private async Task<string> CorrectedCaseAsync(string procedure, string drawing)
+    {
+        await host.Get<DefinitionStore>().ImportAsync(drawing, publish: true);
+        var subject = new
+        {
+            kind = "applicant",
+            name = "Người Mẫu",
+            birthDate = "1998-05-17",
+        };
+        var opened = await host.DoAsync(
+            Clerk,
+            "/api/cases",
+            new
+            {
+                procedure,
+                organisation = host.Cell,
+                subject,
+            }
+        );
+        var id = opened.Text("id");
+        await host.SendAsync(id, new { text = Wrong }).JsonAsync();
+        await host.SendAsync(id, new { reply = "Đồng ý" }).JsonAsync();
+
+        await host.DoAsync(
+            Clerk,
+            $"/api/cases/{id}/correct/raise",
+            new { data = new { text = Right }, reason = "Ghi nhầm" }
+        );
+        return id;
     }
 
     /// <returns>the address of the page of a cell's minutes, which are longer than one sheet</returns>

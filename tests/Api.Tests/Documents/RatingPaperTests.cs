@@ -17,7 +17,7 @@ public sealed class RatingPaperTests
         "BB-KP",
         "Được tính để bỏ phiếu: 20; có mặt: 17 (cần có mặt ít nhất 14)",
         "Mức đạt: 11/20 phiếu",
-        "Hoàn thành xuất sắc nhiệm vụ 12",
+        "Hoàn thành xuất sắc nhiệm vụ 12 (60",
         "Hoàn thành tốt nhiệm vụ 4",
         "Hoàn thành nhiệm vụ 1"
     )]
@@ -31,7 +31,11 @@ public sealed class RatingPaperTests
         "hội nghị Ban thường vụ Đảng ủy xã Mẫu 01 ngày",
         "<td>9/9</td>"
     )]
-    [InlineData("TB-XL", "được xếp loại <strong>Hoàn thành xuất sắc nhiệm vụ</strong>", "đến hết ngày 25/01/2027")]
+    [InlineData(
+        "TB-XL",
+        "được xếp loại <strong>Hoàn thành xuất sắc nhiệm vụ</strong>",
+        "lên Đảng ủy xã Mẫu 01 đến hết ngày 25/01/2027"
+    )]
     public void A_members_rating_is_printed(string code, params string[] words) => Carries(Member.Value, code, words);
 
     [Fact]

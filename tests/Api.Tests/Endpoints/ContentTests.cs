@@ -121,6 +121,21 @@ public sealed class ContentTests(AHost host) : IClassFixture<AHost>
     }
 
     [Fact]
+    public async Task An_outsider_is_not_offered_to_correct_a_step_whose_outcome_is_secret()
+    {
+        var (_, _, review) = await host.UntilAsync("political-review", item =>
+            item.GetProperty("step").Text("id") == "verification-results" ? "political-issue" : null
+        );
+        var outsider = await host.AsAsync("chuyenvien.tinh");
+
+        var seen = await outsider.GetAsync($"/api/cases/{review.GetProperty("case").Text("id")}").JsonAsync();
+
+        var offered = seen.GetProperty("may").Items("correct").Select(step => step.Text("id")).ToArray();
+        offered.ShouldContain("cv");
+        offered.ShouldNotContain("verification-results");
+    }
+
+    [Fact]
     public async Task A_form_that_came_back_shows_what_was_corrected()
     {
         var (_, client, item) = await host.UntilAsync("cv");

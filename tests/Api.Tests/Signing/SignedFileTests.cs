@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Tests.Designer;
+using Procedures.Api.Tests.Documents;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Records;
 using Procedures.Tests;
@@ -207,10 +208,11 @@ public sealed class SignedFileTests(SignedFileTests.AHostWithRoots host)
     public async Task The_code_leads_to_a_page_that_says_whether_the_paper_is_in_force()
     {
         var phone = await PortalSession.SignInAsync(host, host.Secretary);
-        var page = await ScanAsync();
+        var page = await ScanAsync(paper.Case);
         (await phone.GetAsync(page)).ShouldContain("Văn bản còn hiệu lực");
 
-        var by = await NumberAsync(await IssueAsync());
+        var revoking = await IssueAsync();
+        var by = await NumberAsync(revoking);
         await host.GetAsync(Clerk, $"/api/papers?organisation={Committee}&series=TB/ĐU");
         await host.DoAsync(
             Clerk,
@@ -225,12 +227,15 @@ public sealed class SignedFileTests(SignedFileTests.AHostWithRoots host)
         );
 
         (await phone.GetAsync(page)).ShouldContain($"đã bị văn bản số {by} bãi bỏ");
+        var handedOut = await (await host.AsAsync(Clerk)).GetByteArrayAsync($"{paper.Address}/pdf");
+        (await Poppler.TextAsync(handedOut)).ShouldContain($"Đã bị văn bản số {by} bãi bỏ");
         await UploadAsync(original).ProblemAsync(422, "takes-no-signature");
         await host.SwitchSigningAsync(on: false);
-        (await ScanAsync()).ShouldContain("tab=content");
+        (await ScanAsync(revoking.Case)).ShouldContain("tab=content");
+        (await ScanAsync(paper.Case)).ShouldEndWith("/papers/notice-1");
 
-        async Task<string> ScanAsync() =>
-            (await phone.Client.GetAsync($"/q/{paper.Case}/notice-1")).Headers.Location!.OriginalString;
+        async Task<string> ScanAsync(string @case) =>
+            (await phone.Client.GetAsync($"/q/{@case}/notice-1")).Headers.Location!.OriginalString;
     }
 
     [Fact]

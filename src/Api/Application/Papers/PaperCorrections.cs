@@ -38,6 +38,21 @@ public sealed class PaperCorrections(
         return [.. corrections.OrderBy(correction => correction.Paper.Date)];
     }
 
+    /// <summary>A step that prints nothing gets no correction sheet, though a later paper may state what was wrong.</summary>
+    public async Task<List<DateOnly>> DaysWithoutSheetAsync(PaperInCase corrected, Viewer reader)
+    {
+        var (paper, found, all) = corrected;
+        var withSheet = all.Select(other => other.Correction?.Step).ToHashSet();
+        var days = new List<DateOnly>();
+        foreach (var entry in found.Entries)
+        {
+            foreach (var step in entry.Events.OfType<StepCorrected>().Where(step => !withSheet.Contains(step)))
+                if (await ChangesAsync(step, entry.Number, paper, found, reader))
+                    days.Add(entry.At.Day);
+        }
+        return days;
+    }
+
     /// <summary>
     /// A corrected step gets one correction sheet, which names its first paper. The sheet also concerns any other paper that states what
     /// was wrong. A numbered paper never does, because such a correction is refused.
@@ -47,9 +62,22 @@ public sealed class PaperCorrections(
         var correction = sheet.Correction!;
         if (correction.Original.Id == paper.Id)
             return true;
-        if (correction.Step is not { } step || paper is not { Number: null, Correction: null, Drawn.List: false })
+        return correction.Step is { } step && await ChangesAsync(step, sheet.Entry, paper, found, reader);
+    }
+
+    /// <summary>Whether a paper would read differently if the step had been right from the start.</summary>
+    /// <param name="correctedIn">the entry of the correction</param>
+    private async Task<bool> ChangesAsync(
+        StepCorrected step,
+        int correctedIn,
+        CasePaper paper,
+        FoundCase found,
+        Viewer reader
+    )
+    {
+        if (paper is not { Number: null, Correction: null, Drawn.List: false })
             return false;
-        if (paper.Entry < step.Entry || paper.Entry >= sheet.Entry)
+        if (paper.Entry < step.Entry || paper.Entry >= correctedIn)
             return false;
 
         var made = found.Entries.First(entry => entry.Number == paper.Entry);

@@ -4,6 +4,15 @@ using static System.Net.WebUtility;
 
 namespace Procedures.Api.Application.Papers;
 
+/// <summary>What has happened to a paper since it was made.</summary>
+/// <param name="RevokedBy">the number of the paper that has revoked it in the register</param>
+/// <param name="CorrectedOn">the days of the corrections that changed what it states, but have no paper of their own</param>
+internal sealed record PaperFate(
+    string? RevokedBy,
+    IReadOnlyList<PaperView> Corrections,
+    IReadOnlyList<DateOnly> CorrectedOn
+);
+
 /// <summary>
 /// What the reader of a paper must know, though its frozen text does not say it. A notice stands above the letterhead, and a file repeats
 /// its title at the foot of every page.
@@ -33,20 +42,32 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
     public string In(Language language) => $"{Title.In(language)}. {Detail?.In(language)}".TrimEnd();
 
     /// <summary>Returns every notice of a paper. A new kind of notice is added here.</summary>
-    internal static IEnumerable<PaperNotice> On(
-        CasePaper paper,
-        PaperContent content,
-        IReadOnlyList<PaperView> corrections
-    )
+    internal static IEnumerable<PaperNotice> On(CasePaper paper, PaperContent content, PaperFate fate)
     {
         if (paper.LapsedOn is { } day)
             yield return new(
                 new Text($"Hết hiệu lực từ ngày {Written.Date(day)}", $"Not in force since {Written.Date(day)}")
             );
+        if (fate.RevokedBy is { } other)
+            yield return new(new Text($"Đã bị văn bản số {other} bãi bỏ", $"Revoked by no. {other}"));
         if (content.IsReworded)
             yield return Reworded;
-        if (corrections.Count > 0)
-            yield return Corrected(corrections);
+        if (fate.Corrections.Count > 0)
+            yield return Corrected(fate.Corrections);
+        if (fate.CorrectedOn.Count > 0)
+            yield return Outdated(fate.CorrectedOn);
+    }
+
+    private static PaperNotice Outdated(IReadOnlyList<DateOnly> correctedOn)
+    {
+        var days = string.Join(", ", correctedOn.Distinct().Select(Written.Date));
+        return new(
+            new("Nội dung đã được sửa trong hồ sơ", "The case has corrected what this paper states"),
+            new(
+                $"Sửa ngày {days}. Nội dung đúng ghi trong lịch sử hồ sơ.",
+                $"Corrected on {days}. The case's history has the right values."
+            )
+        );
     }
 
     private static PaperNotice Corrected(IReadOnlyList<PaperView> corrections)

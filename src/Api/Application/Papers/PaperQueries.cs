@@ -1,13 +1,13 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.OfficeFiles.Pdf;
 using Procedures.Api.OfficeFiles.Word;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Projecting;
-using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
 using Procedures.Papers;
 using Procedures.Running;
@@ -64,16 +64,13 @@ public sealed record AssumedView(string Words, string? Rule);
 /// <param name="Cited">false: no text is known for it, so that the paper cannot cite it</param>
 public sealed record GroundView(string Words, string? Rule, bool Cited);
 
-/// <summary>What a step would print if it were sent as it is typed: the papers, or why it would be refused.</summary>
-public sealed record PaperPreview(IReadOnlyList<PrintedPaperView> Papers, Refusal? Refusal);
-
 /// <summary>
 /// Prints papers from the case as the viewer may see it, so hidden data cannot be printed. A paper shows what was known when it was made,
 /// whatever happened later.
 /// </summary>
 public sealed class PaperQueries(
     CaseStore cases,
-    WorkItemCommands acts,
+    IDatabase database,
     Views views,
     PaperPrinter printer,
     FrozenPapers frozen,
@@ -140,56 +137,6 @@ public sealed class PaperQueries(
         return papers;
     }
 
-    /// <summary>
-    /// Prints what the step's form would issue. Nothing is stored, so another paper may take the number before the form is sent.
-    /// </summary>
-    public async Task<PaperPreview> PreviewAsync(
-        Viewer viewer,
-        WorkItemKey key,
-        CompleteRequest request,
-        Language language
-    )
-    {
-        if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found)
-            return new([], Refusal.AlreadyDone);
-        var (accepted, refusal) = await acts.TryAsync(viewer, key, request);
-        return accepted is null ? new([], refusal) : await PreviewAsync(viewer, key, found, accepted, language);
-    }
-
-    /// <summary>Prints what a step would issue, once a dry run has accepted it.</summary>
-    internal async Task<PaperPreview> PreviewAsync(
-        Viewer viewer,
-        WorkItemKey key,
-        FoundCase found,
-        Accepted accepted,
-        Language language
-    )
-    {
-        var context = views.Context(viewer, language);
-        var definition = found.Drawing;
-        var post = viewer.Posts.FirstOrDefault();
-        var item = found
-            .State.WorkItems.GetValueOrDefault(key.Item)
-            ?.Assignees.FirstOrDefault(assignee => assignee.Person == viewer.Person);
-        var next = new CaseEntry(
-            accepted.State.Version,
-            context.Now,
-            viewer.Person,
-            viewer.Name,
-            item?.Role ?? post?.Role,
-            item?.Organisation ?? post?.Organisation,
-            context.Today,
-            accepted.Events
-        );
-        var sent = found with { Entries = [.. found.Entries, next] };
-        var papers = new List<PrintedPaperView>();
-        foreach (
-            var paper in CasePapers.Of(sent.Entries, definition, context).Where(paper => paper.Entry == next.Number)
-        )
-            papers.Add(View(paper, await printer.PrintAsync(paper, sent, viewer), sent, context));
-        return new(papers, null);
-    }
-
     private async Task<PrintedPaperView> ReadAsync(PaperInCase wanted, Viewer viewer, ViewContext context)
     {
         var (paper, found, _) = wanted;
@@ -197,12 +144,22 @@ public sealed class PaperQueries(
         foreach (var correction in await corrections.OfAsync(wanted, viewer, context))
             sheets.Add(await ReadAsync(correction, viewer, context));
         var content = await frozen.ReadAsync(paper, found, viewer);
+        var fate = new PaperFate(
+            RevokedBy: await RevokedByAsync(paper),
+            Corrections: [.. sheets.Select(sheet => sheet.Paper)],
+            CorrectedOn: await corrections.DaysWithoutSheetAsync(wanted, viewer)
+        );
         return View(paper, content, found, context) with
         {
             Corrections = sheets,
-            Notices = [.. PaperNotice.On(paper, content, [.. sheets.Select(sheet => sheet.Paper)])],
+            Notices = [.. PaperNotice.On(paper, content, fate)],
         };
     }
+
+    private async Task<string?> RevokedByAsync(CasePaper paper) =>
+        paper.Number is { } number
+            ? await PaperLedgerStore.RevokedByAsync(database, paper.Issuer, paper.Drawn.Code, number, paper.Date)
+            : null;
 
     internal PrintedPaperView View(CasePaper paper, PaperContent content, FoundCase found, ViewContext context)
     {

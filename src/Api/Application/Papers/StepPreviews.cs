@@ -1,8 +1,10 @@
+using Procedures.Api.Application.Papers.Issuing;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.OfficeFiles.Pdf;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
@@ -48,9 +50,28 @@ public sealed class StepPreviews(
         var events = accepted is null || await GoesOutAsync(open, accepted) ? null : await EventsAsync(accepted);
         var isSketch = events is null;
         events ??= [await unfinished.AsCompletedAsync(open, request, context)];
+        return new(await PrintAsync(open.Case, open.Item, events.Value, isSketch, context), refusal);
+    }
 
-        var by = WorkItemCommands.Actor(viewer, open.State, open.Item, context);
-        var number = open.State.Version + 1;
+    /// <summary>Prints what a step would issue, once a dry run has accepted it.</summary>
+    public async Task<StepPreview> OfAsync(Viewer viewer, ReadyDocument ready, Language language)
+    {
+        var item = ready.Case.State.WorkItems[ready.Work.Item];
+        var context = views.Context(viewer, language);
+        return new(await PrintAsync(ready.Case, item, ready.Accepted.Events, isSketch: false, context), Refusal: null);
+    }
+
+    private async Task<List<PreviewedPaper>> PrintAsync(
+        FoundCase found,
+        WorkItem item,
+        ImmutableArray<CaseEvent> events,
+        bool isSketch,
+        ViewContext context
+    )
+    {
+        var viewer = context.Viewer;
+        var by = WorkItemCommands.Actor(viewer, found.State, item, context);
+        var number = found.State.Version + 1;
         var entry = new CaseEntry(
             number,
             context.Now,
@@ -59,9 +80,9 @@ public sealed class StepPreviews(
             by.Role,
             by.Organisation,
             context.Today,
-            events.Value
+            events
         );
-        var sent = open.Case with { Entries = [.. open.Case.Entries, entry] };
+        var sent = found with { Entries = [.. found.Entries, entry] };
         var made = CasePapers.Of(sent.Entries, sent.Drawing, context, sketched: isSketch ? number : null);
 
         var previewed = new List<PreviewedPaper>();
@@ -74,7 +95,7 @@ public sealed class StepPreviews(
             };
             previewed.Add(new(printed, content.Stretches));
         }
-        return new(previewed, refusal);
+        return previewed;
     }
 
     /// <summary>Refuses words for a passage that the step's papers do not have, because they would never be printed.</summary>

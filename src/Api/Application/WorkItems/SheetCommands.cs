@@ -108,7 +108,7 @@ public sealed class SheetCommands(
                     found.State,
                     row.PutOff is { } off
                         ? WorkItemCommands.Command(row.Key, off, by)
-                        : WorkItemCommands.Command(row.Key, row.Completion!, by)
+                        : StandingPassages.AddTo(WorkItemCommands.Command(row.Key, row.Completion!, by), found)
                 )
             );
         }

@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.WorkItems;
@@ -9,11 +10,8 @@ internal static class StandingPassages
     /// <summary>
     /// Returns the words in the viewer's draft, or else those that the step was last sent with. So a step that comes back keeps them.
     /// </summary>
-    public static ImmutableSortedDictionary<string, string> Of(FoundWorkItem open)
-    {
-        var drafted = open is { Draft: { } draft, Item.Pending: null } ? FormDraft.PassagesIn(draft) : null;
-        return Sorted(drafted) ?? LastSent(open) ?? ImmutableSortedDictionary<string, string>.Empty;
-    }
+    public static ImmutableSortedDictionary<string, string> Of(FoundWorkItem open) =>
+        Drafted(open.Item, open.Draft) ?? LastSent(open) ?? ImmutableSortedDictionary<string, string>.Empty;
 
     public static CompleteWorkItem AddTo(CompleteWorkItem completion, FoundWorkItem open) =>
         completion with
@@ -21,8 +19,19 @@ internal static class StandingPassages
             Passages = completion.Passages ?? Of(open),
         };
 
+    /// <summary>A shared sheet reads no history, so its row gets only the words of the viewer's draft.</summary>
+    public static CompleteWorkItem AddTo(CompleteWorkItem completion, SheetWork row) =>
+        completion with
+        {
+            Passages = completion.Passages ?? Drafted(row.Item, row.Draft),
+        };
+
     public static ImmutableSortedDictionary<string, string>? Sorted(IReadOnlyDictionary<string, string>? passages) =>
         passages?.ToImmutableSortedDictionary(StringComparer.Ordinal);
+
+    /// <summary>The second person of a count confirms the words of the first, so his own draft does not count.</summary>
+    private static ImmutableSortedDictionary<string, string>? Drafted(WorkItem item, Draft? draft) =>
+        draft is not null && item.Pending is null ? Sorted(FormDraft.PassagesIn(draft)) : null;
 
     private static ImmutableSortedDictionary<string, string>? LastSent(FoundWorkItem open)
     {

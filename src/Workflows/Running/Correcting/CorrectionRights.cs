@@ -188,8 +188,12 @@ public sealed class CorrectionRights(
             step.Outcome(sent.Done.Outcome) is { Unfinished: false } outcome && !outcome.Class.IsNeedToKnow();
         var wasRedrawn = Migrations.After(sent.Entry.Number, history).Any(migrated => migrated.HasRedrawn(step.Id));
         var isDueAgain = @case.WorkItems.Values.Any(item => item.Step == step.Id);
+        // an outsider reads a secret outcome as an open one whose form is empty
+        var isVeiled =
+            hasForm && sent.Data.GetPropertyCount() == 0 && FieldsOf(step, sent).Any(field => field.Required);
         return hasForm
             && endedOpenly
+            && !isVeiled
             && !wasRedrawn
             && !isDueAgain
             && sent.Entry.Number > 1

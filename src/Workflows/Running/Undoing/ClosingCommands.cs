@@ -23,10 +23,13 @@ public sealed record CloseInBulk(Guid Closing, string Reason) : CaseCommand
     public static string MarkOf(CaseState @case, Definition definition)
     {
         var secretSteps = definition.SecretSteps();
-        var work = @case
-            .WorkItems.Values.Where(item => !secretSteps.Contains(item.Step))
-            .Select(item => FormattableString.Invariant($"{item.Id}.{item.Version}"));
-        return string.Join('-', [$"{(int)@case.Status}", $"{@case.Organisation}", .. work]);
+        // the id of a work item would tell how many secret ones came before it
+        var work =
+            from item in @case.WorkItems.Values
+            where !secretSteps.Contains(item.Step)
+            let doneBefore = @case.Visits.GetValueOrDefault(item.Step)?.Count ?? 0
+            select FormattableString.Invariant($"{item.Step}.{doneBefore}.{item.Version}");
+        return string.Join('-', [$"{(int)@case.Status}", $"{@case.Organisation}", .. work.Order(StringComparer.Ordinal)]);
     }
 }
 

@@ -2,7 +2,6 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
-using Procedures.Api.OfficeFiles.Pdf;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
@@ -14,7 +13,7 @@ public sealed class IssueQueries(
     WaitingDocuments waiting,
     ApprovalQueries approvals,
     CaseStore cases,
-    PaperQueries printing,
+    StepPreviews previews,
     PaperPdfs pdfs,
     Views views
 )
@@ -80,15 +79,14 @@ public sealed class IssueQueries(
             Obstacle = refusal is null ? null : PaperObstacles.ReasonOf(refusal).In(language),
             Approval = ready is null ? null : await approvals.OfAsync(viewer, ready, document.Keys, language),
             Sheet = document.Sheet?.ToString(),
-            Warning = ready is null || document.Sheet is not null ? null : await WarningAsync(viewer, ready, language),
+            Warning = ready is null ? null : await WarningAsync(viewer, ready, language),
         };
     }
 
     private async Task<string?> WarningAsync(Viewer viewer, ReadyDocument ready, Language language)
     {
-        var preview = await printing.PreviewAsync(viewer, ready.Work, ready.Case, ready.Accepted, language);
-        var html = string.Concat(preview.Papers.Select(paper => paper.Html));
-        if (PrintedLetters.MissingIn(html) is not [var (sign, around), ..])
+        var preview = await previews.OfAsync(viewer, ready, language);
+        if (preview.MissingSigns is not [var (sign, around), ..])
             return null;
         var warning = new Text(
             $"Có ký tự không in được, như {sign} trong “{around}”.",
