@@ -8,6 +8,7 @@ using Procedures.Api.Application.Demo;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Figures;
+using Procedures.Api.Application.Health;
 using Procedures.Api.Application.Imports;
 using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.Meetings;
@@ -53,6 +54,7 @@ public static class ApplicationRegistration
             .AddImports(configuration)
             .AddLists()
             .AddSetup()
+            .AddHealth()
             .AddSingleton<DemoSeats>()
             .AddSingleton<DemoDoors>()
             .AddSingleton<DemoBarQueries>()

@@ -67,6 +67,7 @@ try
     app.CheckSettings(serves: line.Command is null);
     if (line.Command is not null)
         return await app.Services.RunAsync(line, Console.Out, Console.Error);
+    app.WarnOfUnknownSettings();
     await app.Services.OwnStorageAsync();
     await app.Services.PrepareStorageAsync();
     app.Services.GetRequiredService<DatabaseEncryption>().ThrowIfPending();

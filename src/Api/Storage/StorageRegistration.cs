@@ -10,6 +10,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.Health;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Leading;
@@ -96,6 +97,7 @@ public static class StorageRegistration
         services.AddSingleton<SheetDraftStore>();
         services.AddSingleton<Outbox>();
         services.AddSingleton<MailServerStore>();
+        services.AddSingleton<HealthStore>();
         services.AddSingleton<DueDeadlineStore>();
         services.AddSingleton<DueWorkStore>();
         services.AddSingleton<DigestStore>();

@@ -99,8 +99,8 @@ public sealed class GatewayTests(PostgresServer postgres)
             var typed =
                 Any("0", "+84", "84", "0084", "(+84) 0")
                 + string.Concat(digits.Select(digit => Any("", "", " ", ".", "-", "\u00a0") + digit));
-            MailChoices.ReadPhone(typed).ShouldBe($"+84{digits}", typed);
-            MailChoices.ReadPhone(typed[..^1]).ShouldBeNull(typed);
+            PhoneNumbers.Read(typed).ShouldBe($"+84{digits}", typed);
+            PhoneNumbers.Read(typed[..^1]).ShouldBeNull(typed);
         }
     }
 

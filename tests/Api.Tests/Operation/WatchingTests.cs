@@ -32,6 +32,8 @@ public sealed class WatchingTests
                 [
                     "procedures_step_duration_seconds_count",
                     "procedures_mails_waiting",
+                    "procedures_backup_age_seconds",
+                    "check=\"backup\"} 2",
                     "http_server_request_duration_seconds_count",
                 ]
         )

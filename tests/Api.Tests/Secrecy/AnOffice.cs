@@ -84,6 +84,29 @@ internal sealed class AnOffice : IAsyncDisposable
         Somebody = insider;
     }
 
+    /// <summary>From now on only the people who did the secret work walk, with accounts that nobody has confirmed.</summary>
+    public async Task LockInsidersAsync()
+    {
+        var accounts = Host.Factory.Services.GetRequiredService<AccountStore>();
+        var insiders = new List<Outsider>();
+        string[] userNames =
+        [
+            Host.UserWith(Roles.InspectionOfficer, DemoProvince.MainCommittee.Value),
+            Host.UserWith(Roles.InspectionHead, DemoProvince.MainCommittee.Value),
+            Host.UserWith(Roles.OrganisationHead, DemoProvince.Commune.Value),
+        ];
+        foreach (var (userName, other) in userNames.Zip(Outsiders))
+        {
+            var account = (await accounts.FindAsync(userName))!;
+            await accounts.SaveAsync(account with { Unconfirmed = new(SeenBy: null) });
+            var browser = await PortalSession.SignInAsync(Host, userName);
+            insiders.Add(
+                new(userName, userName, account.Person.Value, await Host.AsAsync(userName), browser.Client, other.Scene)
+            );
+        }
+        Outsiders = insiders;
+    }
+
     /// <summary>What campaigns do in the background is done.</summary>
     public Task SettleAsync() => Host.Factory.Services.GetRequiredService<Launching>().RunAsync();
 

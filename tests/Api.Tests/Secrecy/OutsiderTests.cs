@@ -57,6 +57,22 @@ public sealed class OutsiderTests(ITestOutputHelper output)
         await EndAsync(told, calls);
     }
 
+    [Theory, InlineData(true), InlineData(false), Trait("part", "secrecy")]
+    public async Task An_unconfirmed_account_is_answered_the_same_inside_and_outside_of_a_circle(bool wholeCase)
+    {
+        await using var offices = await Two.OpenAsync(wholeCase);
+        await offices.With.LockInsidersAsync();
+        await offices.Without.LockInsidersAsync();
+        var walk = await Walk.ThroughAsync(offices.With);
+        var told = new Comparison(offices.With, offices.Without, walk);
+
+        await told.ReadAsync(walk.Steps.Where(step => step.Reads));
+        await told.CallAsync(InOrder(walk.Steps.Where(step => !step.Reads && !Last.Any(step.EndsWith))));
+
+        told.Answered["/work"].ShouldBe(200);
+        told.Differences.ShouldBeEmpty(string.Join("\n", told.Differences.Take(60)));
+    }
+
     [Fact, Trait("part", "secrecy")]
     public async Task Every_page_and_every_route_answers_an_outsider_as_if_there_were_no_plan_and_no_appointment()
     {

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Procedures.Api.Host.Operation;
 using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Tests.Storms;
@@ -21,8 +22,8 @@ internal sealed class ErrorLog(Office office) : ILoggerProvider, ILogger
         Func<TState, Exception?, string> formatter
     )
     {
-        var isOfLostCommit =
-            office.Line is { HasLost: true } && exception is not null && DatabaseFaults.IsAway(exception);
+        var isOutage = exception is null ? eventId == OutageLog.Event : DatabaseFaults.IsAway(exception);
+        var isOfLostCommit = office.Line is { HasLost: true } && isOutage;
         if (IsEnabled(logLevel) && !isOfLostCommit)
             office.Findings.Add(
                 $"an error is logged: {exception?.TargetSite?.Name}",

@@ -186,9 +186,7 @@ public sealed record ChangePassword(PersonId Person, string Old, string New) : U
                     "The new password must differ from the present one."
                 )
             );
-        return new(
-            desk.Put(account with { PasswordHash = desk.Hash, OneTime = false, Stamp = Credentials.NewStamp() })
-        );
+        return new(desk.PutChosen(account));
     }
 }
 

@@ -2,7 +2,10 @@ using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Users;
 using Procedures.Definitions;
@@ -20,7 +23,7 @@ public sealed class AccountsInBulk(
     CaseClock clock,
     Rerouting rerouting,
     IMailTransport transport,
-    AccessMails mails,
+    Outbox outbox,
     TwoPersonRule rule,
     bool provider
 )
@@ -73,9 +76,10 @@ public sealed class AccountsInBulk(
                 )
             );
         // Create the passwords before taking the lock, so that nobody has to wait for them.
-        var passwords = way is Ways.Slip or Ways.Mail
-            ? rows.Select(row => row.Person).Distinct().ToDictionary(person => person, _ => OneTimePasswords.New())
-            : [];
+        var passwords =
+            way is Ways.Slip
+                ? rows.Select(row => row.Person).Distinct().ToDictionary(person => person, _ => OneTimePasswords.New())
+                : [];
         var hashes = passwords.ToDictionary(pair => pair.Key, pair => OneTimePasswords.Hash(pair.Value));
         var result = await rule.GuardAsync(by, guard =>
             users.RunAsync(
@@ -87,12 +91,7 @@ public sealed class AccountsInBulk(
             return result;
         await referenceData.RefreshAsync();
         await rerouting.SoonAsync();
-        return way == Ways.Mail
-            ? result with
-            {
-                People = await mails.SendAsync(result.People, result.LastDay),
-            }
-            : result;
+        return result;
     }
 
     private async Task<HandingOutResult> WriteAsync(
@@ -111,20 +110,18 @@ public sealed class AccountsInBulk(
             return same
                 ? new HandingOutResult(null, way, [], [], clock.Today, last, Repeated: true)
                 : HandingOutResult.No(Idempotency.KeyReused);
-        var plan = new HandingOutPlan(
-            way,
-            await changes.FindAsync(rows.Select(row => row.Person)),
-            changes,
-            clock.Today,
-            hashes,
-            end
-        );
-        if (await plan.MakeAsync(rows) is { } refusal)
+        var known = await changes.FindAsync(rows.Select(row => row.Person));
+        var plan = new HandingOutPlan(way, known, changes, guard, hashes, end);
+        var approved = guard.By.Approval?.Change;
+        if (await plan.MakeAsync(approved is null ? rows : Unchanged(rows, approved, plan)) is { } refusal)
             return HandingOutResult.No(refusal);
         if (plan.Given.Any(given => guard.IsOwnGrant(given.Post)))
             return HandingOutResult.No(Refusal.OwnGrant);
-        if (guard.Check(new GuardedAct.HandOut(way, [.. rows]), UserAccess.ChangeOf(way, plan, guard)) is { } held)
+        var change = UserAccess.ChangeOf(way, new HandOuts(plan.Given, plan.Done), guard);
+        if (approved is null && guard.Check(new GuardedAct.HandOut(way, [.. rows]), change) is { } held)
             return HandingOutResult.No(held);
+        foreach (var account in plan.ToMail)
+            changes.Queue(PasswordMailFor(account, last));
         await changes.CommitAsync(guard.By.Person, guard.By.Name, idempotency);
         return new HandingOutResult(
             null,
@@ -140,6 +137,28 @@ public sealed class AccountsInBulk(
             [.. plan.Kept],
             clock.Today,
             last
-        );
+        )
+        {
+            Skipped = [.. (approved?.Concerned ?? []).Except(change?.Concerned ?? []).Select(NameOf)],
+        };
+
+        string NameOf(PersonId person) => known.People.TryGetValue(person, out var found) ? found.Name : $"#{person}";
     }
+
+    /// <summary>One person who has changed since the request must not hold up thousands, so only his rows are left out.</summary>
+    private static PostHolder[] Unchanged(IEnumerable<PostHolder> rows, AccessChange approved, HandingOutPlan plan)
+    {
+        var lines = approved.Lines.ToHashSet();
+        return [.. rows.GroupBy(row => row.Person).Where(his => plan.IsStill(his, lines)).SelectMany(his => his)];
+    }
+
+    private Call PasswordMailFor(Account account, DateOnly lastDay) =>
+        outbox.Queuing(
+            $"{MailKinds.Password}/{account.Stamp}",
+            MailKinds.Password,
+            account.Person,
+            account.Name,
+            new PasswordMail(account.Stamp, lastDay),
+            clock.Now
+        );
 }

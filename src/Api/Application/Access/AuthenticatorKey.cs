@@ -22,11 +22,14 @@ public sealed class AuthenticatorKey(string base32)
     public static AuthenticatorKey New() => new(Base32Encoding.ToString(RandomNumberGenerator.GetBytes(KeyBytes)));
 
     /// <summary>The address that adds the account to an app.</summary>
-    public string LinkFor(string userName) => new OtpUri(OtpType.Totp, base32, userName, NameInApp).ToString();
+    /// <param name="host">the installation's name in the app. Without it, the key of a test copy would replace the real one</param>
+    public string LinkFor(string userName, string host) =>
+        // a colon separates the issuer from the user name
+        new OtpUri(OtpType.Totp, base32, userName, $"{NameInApp} {host.Replace(':', '-')}").ToString();
 
     /// <summary>The same address as a QR code in a PNG file.</summary>
-    public byte[] PictureFor(string userName) =>
-        PngByteQRCodeHelper.GetQRCode(LinkFor(userName), QRCodeGenerator.ECCLevel.M, DotsPerSquare);
+    public byte[] PictureFor(string userName, string host) =>
+        PngByteQRCodeHelper.GetQRCode(LinkFor(userName, host), QRCodeGenerator.ECCLevel.M, DotsPerSquare);
 
     /// <summary>The half minute to which a code belongs. Null for a wrong code.</summary>
     public long? StepOf(string code, Instant now)

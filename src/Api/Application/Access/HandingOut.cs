@@ -25,7 +25,6 @@ public sealed record PostHolder(PersonId Person, string Role, OrganisationId Org
 
 /// <summary>An account that was handed out.</summary>
 /// <param name="Password">shown only once; null if there is no password, or if it was sent by mail</param>
-/// <param name="Fault">why the mail did not go out</param>
 public sealed record HandedOut(
     PersonId Person,
     string Name,
@@ -33,8 +32,7 @@ public sealed record HandedOut(
     OrganisationId Organisation,
     string? UserName,
     string? Password,
-    string? Email = null,
-    string? Fault = null
+    string? Email = null
 );
 
 /// <param name="Kept">the people who already had their own password; their accounts were not changed</param>
@@ -51,5 +49,8 @@ public sealed record HandingOutResult(
     bool Repeated = false
 )
 {
+    /// <summary>The people of an approved request who got nothing, because they had changed since it was made.</summary>
+    public ImmutableArray<string> Skipped { get; init; } = [];
+
     public static HandingOutResult No(Refusal refusal) => new(refusal, "", [], [], default, default);
 }

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Users;
@@ -6,12 +7,15 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
+/// <summary>The posts and the accounts that people get.</summary>
+internal sealed record HandOuts(List<(PostHolder Post, string Name)> Given, List<HandedOut> Done);
+
 /// <summary>Checks whether posts and accounts may be given to many people, and collects the changes to write.</summary>
 internal sealed class HandingOutPlan(
     string way,
     UsersFound known,
     UserChanges changes,
-    DateOnly today,
+    AccessGuard guard,
     IReadOnlyDictionary<PersonId, string> hashes,
     Instant end
 )
@@ -20,11 +24,33 @@ internal sealed class HandingOutPlan(
         HandedOut = "accounts-handed-out";
 
     private readonly OrganisationDirectory directory = changes.Directory;
+    private readonly DateOnly today = guard.Today;
     private readonly HashSet<PersonId> seen = [];
 
     public List<HandedOut> Done { get; } = [];
     public List<(PostHolder Post, string Name)> Given { get; } = [];
     public List<string> Kept { get; } = [];
+
+    /// <summary>The accounts whose passwords go by mail.</summary>
+    public List<Account> ToMail { get; } = [];
+
+    /// <summary>Whether the rows of one person would still do nothing but what the second person has read.</summary>
+    public bool IsStill(IGrouping<PersonId, PostHolder> rows, HashSet<Text> approved)
+    {
+        if (!known.People.TryGetValue(rows.Key, out var person))
+            return false;
+        var newPosts = rows.Where(row => !IsHeld(row)).ToList();
+        var getsAccount = !IsLeftAlone(rows.Key);
+        if (newPosts.Any(row => PostRules.FaultOf(directory, row, person.Name, person.State, today) is not null))
+            return false;
+        if (getsAccount && way == Ways.Mail && person.Email is null)
+            return false;
+        var his = new HandOuts(
+            newPosts.ConvertAll(row => (row, person.Name)),
+            getsAccount ? [HandedOutTo(rows.First(), userName: null)] : []
+        );
+        return UserAccess.ChangeOf(way, his, guard)?.Lines.All(approved.Contains) ?? true;
+    }
 
     public async Task<Refusal?> MakeAsync(IReadOnlyCollection<PostHolder> rows)
     {
@@ -63,9 +89,26 @@ internal sealed class HandingOutPlan(
 
     private bool WorksOnPaper(PersonId person) => directory.AllPostsOf(person).Any(post => post.OnPaper);
 
+    private bool IsHeld(PostHolder row) =>
+        directory.PostAt(row.Organisation, row.Role, today).Any(post => post.Person == row.Person);
+
+    private HandedOut HandedOutTo(PostHolder row, string? userName)
+    {
+        var (name, _, email) = known.People[row.Person];
+        return new(
+            row.Person,
+            name,
+            row.Role,
+            row.Organisation,
+            userName,
+            Password: null,
+            way == Ways.Mail ? email : null
+        );
+    }
+
     private async Task<Refusal?> GiveAsync(PostHolder row)
     {
-        if (directory.PostAt(row.Organisation, row.Role, today).Any(post => post.Person == row.Person))
+        if (IsHeld(row))
             return null;
         var (name, state, _) = known.People[row.Person];
         if (PostRules.FaultOf(directory, row, name, state, today) is { } fault)
@@ -88,7 +131,7 @@ internal sealed class HandingOutPlan(
 
     private void HandOut(PostHolder row)
     {
-        var (name, _, email) = known.People[row.Person];
+        var name = known.People[row.Person].Name;
         if (IsLeftAlone(row.Person))
         {
             Kept.Add(name);
@@ -106,26 +149,18 @@ internal sealed class HandingOutPlan(
         {
             if (WorksOnPaper(row.Person))
                 changes.WorksOnPaper(row.Person, false);
-            account = (
-                account
-                ?? new Account(UserNames.Free(UserNames.Suggest(name), known.UserNames), null, row.Person, true, name)
-            ).WithOneTime(hashes.GetValueOrDefault(row.Person), end) with
+            account ??= new(UserNames.Free(UserNames.Suggest(name), known.UserNames), null, row.Person, true, name);
+            account = way switch
             {
-                Enabled = true,
+                Ways.Provider => account.WithOneTime(hash: null, end),
+                Ways.Mail => guard.WithOneTime(account, hash: null, end, isShown: false),
+                _ => guard.WithOneTime(account, hashes[row.Person], end),
             };
-            changes.Put(account);
+            changes.Put(account with { Enabled = true });
+            if (way == Ways.Mail)
+                ToMail.Add(account);
         }
-        Done.Add(
-            new HandedOut(
-                row.Person,
-                name,
-                row.Role,
-                row.Organisation,
-                account?.UserName,
-                null,
-                way == Ways.Mail ? email : null
-            )
-        );
+        Done.Add(HandedOutTo(row, account?.UserName));
         changes.Log(HandedOut, new(row.Person, name, account?.UserName, row.Role, row.Organisation, Other: way));
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Procedures.Api.Application.Viewing;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
@@ -34,6 +35,8 @@ public abstract record UserAct(PersonId Person)
 
     /// <summary>Whether users may do this act for themselves.</summary>
     public virtual bool IsOwn => false;
+
+    internal virtual bool MayBeDoneBy(ActingUser by) => by.Administrator || IsOwn && by.Person == Person;
 
     /// <summary>Creates the password that the act sets. Hashing is slow, so this runs before the lock is taken.</summary>
     internal virtual NewPassword? MakePassword() => null;

@@ -137,7 +137,7 @@ public sealed class UserCommands(
     private async Task<UserActResult> RunAsync(AccessGuard guard, UserAct act, Idempotency? idempotency, bool write)
     {
         var by = guard.By;
-        if (!by.Administrator && !(act.IsOwn && by.Person == act.Person))
+        if (!act.MayBeDoneBy(by))
             return UserActResult.No(Refusal.NotAllowed);
         var password = act.MakePassword();
         var result = await users.RunAsync(
@@ -151,7 +151,7 @@ public sealed class UserCommands(
                 if (await changes.PersonAsync(act.Person) is not { } person)
                     return UserActResult.No(Refusals.NotFound);
                 var desk = new UserDesk(
-                    by,
+                    guard,
                     act.Person,
                     person.Name,
                     person.State,
@@ -160,7 +160,10 @@ public sealed class UserCommands(
                     password?.Hash,
                     OneTimePasswords.EndOf(referenceData, clock),
                     changes
-                );
+                )
+                {
+                    RealNow = clock.Real,
+                };
                 if (await act.DecideAsync(desk) is { } refusal)
                     return UserActResult.No(refusal);
                 if (UserAccess.IsOwnGrant(act, guard))

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Users;
@@ -13,7 +14,7 @@ namespace Procedures.Api.Application.Access;
 /// <param name="hash">the hash of the password that the act sets</param>
 /// <param name="oneTimeEnd">when a one-time password that is given out now expires</param>
 internal sealed class UserDesk(
-    ActingUser by,
+    AccessGuard guard,
     PersonId person,
     string name,
     string state,
@@ -24,7 +25,8 @@ internal sealed class UserDesk(
     UserChanges changes
 )
 {
-    public ActingUser By => by;
+    public ActingUser By => guard.By;
+    public Instant RealNow { get; init; }
     public string Name => name;
     public string State => state;
     public DateOnly Today => today;
@@ -63,6 +65,18 @@ internal sealed class UserDesk(
         return null;
     }
 
+    /// <summary>Stores the password that the owner has chosen. This ends every session.</summary>
+    public Refusal? PutChosen(Account of) =>
+        Put(
+            of with
+            {
+                PasswordHash = hash,
+                OneTime = false,
+                Stamp = Credentials.NewStamp(),
+                Unconfirmed = of.Unconfirmed is { } locked ? locked with { ChosenAt = RealNow } : null,
+            }
+        );
+
     public Refusal? PutOneTime(Account of)
     {
         if (of.SecondFactor is not null)
@@ -73,7 +87,7 @@ internal sealed class UserDesk(
             );
             changes.Log(SignInActs.FactorRemoved, new(person, name, of.UserName));
         }
-        return Put(of.WithOneTime(hash, oneTimeEnd));
+        return Put(guard.WithOneTime(of, hash, oneTimeEnd));
     }
 
     /// <summary>Whether there is another administrator from that day on, whose post has no end date and who can sign in.</summary>

@@ -424,6 +424,22 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
                 $"Shortened the absence of {name} from {From()} to {To()}."
             ),
             "password-changed" => context.Say($"Đồng chí {name} đổi mật khẩu.", $"{name} changed the password."),
+            RecoverPassword.Recovered => context.Say(
+                $"Đồng chí {name} đặt lại mật khẩu bằng mã gửi đến địa chỉ của mình.",
+                $"{name} replaced a forgotten password with a code."
+            ),
+            SetRecoveryAddress.Set => context.Say(
+                $"Đồng chí {name} ghi nơi nhận mã khi quên mật khẩu.",
+                $"{name} said where the code for a forgotten password goes."
+            ),
+            SetRecoveryAddress.Removed => context.Say(
+                $"Đồng chí {name} bỏ nơi nhận mã khi quên mật khẩu.",
+                $"{name} removed the address for a forgotten password."
+            ),
+            ConfirmAccount.Confirmed => context.Say(
+                $"Xác nhận tài khoản của đồng chí {name}.",
+                $"Confirmed the account of {name}."
+            ),
             "register-imported" => context.Say(
                 $"Nhập vào sổ từ tệp, đợt {row.OtherName}.",
                 $"Imported a file into the register, number {row.OtherName}."

@@ -3,6 +3,7 @@ using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Users;
 
@@ -23,14 +24,15 @@ internal static class UsersRegistration
             .AddSingleton<ITakenList, AuditLogList>()
             .AddSingleton<ITakenList, PostList>();
         services.AddSingleton<UserCommands>();
-        services.AddSingleton<AccessMails>();
+        services.AddSingleton<AccessMails>().AddSingleton<Confirmations>();
+        services.AddSingleton<CodeSender>().AddHostedService(it => it.GetRequiredService<CodeSender>());
         services.AddSingleton(it => new AccountsInBulk(
             it.GetRequiredService<UserTransactions>(),
             it.GetRequiredService<ReferenceDataCache>(),
             it.GetRequiredService<CaseClock>(),
             it.GetRequiredService<Rerouting>(),
             it.GetRequiredService<IMailTransport>(),
-            it.GetRequiredService<AccessMails>(),
+            it.GetRequiredService<Outbox>(),
             it.GetRequiredService<TwoPersonRule>(),
             configuration.NamesIdentityProvider()
         ));

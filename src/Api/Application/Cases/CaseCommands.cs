@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
+using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
@@ -64,6 +65,8 @@ public sealed class CaseCommands(
                     new("Không có quy trình này.", "There is no such procedure.")
                 )
             );
+        if (viewer.IsUnconfirmed && definition.Class.IsNeedToKnow())
+            return ActResult.No(Refusals.Unconfirmed);
         if (request.Organisation is not { } organisation)
             return ActResult.No(
                 Refusal.At(

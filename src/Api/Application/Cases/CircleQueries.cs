@@ -122,7 +122,7 @@ public sealed class CircleQueries(
     private Task<bool> MayStepInAsync(Viewer viewer, CaseId id) =>
         circles.IsBelowAsync(
             id,
-            [.. viewer.Posts.Where(post => post.Role == Roles.InspectionHead).Select(post => post.Path)]
+            [.. PostsOf(viewer).Where(post => post.Role == Roles.InspectionHead).Select(post => post.Path)]
         );
 
     private static AskToKnow Asking(Viewer viewer, CaseState @case, string? reason, ViewContext context) =>
@@ -131,7 +131,9 @@ public sealed class CircleQueries(
     private Roles RolesOf(Viewer viewer) => views.Context(viewer, Language.Vietnamese).Organisations.Roles;
 
     private static (string Role, OrganisationId Organisation)[] Posts(Viewer viewer) =>
-        [.. viewer.Posts.Select(post => (post.Role, post.Organisation))];
+        [.. PostsOf(viewer).Select(post => (post.Role, post.Organisation))];
+
+    private static ImmutableArray<ViewerPost> PostsOf(Viewer viewer) => viewer.IsUnconfirmed ? [] : viewer.Posts;
 
     private KnowerView Of(Knower row, CaseState @case, ViewContext context) =>
         new(

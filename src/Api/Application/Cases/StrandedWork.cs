@@ -11,8 +11,6 @@ public sealed class StrandedWork(StrandedWorkStore store, Views views)
 {
     public const int Most = 200;
 
-    public async Task<bool> AnyAsync(Viewer viewer) => viewer.Administrator && await store.AnyAsync();
-
     public async Task<IReadOnlyList<StrandedHolderView>> HoldersAsync(Viewer viewer, Language language)
     {
         if (!viewer.Administrator)

@@ -168,7 +168,7 @@ public sealed class FigureQueries(
         };
 
     private static bool MaySeeSanctions(OrganisationId unit, ViewContext context) =>
-        SanctionRights.Of(unit, context.Viewer.Person, context.Organisations, context.Today) != SanctionsTold.Nothing;
+        context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionsTold.Nothing;
 
     private static FigureLineView NotInUseView(FigureLine line, ViewContext context) =>
         new(

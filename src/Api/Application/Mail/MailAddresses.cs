@@ -64,6 +64,8 @@ public sealed class MailAddresses
     public string OfCampaign(CaseId campaign, OrganisationId unit) =>
         $"{Root}/campaigns/{campaign}/cases?unit={unit}&show=late";
 
+    public string OfHealth => $"{Root}/administration/health";
+
     public string OfDigest => $"{Root}/digest";
 
     /// <summary>The same for the same mail on every try, so that a mail system recognises a repetition.</summary>

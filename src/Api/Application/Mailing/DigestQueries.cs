@@ -60,6 +60,7 @@ public sealed class DigestQueries(DigestStore store, ReferenceDataCache referenc
         if (leader.Administrator)
             items.AddRange(await store.ParkedAsync(current, today, cancel));
         var found = items
+            .Where(item => !(item.Item.Secret && viewer.IsUnconfirmed))
             .DistinctBy(item => (item.Item.Case, item.Item.Deadline))
             .ToDictionary(item => (item.Item.Case, item.Item.Deadline));
         var lines = Digest.Lines(

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Microsoft.Extensions.Options;
 using Procedures.Api.Application.Mail.Gateway;
 using Procedures.Api.Application.Viewing;
@@ -21,7 +20,7 @@ public sealed record MailChoiceView(
 );
 
 /// <summary>Each person's own choice of mails and short messages.</summary>
-public sealed partial class MailChoices(
+public sealed class MailChoices(
     MailChoiceStore store,
     DigestStore digests,
     ReferenceDataCache referenceData,
@@ -55,7 +54,7 @@ public sealed partial class MailChoices(
     {
         if (rhythm is null || !Allowed(referenceData.Current, viewer.Today).Contains(rhythm))
             return Refusal.At("rhythm", "invalid", new("Đề nghị chọn một cách nhận thư.", "Choose one of these."));
-        var phone = ReadPhone(typedPhone ?? "");
+        var phone = PhoneNumbers.Read(typedPhone ?? "");
         if (phone is null && !string.IsNullOrWhiteSpace(typedPhone))
             return Refusal.At(
                 "phone",
@@ -73,21 +72,9 @@ public sealed partial class MailChoices(
     internal static string RhythmOf(MailChoice? choice, ReferenceData current, DateOnly today) =>
         choice is not null && Allowed(current, today).Contains(choice.Rhythm) ? choice.Rhythm : MailChoice.Daily;
 
-    /// <summary>A Vietnamese mobile number as "+84…". Null when it is none.</summary>
-    internal static string? ReadPhone(string typed) =>
-        Mobile().Match(Separators().Replace(typed, "")) is { Success: true } match
-            ? $"+84{match.Groups[1].Value}"
-            : null;
-
     private static IEnumerable<string> Allowed(ReferenceData current, DateOnly today) =>
         Optional
             .Where(option => current.Rules.At(option.Rule, today, current.Province).Content is FlagRule { On: true })
             .Select(option => option.Rhythm)
             .Prepend(MailChoice.Daily);
-
-    [GeneratedRegex(@"[\s\p{Cf}\p{Pd}.()]")]
-    private static partial Regex Separators();
-
-    [GeneratedRegex(@"^(?:(?:\+|00)?840?|0)([35789][0-9]{8})$")]
-    private static partial Regex Mobile();
 }

@@ -1,6 +1,8 @@
+using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;
@@ -10,7 +12,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Mailing;
 
 /// <summary>Writes the mail of an outbox row from the entry that caused it and the current state of the case.</summary>
-public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache referenceData)
+public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache referenceData, AccountStore accounts)
 {
     /// <summary>Returns the cases that are named by mails about several cases.</summary>
     public static IEnumerable<CaseId> CasesOf(IEnumerable<OutboxMail> mails) =>
@@ -47,6 +49,8 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
                     or MailKinds.Urging
                     or MailKinds.Restricted
                     or MailKinds.AccessRequest
+                    or MailKinds.Password
+                    or MailKinds.Health
                     or MailKinds.Campaign
                     or MailKinds.CampaignWeek,
                 Model: { } json
@@ -81,6 +85,10 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
                 return RestrictedContent.Of(restricted, addresses, language);
             case AccessRequestMail request:
                 return RequestWords.Mail(request, mail.Name, addresses, language);
+            case PasswordMail password:
+                return PasswordContent.Of(password, mail.Name, PasswordContent.Hidden, addresses);
+            case HealthMail health:
+                return HealthContent.Of(health, mail.Name, addresses, language);
             case CampaignMail campaign:
                 return CampaignContent.Of(
                     campaign,
@@ -136,6 +144,19 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
             // for a secret step the mail may give the case number, because the case is not secret; for a secret case it gives nothing
             return @case.Class.IsNeedToKnow() ? RestrictedContent.Of(about, day) : write(about);
         }
+    }
+
+    /// <summary>
+    /// Makes a one-time password at the moment when its mail leaves. Each try makes a new one, and only its hash is stored. Returns null if
+    /// the account has changed since the mail was queued.
+    /// </summary>
+    internal async Task<MailContent?> WritePasswordAsync(OutboxMail mail)
+    {
+        var says = (PasswordMail)Gathered(mail)!;
+        var password = OneTimePasswords.New();
+        return await accounts.TrySetOneTimeHashAsync(mail.Person, says.Stamp, OneTimePasswords.Hash(password))
+            ? PasswordContent.Of(says, mail.Name, password, addresses)
+            : null;
     }
 
     private static Confidentiality Max(Confidentiality a, Confidentiality b) => a > b ? a : b;

@@ -65,8 +65,12 @@ public sealed class OutboxMessages(
     {
         if (!Mailbox.IsAddress(mail.Address))
             return (null, $"“{mail.Address}” không phải là địa chỉ thư điện tử.");
-        if (writer.Write(mail, source, heads, Spoken, open) is not { } content)
-            return (null, mail.Kind == MailKinds.Morning ? null : "Hồ sơ của thư này không còn.");
+        var content =
+            mail.Kind == MailKinds.Password
+                ? await writer.WritePasswordAsync(mail)
+                : writer.Write(mail, source, heads, Spoken, open);
+        if (content is null)
+            return (null, mail.Kind is MailKinds.Morning or MailKinds.Password ? null : "Hồ sơ của thư này không còn.");
         return (
             new MailMessage
             {

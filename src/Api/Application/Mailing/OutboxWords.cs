@@ -23,6 +23,8 @@ public static class OutboxWords
         MailKinds.Campaign,
         MailKinds.CampaignWeek,
         MailKinds.AccessRequest,
+        MailKinds.Password,
+        MailKinds.Health,
     ];
 
     public static string? KnownKind(string? kind) => Kinds.Contains(kind) ? kind : null;
@@ -61,6 +63,8 @@ public static class OutboxWords
             "overdue" => new("Quá hạn", "Overdue"),
             "notice" => new("Thông báo", "Notice"),
             "access-request" => new("Duyệt quyền", "Approval"),
+            "password" => new("Mật khẩu dùng một lần", "One-time password"),
+            "health" => new("Tình trạng hệ thống", "Health of the system"),
             "invitation" => new("Mời họp", "Invitation"),
             "brief" => new("Bản tin tuần", "Weekly brief"),
             "urging" => new("Đôn đốc", "Urging"),

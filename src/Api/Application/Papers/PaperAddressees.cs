@@ -7,17 +7,19 @@ namespace Procedures.Api.Application.Papers;
 /// <param name="home">the organisation of the case</param>
 internal sealed class PaperAddressees(CasePaper paper, OrganisationId home, OrganisationDirectory tree, Instant madeAt)
 {
+    public AddresseeNames Names(Competence? competence) => new(Grassroots, Between, Decider(competence));
+
     /// <summary>The grassroots committee above the case's organisation. Without one, the committee directly above.</summary>
-    public string? Grassroots => Ancestors.Where(IsGrassroots).Concat(Ancestors).Select(Committee).FirstOrDefault();
+    private string? Grassroots => Ancestors.Where(IsGrassroots).Concat(Ancestors).Select(Committee).FirstOrDefault();
 
     /// <summary>The committees above the case's organisation and below the issuer. Empty if there are none.</summary>
-    public string Between =>
+    private string Between =>
         Ancestors.Contains(paper.Issuer)
             ? string.Join(", ", Ancestors.TakeWhile(above => above != paper.Issuer).Select(Committee))
             : "";
 
     /// <summary>The body that decides the case: "Ban thường vụ Đảng ủy xã Mẫu".</summary>
-    public string? Decider(Competence? competence) =>
+    private string? Decider(Competence? competence) =>
         competence switch
         {
             null => null,

@@ -40,7 +40,14 @@ public sealed record PaperContent(string Html, ImmutableArray<PaperGround> Groun
 /// paper.
 /// </summary>
 /// <param name="Above">the organisation above the issuer</param>
-public sealed record PaperHead(string? Above, string? Place);
+public sealed record PaperHead(string? Above, string? Place)
+{
+    /// <summary>Null if the paper was stored without them.</summary>
+    public AddresseeNames? Addressees { get; init; }
+}
+
+/// <summary>The merge fields <c>case.grassroots</c>, <c>case.between</c> and <c>case.decider</c>.</summary>
+public sealed record AddresseeNames(string? Grassroots, string Between, string? Decider);
 
 /// <summary>The signature block of a paper. Posts can be changed retroactively, so an extract takes it from the stored paper.</summary>
 public sealed record PaperSignature(string Post, string? Name);

@@ -36,7 +36,7 @@ public sealed class PaperWriter(
 
     public PaperHead Head
     {
-        get => field ??= new(Above(paper.Issuer), Place(paper.Issuer));
+        get => field ??= new(Above(paper.Issuer), Place(paper.Issuer)) { Addressees = AddresseesByTree() };
         set;
     }
 
@@ -89,7 +89,7 @@ public sealed class PaperWriter(
                 .SelectMany(ground => citations.Of(ground.Cited!, IsOfAnotherDay(ground.Rule) ? null : paper.Date))
         );
         root["paper"] = OfPaper();
-        var addressees = new PaperAddressees(paper, state.Organisation, vietnamese.Organisations, entry.At);
+        var addressees = Head.Addressees ?? AddresseesByTree();
         root["case"] = Words(
             ("number", state.Number),
             ("name", state.Name),
@@ -98,7 +98,7 @@ public sealed class PaperWriter(
             ("above", Above(state.Organisation)),
             ("grassroots", addressees.Grassroots),
             ("between", addressees.Between),
-            ("decider", addressees.Decider(Competence)),
+            ("decider", addressees.Decider),
             ("period", state.Occasion?.Period?.Name.Vi),
             ("openedOn", Day(state.OpenedAt.Day))
         );
@@ -236,6 +236,9 @@ public sealed class PaperWriter(
                 }
         }
     }
+
+    private AddresseeNames AddresseesByTree() =>
+        new PaperAddressees(paper, state.Organisation, vietnamese.Organisations, entry.At).Names(Competence);
 
     private PaperSignature SignatureByPosts()
     {

@@ -120,7 +120,7 @@ public sealed class MemberQueries(
 
     /// <summary>How much the viewer may see of the sanctions of a cell's members.</summary>
     private static SanctionsTold VisibilityOfSanctions(OrganisationId cell, ViewContext context) =>
-        SanctionRights.Of(cell, context.Viewer.Person, context.Organisations, context.Today);
+        context.Viewer.SanctionsAt(cell, context.Organisations, context.Today);
 
     /// <summary>If one step wrote several rows with the same first day, only the last one counts.</summary>
     private static IEnumerable<MemberRow> Standing(IEnumerable<MemberRow> history) =>

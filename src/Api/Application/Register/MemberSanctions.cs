@@ -36,9 +36,8 @@ public sealed class MemberSanctions(SanctionStore reads, Views views)
         var context = views.Context(viewer, language);
         // Read the sanctions for every viewer, so that the response time reveals nothing.
         var noted = await reads.OfPersonAsync(new PersonId(page.Member.Id), cancel);
-        var visibility = SanctionRights.Of(
+        var visibility = viewer.SanctionsAt(
             new OrganisationId(page.Member.Cell.Id),
-            viewer.Person,
             context.Organisations,
             context.Today
         );

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
@@ -33,7 +32,7 @@ public sealed class SetupQueries(
     SettingStore settings,
     ReferenceDataCache referenceData,
     MemberStore members,
-    PostQueries posts,
+    AccountSteps accountSteps,
     FirstDayStore firstDays,
     PaperBookStore books,
     CaseStore cases,
@@ -66,8 +65,6 @@ public sealed class SetupQueries(
             OrganisationTypes.IsGrassroots(directory.TypeAt(organisation.Id, today))
         );
         var counted = await members.CountAsync(directory.Root);
-        var held = await posts.ListAsync(viewer, new PostQuery(), language);
-        var ready = held.All - held.Open;
         string N(int number) => Written.Number(number);
         SetupStepView[] lines =
         [
@@ -128,23 +125,8 @@ public sealed class SetupQueries(
                 context.Say("Nhập đảng viên", "Take in the members"),
                 "5–20"
             ),
-            new(
-                "posts",
-                context.Say("Chức danh, tài khoản", "Posts and accounts"),
-                counted == 0
-                    ? context.Say(
-                        "Ai là bí thư, cán bộ tổ chức của từng đơn vị",
-                        "Who is secretary, who organisation officer"
-                    )
-                    : context.Say(
-                        $"{N(ready)}/{N(held.All)} chức danh đã có người và tài khoản",
-                        $"{N(ready)} of {N(held.All)} posts have a holder and an account"
-                    ),
-                counted > 0 && held.Open == 0,
-                "/administration/posts?state=open",
-                context.Say("Giao chức danh, tài khoản", "Give posts and accounts"),
-                "8–60"
-            ),
+            await accountSteps.ApproversAsync(context),
+            await accountSteps.PostsAsync(context, hasMembers: counted > 0),
             new(
                 "papers",
                 context.Say("Sổ văn bản", "Numbers of papers"),

@@ -6,6 +6,7 @@ public static class SetupRegistration
     public static IServiceCollection AddSetup(this IServiceCollection services) =>
         services
             .AddSingleton<SetupQueries>()
+            .AddSingleton<AccountSteps>()
             .AddSingleton<FirstDayCommands>()
             .AddSingleton<SwitchCommands>()
             .AddSingleton<RolloutQueries>()

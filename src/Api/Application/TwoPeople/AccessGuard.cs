@@ -3,6 +3,7 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Guarding;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -10,8 +11,18 @@ using Procedures.Running;
 namespace Procedures.Api.Application.TwoPeople;
 
 /// <summary>Applies the two-person rule during one act. <see cref="TwoPersonRule.GuardAsync"/> creates it.</summary>
-internal sealed class AccessGuard(ActingUser by, bool applies, ReferenceData referenceData, DateOnly today)
+/// <param name="able">the approvers who can sign in and approve</param>
+internal sealed class AccessGuard(
+    ActingUser by,
+    bool isInForce,
+    HashSet<PersonId> able,
+    ReferenceData referenceData,
+    DateOnly today
+)
 {
+    /// <summary>The rule does not apply to the server's command line, which has direct access to the database anyway.</summary>
+    private bool Applies => isInForce && by.Person is not null;
+
     public ActingUser By => by;
     public DateOnly Today => today;
     public OrganisationDirectory Directory => referenceData.Directory;
@@ -30,15 +41,33 @@ internal sealed class AccessGuard(ActingUser by, bool applies, ReferenceData ref
     {
         if (by.Approval is { } approval)
             return approval.Change.ToJson() == change?.ToJson() ? null : TwoPersonRule.OutOfDate;
-        if (change is null || !applies)
+        if (change is null || !Applies)
             return null;
+        if (by.IsUnconfirmed)
+            return Refusals.Unconfirmed;
         Held = (act, change);
-        return TwoPersonRule.Waits;
+        var approvers = new Approvers(Directory, today);
+        var asked = approvers.Nearest(approvers.Of(by.Person!.Value, change), able);
+        return asked.Length > 0 ? TwoPersonRule.Waits : TwoPersonRule.WaitsForNobody;
+    }
+
+    /// <summary>
+    /// Gives an account a one-time password. Once the rule is in force, a password for somebody else locks restricted content.
+    /// </summary>
+    /// <param name="isShown">false if the password goes by mail</param>
+    public Account WithOneTime(Account account, string? hash, Instant until, bool isShown = true)
+    {
+        var reader = by.Approval is { } approval ? approval.By : by.Person;
+        var locks = isInForce && reader != account.Person;
+        return account.WithOneTime(hash, until) with
+        {
+            Unconfirmed = locks ? new(isShown ? reader : null) : account.Unconfirmed,
+        };
     }
 
     /// <summary>Returns the warning that a preview shows for an act that would need approval.</summary>
     public Text[] Warnings(AccessChange? change) =>
-        change is not null && applies
+        change is not null && Applies
             ?
             [
                 new(

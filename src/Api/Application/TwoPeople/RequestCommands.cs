@@ -41,6 +41,8 @@ public sealed class RequestCommands(
     {
         if (await requests.FindAsync(number) is not { } request || !MayAnswer(viewer, request))
             return new(Refusal.NotAllowed);
+        if (viewer.IsUnconfirmed)
+            return new(Refusals.Unconfirmed);
         return await ApproveAsync(request, ActingUser.Of(viewer), reason: null);
     }
 
@@ -77,7 +79,7 @@ public sealed class RequestCommands(
     }
 
     private bool MayAnswer(Viewer viewer, AccessRequest request) =>
-        rule.Approvers(request).Any(post => post.Person == viewer.Person);
+        rule.ApproversOf(request).Any(post => post.Person == viewer.Person);
 
     private async Task<ApprovalResult> ApproveAsync(AccessRequest request, ActingUser by, string? reason)
     {
@@ -90,7 +92,7 @@ public sealed class RequestCommands(
         var record = await RecordingAsync(request with { State = AccessRequest.Approved, Reason = reason }, by);
         try
         {
-            var result = await act.RunAsync(asker with { Approval = new(request.Change, record) }, services);
+            var result = await act.RunAsync(asker with { Approval = new(request.Change, by.Person, record) }, services);
             if (result.Refusal is { } refusal)
                 return new(
                     refusal == Refusal.NotAllowed ? AskerIsGone : refusal with { Errors = refusal.Errors.Clear() }
@@ -148,7 +150,7 @@ public sealed class RequestCommands(
     {
         var answered = request with { AnsweredAt = clock.Now, AnsweredByName = by.Name };
         // The approvers get a mail when the server's operator has answered in their place.
-        var bypassed = by.Person is null ? rule.Approvers(request).Select(post => post.Person) : [];
+        var bypassed = by.Person is null ? rule.ApproversOf(request).Select(post => post.Person) : [];
         var receivers = await rule.ReceiversAsync(
             answered,
             bypassed.Append(request.By).Where(person => person != by.Person)

@@ -11,6 +11,9 @@ public sealed record AccessRequestView
     public required string By { get; init; }
     public required string Title { get; init; }
     public required IReadOnlyList<string> Lines { get; init; }
+
+    /// <summary>How many people of each commune it concerns. Empty for a request about one person or none.</summary>
+    public IReadOnlyList<RequestShareView> Shares { get; init; } = [];
     public required string State { get; init; }
     public required string StateWords { get; init; }
 
@@ -25,6 +28,8 @@ public sealed record AccessRequestView
     public string? AnsweredBy { get; init; }
     public string? Reason { get; init; }
 }
+
+public sealed record RequestShareView(string Organisation, int People);
 
 /// <summary>A request is shown to administrators, to the person who asked, to its approvers and to the people concerned.</summary>
 public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule rule, Views views)
@@ -76,7 +81,7 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
         viewer.Administrator || request.By == viewer.Person || IsApprover(viewer, request);
 
     private bool IsApprover(Viewer viewer, AccessRequest request) =>
-        rule.Approvers(request).Any(post => post.Person == viewer.Person);
+        rule.ApproversOf(request).Any(post => post.Person == viewer.Person);
 
     private async Task<AccessRequestView> ViewAsync(AccessRequest request, Viewer viewer, Language language)
     {
@@ -92,6 +97,7 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
             By = request.ByName,
             Title = context.Say(request.Change.Title),
             Lines = [.. lines.Select(line => context.Say(line))],
+            Shares = lines.IsEmpty ? [] : SharesOf(request.Change, context),
             State = request.State,
             StateWords = context.Say(RequestWords.State(request.State)),
             ForAsker = request.Change.Concerned.Contains(request.By),
@@ -101,7 +107,7 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
                     $"{post.Name}, {context.RoleWithin(post.Role)}, {context.Organisation(post.Organisation).Name}"
                 ),
             ],
-            MayAnswer = waits && IsApprover(viewer, request),
+            MayAnswer = waits && !viewer.IsUnconfirmed && IsApprover(viewer, request),
             MayWithdraw = waits && request.By == viewer.Person,
             AnsweredAt = request.AnsweredAt?.InVietnam,
             AnsweredBy = request.AnsweredByName is ""
@@ -109,5 +115,25 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
                 : request.AnsweredByName,
             Reason = request.Reason,
         };
+    }
+
+    private static RequestShareView[] SharesOf(AccessChange change, ViewContext context)
+    {
+        if (change.Concerned.Length < 2)
+            return [];
+        var (directory, today) = (context.Organisations, context.Today);
+        return
+        [
+            .. change
+                .Concerned.CountBy(CommuneOf)
+                .OrderBy(share => directory.Get(share.Key).Code, StringComparer.Ordinal)
+                .Select(share => new RequestShareView(context.Organisation(share.Key).Name, share.Value)),
+        ];
+
+        OrganisationId CommuneOf(PersonId person)
+        {
+            var place = directory.PostsOf(person, today).FirstOrDefault()?.Organisation ?? change.Place;
+            return directory.AncestorsAt(place, today) is [.., var commune, _] ? commune : place;
+        }
     }
 }

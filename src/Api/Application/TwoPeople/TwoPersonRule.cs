@@ -24,10 +24,19 @@ public sealed class TwoPersonRule(
     CaseClock clock
 )
 {
+    /// <summary>With one approver at the province, nobody could answer a request about him.</summary>
+    public const int ApproversNeeded = 2;
+
     public static readonly Refusal Waits = new(
         "awaits-approval",
         "Việc này chưa có hiệu lực: đã gửi bí thư hoặc chủ nhiệm ủy ban kiểm tra duyệt. Đồng chí theo dõi ở mục Duyệt quyền.",
         "This is not in force yet: the secretary or the inspection head was asked to approve it. Follow it under Approvals."
+    );
+
+    public static readonly Refusal WaitsForNobody = new(
+        Waits.Code,
+        "Việc này chưa có hiệu lực, và hiện không ai duyệt được. Đề nghị báo người vận hành máy chủ duyệt thay; số đề nghị có ở mục Duyệt quyền.",
+        "This is not in force yet, and nobody can approve it now. Ask the server's operator; the request's number is under Approvals."
     );
 
     internal static readonly Refusal OutOfDate = new(
@@ -50,49 +59,42 @@ public sealed class TwoPersonRule(
     /// <summary>Runs an act. If its guard holds it back, a second person is asked.</summary>
     internal async Task<T> GuardAsync<T>(ActingUser by, Func<AccessGuard, Task<T>> act)
     {
-        // The rule does not apply to the server's command line, which has direct access to the database anyway.
-        var applies = by.Person is not null && await IsInForceAsync();
-        var guard = new AccessGuard(by, applies, referenceData.Current, clock.Today);
+        var isInForce = await IsInForceAsync();
+        var able = isInForce ? await AbleAsync() : [];
+        var guard = new AccessGuard(by, isInForce, able, referenceData.Current, clock.Today);
         var result = await act(guard);
         if (guard.Held is var (held, change))
-            await AskAsync(new(0, clock.Now, by.Person!.Value, by.Name, change), held.ToJson());
+        {
+            var request = new AccessRequest(0, clock.Now, by.Person!.Value, by.Name, change);
+            await AskAsync(request, held.ToJson(), Approvers.Nearest(ApproversOf(request), able));
+        }
         return result;
     }
 
     /// <summary>The posts whose holders may answer, the nearest first.</summary>
-    internal IEnumerable<Position> Approvers(AccessRequest request)
-    {
-        var directory = referenceData.Current.Directory;
-        var place = directory.Find(request.Change.Place)?.Id ?? directory.Root;
-        return directory
-            .AncestorsAt(place, clock.Today)
-            .Prepend(place)
-            .SelectMany(directory.AllPostsAt)
-            .Where(post => GuardedPosts.Approves(post.Role) && post.Covers(clock.Today))
-            .Where(post => post.Person != request.By && !request.Change.Concerned.Contains(post.Person));
-    }
+    internal IEnumerable<Position> ApproversOf(AccessRequest request) => Approvers.Of(request.By, request.Change);
 
-    /// <summary>The approvers who are asked: those of the nearest level who are present and can sign in.</summary>
-    internal async Task<Position[]> AskedAsync(AccessRequest request)
+    /// <summary>The approvers who are asked.</summary>
+    internal Task<Position[]> AskedAsync(AccessRequest request) => NearestAbleAsync([.. ApproversOf(request)]);
+
+    /// <summary>The people whom the owner of an unconfirmed account should call.</summary>
+    internal Task<Position[]> ConfirmersAsync(Account account, OrganisationId cell) =>
+        NearestAbleAsync([.. Approvers.Confirming(account, cell)]);
+
+    /// <summary>The province's secretary and inspection head, each with whether he can approve.</summary>
+    public async Task<IReadOnlyList<(Position Post, bool IsAble)>> OfProvinceAsync()
     {
-        var able = new List<Position>();
-        foreach (var post in Approvers(request).DistinctBy(post => post.Person))
-            if (
-                await accounts.OfAsync(post.Person) is { Enabled: true, OneTime: false }
-                && !referenceData.Current.Directory.IsAbsent(post.Person, clock.Today)
-            )
-                able.Add(post);
-        return [.. able.Where(post => post.Organisation == able[0].Organisation)];
+        Position[] posts = [.. Approvers.At(referenceData.Current.Directory.Root)];
+        var able = await AbleAmongAsync(posts);
+        return [.. posts.DistinctBy(post => post.Person).Select(post => (post, able.Contains(post.Person)))];
     }
 
     /// <summary>Who gets a mail about a request: these people, and those whom it concerns.</summary>
     internal async Task<List<Account>> ReceiversAsync(AccessRequest request, IEnumerable<PersonId> people)
     {
-        var receivers = new List<Account>();
-        foreach (var person in people.Union(request.Change.Concerned))
-            if (await accounts.OfAsync(person) is { } account)
-                receivers.Add(account);
-        return receivers;
+        PersonId[] receivers = [.. people.Union(request.Change.Concerned)];
+        var found = await accounts.OfAsync(receivers);
+        return [.. receivers.Select(found.GetValueOrDefault).OfType<Account>()];
     }
 
     internal IEnumerable<Call> Mails(AccessRequest request, List<Account> receivers)
@@ -104,9 +106,25 @@ public sealed class TwoPersonRule(
         );
     }
 
-    private async Task AskAsync(AccessRequest request, string act)
+    private Approvers Approvers => new(referenceData.Current.Directory, clock.Today);
+
+    private async Task<Position[]> NearestAbleAsync(Position[] posts) =>
+        Approvers.Nearest(posts, await AbleAmongAsync(posts));
+
+    private Task<HashSet<PersonId>> AbleAsync() =>
+        AbleAmongAsync(referenceData.Current.Directory.AllPosts.Where(post => GuardedPosts.Approves(post.Role)));
+
+    /// <summary>The holders who can sign in, and whose accounts nobody else may control.</summary>
+    private async Task<HashSet<PersonId>> AbleAmongAsync(IEnumerable<Position> posts)
     {
-        var receivers = await ReceiversAsync(request, (await AskedAsync(request)).Select(post => post.Person));
+        var found = await accounts.OfAsync([.. posts.Select(post => post.Person).Distinct()]);
+        var able = found.Values.Where(account => account is { Enabled: true, OneTime: false, Unconfirmed: null });
+        return [.. able.Select(account => account.Person)];
+    }
+
+    private async Task AskAsync(AccessRequest request, string act, Position[] asked)
+    {
+        var receivers = await ReceiversAsync(request, asked.Select(post => post.Person));
         await database.RunAsync(
             async session =>
             {

@@ -112,7 +112,7 @@ internal static class UserAccess
     }
 
     /// <summary>The same for many people at once.</summary>
-    public static AccessChange? ChangeOf(string way, HandingOutPlan plan, AccessGuard guard)
+    public static AccessChange? ChangeOf(string way, HandOuts plan, AccessGuard guard)
     {
         var posts = plan
             .Given.Where(given => given.Post.Person == guard.By.Person || guard.Posts.Contains(given.Post.Role))

@@ -5,6 +5,12 @@ public sealed record ActingUser(PersonId? Person, string Name, bool Administrato
 {
     internal Approval? Approval { get; init; }
 
+    internal bool IsUnconfirmed { get; init; }
+
     public static ActingUser Of(Viewer viewer) =>
-        new(viewer.Person, viewer.Name, viewer.Administrator) { Approval = viewer.Approval };
+        new(viewer.Person, viewer.Name, viewer.Administrator)
+        {
+            Approval = viewer.Approval,
+            IsUnconfirmed = viewer.IsUnconfirmed,
+        };
 }

@@ -45,7 +45,8 @@ public sealed record ViewContext(
 
     /// <summary>Returns the field as this viewer may read it, because its label could reveal a sanction.</summary>
     public Field Worded(Field field, CaseState @case, Definition definition) =>
-        field.ShownWhen is null || SanctionWords.AreToldTo(Viewer.Person, @case, Organisations, Today)
+        field.ShownWhen is null
+        || !Viewer.IsUnconfirmed && SanctionWords.AreToldTo(Viewer.Person, @case, Organisations, Today)
             ? field
             : SanctionWords.Neutral(field, definition);
 

@@ -45,7 +45,16 @@ public sealed record Viewer(
     public Instant Now { get; init; }
 
     /// <summary>Hides all need-to-know data, even if the viewer is in the circle. Used for exported lists.</summary>
-    public bool IsOpenOnly { get; init; }
+    public bool IsOpenOnly
+    {
+        get => field || IsUnconfirmed;
+        init;
+    }
+
+    /// <summary>Somebody else may know the password. The viewer reads nothing restricted, and takes no part in the two-person rule.</summary>
+    public bool IsUnconfirmed { get; init; }
+
+    public bool HasRecoveryAddress { get; init; }
 
     /// <summary>Set while a second person's approval runs an act in this viewer's name.</summary>
     internal Approval? Approval { get; init; }
@@ -101,6 +110,10 @@ public sealed record Viewer(
         }
     }
 
+    /// <summary>Which sanctions of a cell's members, or of an organisation, the viewer may know.</summary>
+    public SanctionsTold SanctionsAt(OrganisationId place, OrganisationDirectory directory, DateOnly today) =>
+        IsUnconfirmed ? SanctionsTold.Nothing : SanctionRights.Of(place, Person, directory, today);
+
     public bool Sees(string path) => Posts.Any(post => path.StartsWith(post.Path, StringComparison.Ordinal));
 
     /// <summary>Holds one of the roles at the organisation itself.</summary>
@@ -120,6 +133,7 @@ public static class ViewerForReads
         new(viewer.Person, viewer.Paths, viewer.Administrator)
         {
             IsOpenOnly = viewer.IsOpenOnly,
+            IsUnconfirmed = viewer.IsUnconfirmed,
             Lost = viewer.Lost,
             Keeps =
             [

@@ -30,6 +30,7 @@ internal static class AccessRegistration
         services.AddSingleton<Guesses>();
         services.AddSingleton<KnownBrowsers>();
         services.AddSingleton<PasswordProofs>();
+        services.AddSingleton<SentCodes>();
         services.AddSingleton<SignIns>();
         services.AddSingleton<BrowserSessions>();
         services.AddSingleton<TokenSessions>();
@@ -82,7 +83,14 @@ internal static class AccessRegistration
         app.Use(
             (http, next) =>
             {
-                if (http.Request.Path.Value is "/sign-in" or "/sign-in/link" or DemoForms.StartPage or DemoForms.Enter)
+                if (
+                    http.Request.Path.Value
+                    is "/sign-in"
+                        or "/sign-in/link"
+                        or "/sign-in/forgotten"
+                        or DemoForms.StartPage
+                        or DemoForms.Enter
+                )
                     http.User = new ClaimsPrincipal(new ClaimsIdentity());
                 return next(http);
             }

@@ -37,6 +37,7 @@ internal static class Hosting
         builder.Logging.AddFilter("Quartz", LogLevel.Warning);
         // The keys are in the database, encrypted if Database:Key is set. This hides the framework's warning that they have no certificate.
         builder.Logging.AddFilter("Microsoft.AspNetCore.DataProtection", LogLevel.Error);
+        builder.Services.AddSingleton<LoggerFactory>().AddSingleton<ILoggerFactory, OutageLog>();
         builder.WebHost.ConfigureKestrel(options =>
         {
             options.AddServerHeader = false;

@@ -23,6 +23,8 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
     public const string ApproveRequest = "approve-request";
     public const string Changes = "changes";
     public const string SetAside = "set-aside";
+    public const string ConfirmAccount = "confirm-account";
+    public const string Doctor = "doctor";
     public const string Version = "--version";
     private const string Demo = "demo",
         DatabaseFile = "procedures.db";
@@ -41,6 +43,8 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         procedures create-administrator --user-name NAME --name "FULL NAME"
         procedures reset-administrator --user-name NAME
         procedures approve-request --number N --reason "WHY"   when no second person is left
+        procedures confirm-account --user-name NAME --code CODE   when no further person is left
+        procedures doctor                       what the installation needs; exit code 1 if something is urgent
         procedures --version                    version, commit and data format
         """;
 
@@ -51,6 +55,9 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
 
     /// <summary>The temporary folder into which a backup is unpacked for viewing. It is deleted when the program ends.</summary>
     private string? Aside { get; init; }
+
+    /// <summary>While a backup is verified: the settings that still name the live database.</summary>
+    public string[]? LiveSettings { get; private init; }
 
     public WebApplicationOptions Options =>
         new()
@@ -84,6 +91,8 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
             or ChangeDatabaseKey
             or CreateAdministrator
             or ResetAdministrator
+            or ConfirmAccount
+            or Doctor
             or ApproveRequest when file is null => new(args[0], null, [.. Spelled(args[1..], demo: false)]),
             _ => throw new ConfigurationFaultException(Usage),
         };
@@ -109,6 +118,7 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         )
         {
             Aside = aside,
+            LiveSettings = [.. Spelled(args, demo: false)],
         };
     }
 

@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Encryption;
+using Procedures.Api.Storage.Health;
 
 namespace Procedures.Api.Host.Operation;
 
@@ -37,6 +38,8 @@ internal static class Commands
                 var key = await services
                     .GetRequiredService<Backups>()
                     .WriteAsync(line.File!, forTests: line.Command == CommandLine.TestCopy);
+                if (line.Command == CommandLine.Backup)
+                    await services.GetRequiredService<HealthStore>().NoteAsync(HealthStore.Backup);
                 await said.WriteLineAsync(
                     line.Command == CommandLine.Backup
                         ? StartFaults.Both(
@@ -79,11 +82,22 @@ internal static class Commands
                     await services.GetRequiredService<Backups>().RestoreAsync(backup);
                 await services.RequireStorageAsync();
                 await services.PrepareStorageAsync();
-                return await services.VerifyAsync(said);
+                var exitCode = await services.VerifyAsync(said);
+                if (exitCode == 0)
+                    await line.NoteVerifiedBackupAsync(wrong);
+                return exitCode;
             case CommandLine.ApproveRequest:
                 await services.RequireStorageAsync();
                 await services.PrepareStorageAsync();
                 return await services.ApproveRequestAsync(line.Settings, said, wrong);
+            case CommandLine.ConfirmAccount:
+                await services.RequireStorageAsync();
+                await services.PrepareStorageAsync();
+                return await services.ConfirmAccountAsync(line.Settings, said, wrong);
+            case CommandLine.Doctor:
+                await services.RequireStorageAsync();
+                await services.PrepareStorageAsync();
+                return await services.PrintChecksAsync(said);
             case CommandLine.CreateAdministrator:
                 await services.PrepareStorageAsync();
                 return await services.CreateAdministratorAsync(line.Settings, said, wrong);

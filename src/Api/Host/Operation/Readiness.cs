@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Procedures.Api.Application.Health;
 using Procedures.Api.Host.Timers;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -19,8 +20,6 @@ internal sealed class Readiness(
 )
 {
     public const string Ready = "ok";
-    private const string Room = "Health:LeastFreeMegabytes";
-    private const int LeastRoom = 100;
     private static readonly TimeSpan OldestTick = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Kept = TimeSpan.FromSeconds(1);
 
@@ -40,7 +39,7 @@ internal sealed class Readiness(
         try
         {
             await referenceData.RefreshAsync();
-            if (database.FreeBytes is { } free && free >> 20 < configuration.GetValue(Room, LeastRoom))
+            if (database.FreeBytes is { } free && free >> 20 < ServerChecks.LeastFreeMegabytes(configuration))
                 return "disk full";
             await settings.SetAsync("ready", "");
             return scheduler?.SinceLastTick > OldestTick ? "timers stopped" : Ready;

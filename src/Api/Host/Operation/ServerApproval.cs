@@ -1,8 +1,10 @@
+using Procedures.Api.Application.Access;
 using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Host.Operation;
 
-/// <summary>The command "approve-request": the server's operator is the second person when no approver is left.</summary>
+/// <summary>The commands "approve-request" and "confirm-account": the server's operator is the second person when no approver is left.</summary>
 internal static class ServerApproval
 {
     public static async Task<int> ApproveRequestAsync(
@@ -33,6 +35,30 @@ internal static class ServerApproval
             await said.WriteLineAsync(
                 $"{account.UserName}. Mật khẩu dùng một lần / one-time password: {account.Password}"
             );
+        return 0;
+    }
+
+    public static async Task<int> ConfirmAccountAsync(
+        this IServiceProvider services,
+        string[] args,
+        TextWriter said,
+        TextWriter wrong
+    )
+    {
+        var userName = FirstAdministrator.Value(args, "--user-name");
+        var code = FirstAdministrator.Value(args, "--code");
+        if (userName is null || code is null)
+        {
+            await wrong.WriteLineAsync("Cách dùng / usage: confirm-account --user-name TÊN --code MÃ");
+            return 2;
+        }
+        var server = new ActingUser(null, "", Administrator: true);
+        if (await services.GetRequiredService<Confirmations>().ConfirmAsync(server, userName, code) is { } refusal)
+        {
+            await wrong.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
+            return 1;
+        }
+        await said.WriteLineAsync($"Đã xác nhận tài khoản {userName}. / The account {userName} is confirmed.");
         return 0;
     }
 }

@@ -32,7 +32,7 @@ internal static class Telemetry
             );
         if (string.IsNullOrEmpty(key) && !collects)
             return;
-        builder.Services.AddSingleton<WaitingMails>();
+        builder.Services.AddSingleton<WaitingMails>().AddSingleton<HealthGauges>();
         var telemetry = builder
             .Services.AddOpenTelemetry()
             .ConfigureResource(resource => resource.AddService("procedures"));
@@ -61,6 +61,7 @@ internal static class Telemetry
     public static void MapMetrics(this WebApplication app)
     {
         app.Services.GetService<WaitingMails>();
+        app.Services.GetService<HealthGauges>();
         if (app.Configuration[Key] is not { Length: > 0 } key)
         {
             app.MapGet(Address, () => TypedResults.NotFound()).AllowAnonymous().ExcludeFromDescription();

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Health;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Papers;
@@ -89,6 +90,14 @@ internal sealed class WebhookJob(WebhookSender sender) : IJob
 {
     public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
         await sender.SendDueAsync(cancellationToken);
+}
+
+/// <summary>Tells the administrators when a check of the installation has turned bad.</summary>
+[DisallowConcurrentExecution]
+internal sealed class HealthJob(HealthWatch watch) : IJob
+{
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
+        await watch.RunAsync();
 }
 
 /// <summary>Deletes uploads that no step has used within a day, and old stored responses of idempotent requests.</summary>

@@ -1,4 +1,5 @@
 using Npgsql;
+using Procedures.Api.Application.Health;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Timers;
@@ -61,6 +62,7 @@ internal static class JobsRegistration
             Every<OutboxJob>(quartz, "outbox", Tick);
             Every<MessageJob>(quartz, "messages", Tick);
             Every<WebhookJob>(quartz, "webhooks", Tick);
+            Every<HealthJob>(quartz, "health", HealthWatch.Interval);
             Every<TidyJob>(quartz, "tidy", Tidy);
         });
         services.AddQuartzHostedService(options => options.WaitForJobsToComplete = true);

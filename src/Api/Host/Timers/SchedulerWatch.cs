@@ -32,7 +32,7 @@ internal sealed class SchedulerWatch(ISchedulerFactory schedulers, TimeProvider 
             }
             catch (Exception fault) when (fault is SchedulerException || DatabaseFaults.IsAway(fault))
             {
-                log.LogWarning("The triggers could not be checked: {Fault}", fault.Message);
+                log.LogWarning(fault, "The triggers could not be checked.");
             }
         }
     }

@@ -110,9 +110,9 @@ internal static class MemberWords
             : null;
     }
 
-    /// <summary>Parses a post of the cell or of the committee above it. Returns null if the register has no such post.</summary>
+    /// <summary>Parses a post of the cell, of the committee above it or of the province. Returns null if the register has no such post.</summary>
     /// <param name="roles">the existing roles, which are matched by name</param>
-    public static (string Role, bool OfCommittee)? Post(string text, Roles roles)
+    public static (string Role, PostLevel Level)? Post(string text, Roles roles)
     {
         foreach (var part in text.Split(',', ';', '/', '+'))
         {
@@ -124,14 +124,17 @@ internal static class MemberWords
                 .DefaultIfEmpty(key.Length)
                 .Min();
             var committee = place < key.Length && !key[(place + 1)..].StartsWith('c');
+            var isOfProvince =
+                committee && Provinces.Any(name => key[(place + 1)..].StartsWith(name, StringComparison.Ordinal));
+            var above = isOfProvince ? PostLevel.Province : PostLevel.Committee;
             var deputy = key[..place].Contains("thuong truc", StringComparison.Ordinal);
             var rest = key[..place].Replace(" thuong truc", "", StringComparison.Ordinal);
             if (rest is "bi thu" or "bt")
-                return (committee ? Roles.CommitteeSecretary : Roles.CellSecretary, committee);
+                return committee ? (Roles.CommitteeSecretary, above) : (Roles.CellSecretary, PostLevel.Cell);
             if (rest is "pho bi thu" or "pbt" && !committee && !deputy)
-                return (Roles.CellDeputy, false);
+                return (Roles.CellDeputy, PostLevel.Cell);
             if (rest is "pho bi thu" or "pbt" && deputy)
-                return (Roles.StandingDeputySecretary, true);
+                return (Roles.StandingDeputySecretary, above);
             if (
                 roles.Kinds.FirstOrDefault(post =>
                     !post.At.IsEmpty
@@ -141,7 +144,7 @@ internal static class MemberWords
                 ) is
                 { } known
             )
-                return (known.Id, !known.At.Any(OrganisationTypes.IsCell));
+                return (known.Id, known.At.Any(OrganisationTypes.IsCell) ? PostLevel.Cell : above);
         }
         return null;
     }
@@ -157,5 +160,17 @@ internal static class MemberWords
                 or "dang vien chinh thuc"
                 or "dang vien du bi";
 
-    private static readonly string[] Places = ["chi bo", "chi uy", "cb", "dang uy", "dang bo", "du", "db"];
+    private static readonly string[] Provinces = ["tinh uy", "thanh uy", "dang bo tinh", "dang bo thanh pho"];
+
+    private static readonly string[] Places =
+    [
+        "chi bo",
+        "chi uy",
+        "cb",
+        "dang uy",
+        "dang bo",
+        "du",
+        "db",
+        .. Provinces,
+    ];
 }

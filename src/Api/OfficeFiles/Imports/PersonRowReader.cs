@@ -222,9 +222,11 @@ internal sealed class PersonRowReader(
     {
         if (Text(Field.Post) is not { } text || MemberWords.IsNoPost(text))
             return null;
-        if (MemberWords.Post(text, context.Directory.Roles) is not var (role, ofCommittee))
+        if (MemberWords.Post(text, context.Directory.Roles) is not var (role, level))
             Fault("unknown-post", "post", $"Không hiểu chức vụ “{text}”.", $"The post “{text}” is not understood.");
-        else if (cells is [var cell] && (ofCommittee ? names.Above(cell) : cell) is { } at)
+        else if (level == PostLevel.Province)
+            return (role, context.Directory.Root);
+        else if (cells is [var cell] && (level == PostLevel.Committee ? names.Above(cell) : cell) is { } at)
             return (role, at);
         return null;
     }

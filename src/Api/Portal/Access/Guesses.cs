@@ -21,6 +21,19 @@ public sealed class Guesses : IDisposable
     /// <summary>Wrong codes in an hour. Six digits are easier to guess than a password, so all known browsers share one count, and all other places another.</summary>
     public const int MostCodes = 10;
 
+    /// <summary>Codes by mail or phone in an hour. A whole commune may share one network address.</summary>
+    public const int MostSentToAccount = 5,
+        MostSentFromNetwork = 60;
+
+    private readonly PartitionedRateLimiter<string> sentToAccount = Limiter<string>(
+        MostSentToAccount,
+        TimeSpan.FromHours(1)
+    );
+    private readonly PartitionedRateLimiter<string> sentFromNetwork = Limiter<string>(
+        MostSentFromNetwork,
+        TimeSpan.FromHours(1)
+    );
+    private readonly PartitionedRateLimiter<string> sentCodeTries = Limiter<string>(MostCodes, TimeSpan.FromHours(1));
     private readonly PartitionedRateLimiter<(string Account, string Place)> places = Limiter<(string, string)>(
         MostAtOnePlace,
         TimeSpan.FromMinutes(5)
@@ -48,11 +61,27 @@ public sealed class Guesses : IDisposable
     public void CountCode(string account, SignInPlace place) =>
         codes.AttemptAcquire((account, place.IsKnown)).Dispose();
 
+    /// <summary>Counts a request for a code, whether or not the account exists.</summary>
+    public bool MaySendCode(string account, string network) =>
+        Take(sentFromNetwork, network) && Take(sentToAccount, account);
+
+    /// <summary>Counts a try of a code that was sent.</summary>
+    public bool MayTryCode(string account) => Take(sentCodeTries, account);
+
     public void Dispose()
     {
+        sentToAccount.Dispose();
+        sentFromNetwork.Dispose();
+        sentCodeTries.Dispose();
         codes.Dispose();
         places.Dispose();
         strangers.Dispose();
+    }
+
+    private static bool Take(PartitionedRateLimiter<string> limiter, string key)
+    {
+        using var lease = limiter.AttemptAcquire(key);
+        return lease.IsAcquired;
     }
 
     private static bool IsSpent<T>(PartitionedRateLimiter<T> limiter, T key)

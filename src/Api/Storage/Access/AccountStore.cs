@@ -26,7 +26,13 @@ public sealed record Account(
 
     public SecondFactor? SecondFactor { get; init; }
 
-    /// <summary>Sets a password that somebody else gives out. This ends the old password, the second factor and every session.</summary>
+    /// <summary>The e-mail address or phone number that gets the code for a forgotten password. The owner has confirmed it.</summary>
+    public string? RecoveryAddress { get; init; }
+
+    /// <summary>While this is set, the account opens no restricted content.</summary>
+    public Unconfirmed? Unconfirmed { get; init; }
+
+    /// <summary>Sets a password that somebody else gives out. This ends every session and every other way in with a password.</summary>
     public Account WithOneTime(string? hash, Instant until) =>
         this with
         {
@@ -34,6 +40,7 @@ public sealed record Account(
             OneTime = true,
             OneTimeUntil = until,
             SecondFactor = null,
+            RecoveryAddress = null,
             Stamp = Credentials.NewStamp(),
         };
 }
@@ -43,7 +50,7 @@ public sealed record AccountAddress(PersonId Person, string Name, OrganisationId
 public sealed class AccountStore(IDatabase database)
 {
     private const string Columns =
-        "a.user_name, a.password_hash, a.person, a.enabled, coalesce(p.name, a.user_name), a.issuer, a.sub, p.email, a.place, a.stamp, a.one_time, a.one_time_until, a.totp_secret, a.totp_step, a.recovery_hashes from accounts a left join persons p on p.id = a.person";
+        "a.user_name, a.password_hash, a.person, a.enabled, coalesce(p.name, a.user_name), a.issuer, a.sub, p.email, a.place, a.stamp, a.one_time, a.one_time_until, a.totp_secret, a.totp_step, a.recovery_hashes, a.recovery_address, a.unconfirmed from accounts a left join persons p on p.id = a.person";
 
     private static readonly Statement ByName = new($"select {Columns} where a.user_name = $1:text");
     private static readonly Statement BySubject = new($"select {Columns} where a.issuer = $1:text and a.sub = $2:text");
@@ -62,14 +69,21 @@ public sealed class AccountStore(IDatabase database)
     );
     private static readonly Statement Put = new(
         """
-        insert into accounts (user_name, password_hash, person, enabled, issuer, sub, place, stamp, one_time, one_time_until, totp_secret, totp_step, recovery_hashes)
-        values ($1:text, $2:text, $3:int, $4:flag, $5:text, $6:text, $7:int, $8:text, $9:flag, $10:long, $11:text, $12:long, $13:text)
+        insert into accounts (user_name, password_hash, person, enabled, issuer, sub, place, stamp, one_time, one_time_until, totp_secret, totp_step, recovery_hashes,
+            recovery_address, unconfirmed)
+        values ($1:text, $2:text, $3:int, $4:flag, $5:text, $6:text, $7:int, $8:text, $9:flag, $10:long, $11:text, $12:long, $13:text, $14:text, $15:text)
         on conflict (user_name) do update set password_hash = $2, person = $3, enabled = $4, issuer = $5, sub = $6, place = $7, stamp = $8, one_time = $9, one_time_until = $10,
-        totp_secret = $11, totp_step = $12, recovery_hashes = $13
+        totp_secret = $11, totp_step = $12, recovery_hashes = $13, recovery_address = $14, unconfirmed = $15
         """
     );
     private static readonly Statement PutHash = new(
         "update accounts set password_hash = $3:text where user_name = $1:text and password_hash = $2:text"
+    );
+    private static readonly Statement PutOneTimeHash = new(
+        "update accounts set password_hash = $3:text where person = $1:int and stamp = $2:text and one_time and enabled"
+    );
+    private static readonly Statement ReadUnconfirmed = new(
+        "select 1 from accounts where person = $1:int and unconfirmed is not null"
     );
     private static readonly Statement ReadAddresses = new(
         "select p.id, p.name, p.cell, p.email from accounts a join persons p on p.id = a.person where p.email is not null order by p.id"
@@ -152,6 +166,10 @@ public sealed class AccountStore(IDatabase database)
     public Task RenewHashAsync(Account account, string hash) =>
         database.WriteAsync([PutHash.With(account.UserName, account.PasswordHash, hash)], default);
 
+    /// <summary>Stores the hash of a one-time password. Returns false if the account has changed since it had this stamp.</summary>
+    public async Task<bool> TrySetOneTimeHashAsync(PersonId person, string stamp, string hash) =>
+        await database.WriteAsync([PutOneTimeHash.With(person, stamp, hash)], default) is [> 0];
+
     public static Call Putting(Account account) =>
         Put.With(
             Key(account.UserName),
@@ -166,7 +184,9 @@ public sealed class AccountStore(IDatabase database)
             account.OneTime ? account.OneTimeUntil : null,
             account.SecondFactor?.Secret,
             account.SecondFactor?.LastStep,
-            account.SecondFactor is { } factor ? string.Join(' ', factor.RecoveryHashes) : null
+            account.SecondFactor is { } factor ? string.Join(' ', factor.RecoveryHashes) : null,
+            account.RecoveryAddress,
+            account.Unconfirmed?.ToJson()
         );
 
     /// <summary>Builds a query that reads a person's accounts inside a transaction.</summary>
@@ -178,6 +198,9 @@ public sealed class AccountStore(IDatabase database)
 
     internal static Query Reading(string issuer, string sub, Action<Account> each) =>
         new(BySubject.With(issuer, sub), row => each(Read(row)));
+
+    /// <summary>For reads that know only the person: calls back if his account opens no restricted content.</summary>
+    internal static Query IfUnconfirmed(PersonId person, Action then) => new(ReadUnconfirmed.With(person), _ => then());
 
     internal static Query ReadingAll(Action<Account> each) => new(All.With(), row => each(Read(row)));
 
@@ -214,5 +237,7 @@ public sealed class AccountStore(IDatabase database)
             SecondFactor = row.TextOrNull(12) is { } secret
                 ? new(secret, row.Long(13), [.. row.Text(14).Split(' ', StringSplitOptions.RemoveEmptyEntries)])
                 : null,
+            RecoveryAddress = row.TextOrNull(15),
+            Unconfirmed = Unconfirmed.FromJson(row.TextOrNull(16)),
         };
 }

@@ -29,6 +29,7 @@ internal static class TestCopy
     [
         "update accounts set password_hash = null, one_time = true, one_time_until = null, issuer = null, sub = null",
         "update accounts set totp_secret = null, totp_step = null, recovery_hashes = null",
+        "update accounts set recovery_address = null, unconfirmed = null",
         "update mail_choices set phone = null",
         "update webhook_outbox set state = 'dropped' where state <> 'delivered'",
         // with this key and these hashes, anybody finds personal numbers by trying them all

@@ -1,4 +1,5 @@
 using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Projecting;
@@ -131,14 +132,17 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             ),
             new Query(ReadCircle.With(id, scope.Person), row =>
             {
-                if (IsStillHis(row, scope))
-                    (worked, knowsSecret) = (true, knowsSecret || ((Confidentiality)row.Int(0)).IsNeedToKnow());
+                var isSecret = ((Confidentiality)row.Int(0)).IsNeedToKnow();
+                if (IsStillHis(row, scope) && !(isSecret && scope.IsOpenOnly))
+                    (worked, knowsSecret) = (true, knowsSecret || isSecret);
             })
         );
         if (unitPath is null)
             return null;
         state ??= StoredCases.Fold(entries)
             ?? await StoredCases.OutlineAsync(queries => database.ReadAsync(cancel, queries), id);
+        if (scope.IsOpenOnly && state.Class.IsNeedToKnow())
+            return null;
         if (!scope.IsHost)
             entries.RemoveAll(entry => IsTalkOfOthers(entry, scope.Person));
         if (state.Circle is not null && !scope.IsHost)
@@ -311,6 +315,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             new Query(ReadCircle.With(@case.Id, person), row =>
                 knows |= ((Confidentiality)row.Int(0)).IsNeedToKnow() && IsStillHis(row, scope)
             ),
+            AccountStore.IfUnconfirmed(person, () => knows = false),
         ]);
         return knows ? null : seen;
     }

@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
@@ -198,6 +199,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         SharedMeeting? found = null;
         var since = fact.OrEarlier ? fact.On.AddYears(-1) : fact.On;
         await read([
+            AccountStore.IfUnconfirmed(eyes.Person, () => eyes = eyes with { IsOpenOnly = true }),
             new Query(
                 StepStatements.ReadMeetings.With(fact.Organisation, fact.Body, fact.On, eyes.Person, Case, since),
                 row =>

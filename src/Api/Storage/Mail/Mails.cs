@@ -18,6 +18,8 @@ public static class MailKinds
         Restricted = "restricted",
         Invitation = "invitation",
         AccessRequest = "access-request",
+        Password = "password",
+        Health = "health",
         Campaign = "campaign",
         CampaignWeek = "campaign-week";
 }
@@ -149,6 +151,15 @@ public sealed record RestrictedMail(DateOnly Day, int Count) : MailModel;
 /// <summary>A request waits for a second person, or has its answer.</summary>
 public sealed record AccessRequestMail(int Number, Text News, Text Title) : MailModel;
 
+/// <summary>A one-time password. It is made when the mail leaves, so the outbox never holds it.</summary>
+/// <param name="Stamp">the account's stamp; the mail is not sent once the account has another</param>
+public sealed record PasswordMail(string Stamp, DateOnly LastDay) : MailModel;
+
+/// <summary>Checks of the installation have turned bad.</summary>
+public sealed record HealthMail(ImmutableArray<HealthMailLine> Lines) : MailModel;
+
+public sealed record HealthMailLine(Text State, Text Remedy);
+
 /// <summary>The parts of a campaign that a unit has not completed.</summary>
 /// <param name="IsAhead">nothing of it is late yet</param>
 public sealed record CampaignMail(
@@ -193,6 +204,8 @@ public static class MailJson
             MailKinds.Message => JsonSerializer.Deserialize<ShortMessage>(json, CaseJson.Options),
             MailKinds.Morning or MailKinds.Brief => JsonSerializer.Deserialize<MorningMail>(json, CaseJson.Options),
             MailKinds.AccessRequest => JsonSerializer.Deserialize<AccessRequestMail>(json, CaseJson.Options),
+            MailKinds.Password => JsonSerializer.Deserialize<PasswordMail>(json, CaseJson.Options),
+            MailKinds.Health => JsonSerializer.Deserialize<HealthMail>(json, CaseJson.Options),
             MailKinds.Restricted => JsonSerializer.Deserialize<RestrictedMail>(json, CaseJson.Options),
             MailKinds.CampaignWeek => JsonSerializer.Deserialize<CampaignWeekMail>(json, CaseJson.Options),
             MailKinds.Campaign => JsonSerializer.Deserialize<CampaignMail>(json, CaseJson.Options),

@@ -245,7 +245,7 @@ public sealed class MemberStore
         [
             .. directory
                 .All.Select(organisation => organisation.Id)
-                .Where(id => SanctionRights.Of(id, scope.Person, directory, today) != SanctionsTold.Nothing),
+                .Where(id => scope.SanctionsAt(id, directory, today) != SanctionsTold.Nothing),
         ];
     }
 

@@ -5,6 +5,12 @@ namespace Procedures.Api.Storage.Running;
 /// <summary>Refusals that every subject may give.</summary>
 public static class Refusals
 {
+    public static readonly Refusal Unconfirmed = new(
+        "unconfirmed",
+        "Việc này cần tài khoản đã được xác nhận. Đồng chí xem cách mở ở mục Tài khoản của tôi.",
+        "This needs a confirmed account. My account says how to confirm it."
+    );
+
     public static readonly Refusal NotFound = new(
         "not-found",
         "Không tìm thấy, hoặc đồng chí không có quyền xem.",

@@ -45,7 +45,11 @@ internal static class Gate
     /// lets them know.
     /// </summary>
     public static IQueryable<CaseId> Circle(ProceduresDb db, ReadScope scope) =>
-        Work(db, scope).Select(row => row.CaseId).Concat(Known(db, scope));
+        scope.IsOpenOnly
+            ? Work(db, scope)
+                .Select(row => row.CaseId)
+                .Where(id => db.Set<CaseRow>().Any(row => row.Id == id && row.Class < NeedToKnow.From))
+            : Work(db, scope).Select(row => row.CaseId).Concat(Known(db, scope));
 
     /// <summary>Returns the cases that the person may know through a drawn circle.</summary>
     private static IQueryable<CaseId> Known(ProceduresDb db, ReadScope scope)

@@ -25,8 +25,11 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     /// </summary>
     public ImmutableArray<(string Role, OrganisationId Organisation)> Lost { get; init; } = [];
 
-    /// <summary>Hides need-to-know data even from a reader in the circle. It is for lists that leave the office.</summary>
+    /// <summary>Hides need-to-know data even from a reader in the circle. It is for lists that leave the office, and for unconfirmed accounts.</summary>
     public bool IsOpenOnly { get; init; }
+
+    /// <summary>The reader's account is not confirmed, so it opens no sanction either.</summary>
+    public bool IsUnconfirmed { get; init; }
 
     /// <summary>
     /// The time of the read. Temporary access to a case is exact to the minute. If this is unset, drawn circles give no access.
@@ -66,7 +69,8 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
 
     /// <summary>Checks whether a row of a circle applies to the reader.</summary>
     internal bool Is(Knower row) =>
-        row.KnowsAt(Now)
+        !IsOpenOnly
+        && row.KnowsAt(Now)
         && (
             row.Person is { } person
                 ? person == Person && !Lost.Contains((row.Role, row.Organisation))
@@ -96,9 +100,13 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     /// <summary>Checks whether the reader may know of a step of this class in a case at this path.</summary>
     /// <param name="own">the highest class of the reader's own work in the case; null if there is none</param>
     internal bool Knows(Confidentiality step, string unitPath, Confidentiality? own) =>
-        IsHost || (step.IsNeedToKnow() ? own.IsNeedToKnow() : own is not null || Covers(unitPath));
+        IsHost || (step.IsNeedToKnow() ? own.IsNeedToKnow() && !IsOpenOnly : own is not null || Covers(unitPath));
 
     internal bool SeesEverywhere => UnitPaths.Contains(OrganisationDirectory.Everywhere);
+
+    /// <summary>Which sanctions of a cell's members, or of an organisation, the reader may know.</summary>
+    public SanctionsTold SanctionsAt(OrganisationId place, OrganisationDirectory directory, DateOnly today) =>
+        IsUnconfirmed ? SanctionsTold.Nothing : SanctionRights.Of(place, Person, directory, today);
 
     public bool Covers(string unitPath) => UnitPaths.Any(path => unitPath.StartsWith(path, StringComparison.Ordinal));
 }

@@ -167,6 +167,8 @@ public sealed class UserChanges
 
     public void Put(Account account) => calls.Add(AccountStore.Putting(account));
 
+    public void Queue(Call mail) => calls.Add(mail);
+
     /// <summary>Adds a person who is on no list of members.</summary>
     public async Task<PersonId> AddPersonAsync(string name, OrganisationId at)
     {

@@ -20,9 +20,13 @@ public sealed class InboxStore(IDatabase database)
         "c.id, c.number, c.procedure, c.definition_version, c.subject_name, c.organisation, w.item, w.version, w.step, w.due, w.statutory, w.returned, w.claimed_by, w.opened_at, w.done_at, w.outcome, c.search, w.sheet_group, w.part, w.class";
 
     // work that came through a post ends with that post, whether done or waiting; $2 holds the posts that the person has lost
+    private const string OpenOnly = "!";
+
     private static readonly string Kept = KeptBy("a");
-    private static readonly string KeptDone =
-        $"($2 = '' or not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and not {Kept}))";
+    private static readonly string KeptDone = $"""
+        ($2 = '' or (($2 not like '{OpenOnly}%' or w.{ByClass.Open})
+        and not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and not {Kept})))
+        """;
 
     private const string DraftAt =
         "(select d.at from drafts d where d.case_id = w.case_id and d.item = w.item and d.person = $1)";
@@ -164,11 +168,7 @@ public sealed class InboxStore(IDatabase database)
             rows.Count > size && rows[size - 1] is { DoneAt: { } at } last
                 ? Cursor.Write(at.Milliseconds, last.Case, last.WorkItem)
                 : null;
-        return new(
-            [.. rows.Take(size).Where(row => !scope.IsOpenOnly || !row.Class.IsNeedToKnow())],
-            new(mine, queue, waiting, returned, done),
-            next
-        );
+        return new([.. rows.Take(size)], new(mine, queue, waiting, returned, done), next);
     }
 
     /// <summary>Checks whether the person has work waiting on a shared sheet.</summary>
@@ -177,7 +177,9 @@ public sealed class InboxStore(IDatabase database)
 
     /// <summary>Returns the subject's name of a case in which the person has or had work.</summary>
     public async Task<string?> SubjectNameAsync(ReadScope scope, CaseId @case, CancellationToken cancel = default) =>
-        await database.OneAsync(SubjectName.With(@case, scope.Person), row => row.Text(0), cancel);
+        scope.IsOpenOnly
+            ? null
+            : await database.OneAsync(SubjectName.With(@case, scope.Person), row => row.Text(0), cancel);
 
     /// <summary>What a campaign is called; null where only a circle may know of it.</summary>
     public async Task<string?> CampaignNameAsync(CaseId launching, CancellationToken cancel = default) =>
@@ -272,18 +274,28 @@ public sealed class InboxStore(IDatabase database)
         return found.ToLookup(each => each.Key, each => each.One);
     }
 
-    /// <summary>Returns the lost posts as text, such as "|clerk@12|". It is empty for nearly everybody, and then nothing is compared.</summary>
-    internal static string LostBy(ReadScope scope) =>
-        scope.Lost.IsEmpty
-            ? ""
-            : $"|{string.Join('|', scope.Lost.Select(post => $"{post.Role}@{post.Organisation}"))}|";
+    /// <summary>
+    /// Returns the lost posts as text, such as "|clerk@12|". A mark in front says that need-to-know work is left out too. The text is empty
+    /// for nearly everybody, and then nothing is compared.
+    /// </summary>
+    internal static string LostBy(ReadScope scope)
+    {
+        var posts = string.Concat(scope.Lost.Select(post => $"|{post.Role}@{post.Organisation}|"));
+        return scope.IsOpenOnly ? OpenOnly + posts : posts;
+    }
 
     /// <summary>
-    /// Returns the condition that the person still holds the post through which the work came. <see cref="LostBy"/> is parameter $2.
+    /// Returns the condition that the person still holds the post through which the work came, and may read it. <see cref="LostBy"/> is
+    /// parameter $2.
     /// </summary>
     /// <param name="assignee">the alias of the table</param>
     internal static string KeptBy(string assignee) =>
-        $"($2 = '' or {assignee}.how = '{WorkItemAssigneeRow.ByName}' or $2 not like '%|' || {assignee}.role || '@' || {assignee}.organisation || '|%')";
+        $"""
+            ($2 = '' or (
+                ({assignee}.how = '{WorkItemAssigneeRow.ByName}' or $2 not like '%|' || {assignee}.role || '@' || {assignee}.organisation || '|%')
+                and ($2 not like '{OpenOnly}%' or exists (
+                    select 1 from work_items k where k.case_id = {assignee}.case_id and k.item = {assignee}.item and k.{ByClass.Open}))))
+            """;
 
     private static ManyStatement LoadOf(string boxes) =>
         new(

@@ -29,7 +29,10 @@ public sealed record CloseInBulk(Guid Closing, string Reason) : CaseCommand
             where !secretSteps.Contains(item.Step)
             let doneBefore = @case.Visits.GetValueOrDefault(item.Step)?.Count ?? 0
             select FormattableString.Invariant($"{item.Step}.{doneBefore}.{item.Version}");
-        return string.Join('-', [$"{(int)@case.Status}", $"{@case.Organisation}", .. work.Order(StringComparer.Ordinal)]);
+        return string.Join(
+            '-',
+            [$"{(int)@case.Status}", $"{@case.Organisation}", .. work.Order(StringComparer.Ordinal)]
+        );
     }
 }
 

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Access;
 using Procedures.Api.Storage.Access;
 using Procedures.Organisations;
 
@@ -15,6 +16,7 @@ internal static class AccountActs
             await OnUserAsync(turn, await RegisterActs.AnyPersonAsync(turn), "disable")
         ),
         new("enable-account", 1, EnableAsync),
+        new("confirm-account", 2, ConfirmAsync),
         new("go-away", 3, turn => GoAwayAsync(turn, turn.Anybody, "/api/account")),
         new("note-absence", 1, turn => GoAwayAsync(turn, turn.Staff.Administrator, $"/api/users/{turn.Anybody}")),
         new("come-back", 1, turn => ComeBackAsync(turn, byHimself: true)),
@@ -73,6 +75,21 @@ internal static class AccountActs
     {
         var disabled = (await turn.Office.Get<AccountStore>().AllAsync()).Where(account => !account.Enabled);
         await OnUserAsync(turn, turn.Dice.Pick(disabled.Select(account => account.Person).Order()), "enable");
+    }
+
+    /// <summary>The approver has seen most slips, so an inspection head tries too.</summary>
+    private static async Task ConfirmAsync(Turn turn)
+    {
+        var unconfirmed = (await turn.Office.Get<AccountStore>().AllAsync()).Where(account =>
+            account.Unconfirmed is not null
+        );
+        var account = turn.Dice.Pick(unconfirmed.OrderBy(account => account.Person));
+        var heads = turn.Staff.Posts.Where(post => post.Role == Roles.InspectionHead).Select(post => post.Person);
+        await turn.PostAsync(
+            turn.Dice.OneOf([turn.Staff.Approver, .. heads]),
+            "/api/approvals/confirm-account",
+            new { userName = account?.UserName, code = account is null ? "" : Confirmations.CodeOf(account) }
+        );
     }
 
     private static Task<Reply> GoAwayAsync(Turn turn, PersonId by, string account)

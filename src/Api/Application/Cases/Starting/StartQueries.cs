@@ -212,6 +212,8 @@ public sealed class StartQueries(
         ViewContext context
     )
     {
+        if (context.Viewer.IsUnconfirmed && definition.Class.IsNeedToKnow())
+            return new Hindrance(context.Say(Refusals.Unconfirmed.Sentence));
         var subject = definition.SubjectKind switch
         {
             Subject.OrganisationKind => new Subject(Subject.OrganisationKind, null, place, ""),

@@ -99,8 +99,7 @@ public sealed class FormQueries(
         );
         var least = context.Rules.At(SmallGroup, context.Today, referenceData.Current.Province).Count;
         var seesSanctions =
-            SanctionRights.Of(unit, context.Viewer.Person, context.Organisations, context.Today)
-            != SanctionsTold.Nothing;
+            context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionsTold.Nothing;
         return
         [
             .. ReportForm.All.Select(form => new ReportFormView(

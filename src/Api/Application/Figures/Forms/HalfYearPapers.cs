@@ -69,7 +69,7 @@ public sealed class HalfYearPapers(
         ReferenceData current,
         DateOnly today
     ) =>
-        SanctionRights.Of(unit, viewer.Person, current.Directory, today) != SanctionsTold.Nothing
+        viewer.SanctionsAt(unit, current.Directory, today) != SanctionsTold.Nothing
         || unit == current.Directory.Root
             && new[] { line.Now.N, line.Before.N }.All(number =>
                 number is null or 0 || number >= current.Rules.At(SmallGroup, today, current.Province).Count

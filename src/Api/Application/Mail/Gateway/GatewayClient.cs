@@ -34,6 +34,32 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailAddresse
     internal async Task<GatewayAnswer> PostAsync(OutboxMail message, string phone)
     {
         using var request = RequestOf(message, phone);
+        return await SendAsync(request);
+    }
+
+    /// <param name="minutes">for how long the code is valid</param>
+    internal async Task<GatewayAnswer> PostCodeAsync(string phone, string code, int minutes)
+    {
+        var now = time.GetUtcNow();
+        var body = JsonSerializer.Serialize(
+            new
+            {
+                type = "account.code",
+                timestamp = Instant.From(now).InVietnam,
+                data = new
+                {
+                    to = phone,
+                    code,
+                    minutes,
+                },
+            }
+        );
+        using var request = gateway.SignedRequest($"msg_{Guid.NewGuid():N}", now, body);
+        return await SendAsync(request);
+    }
+
+    private async Task<GatewayAnswer> SendAsync(HttpRequestMessage request)
+    {
         using var patience = new CancellationTokenSource(gateway.Timeout);
         try
         {

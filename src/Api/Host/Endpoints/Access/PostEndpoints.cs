@@ -17,7 +17,7 @@ internal static class PostEndpoints
     public sealed record HandOutRequest(string? Way, IReadOnlyList<RowRequest>? Rows, PostQuery? All);
 
     /// <param name="Password">shown this once</param>
-    /// <param name="Fault">why the person's mail was not sent</param>
+    /// <param name="Fault">always null: mails leave in the background, and the outbox says what became of each</param>
     public sealed record HandedOutView(
         int Person,
         string Name,
@@ -89,7 +89,7 @@ internal static class PostEndpoints
                         handedOut.Password,
                         handedOut.Role,
                         context.Organisation(handedOut.Organisation),
-                        handedOut.Fault
+                        Fault: null
                     )),
                 ],
                 result.LastDay,

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Running;
@@ -16,7 +17,10 @@ internal static class ApprovalEndpoints
     /// <param name="OneTimePassword">shown this once; null when it went by mail</param>
     public sealed record ApprovedAccountView(int Person, string Name, string? UserName, string? OneTimePassword);
 
-    public sealed record ApprovalAnswer(IReadOnlyList<ApprovedAccountView> Accounts);
+    /// <param name="Skipped">the people who got nothing, because they had changed since the request</param>
+    public sealed record ApprovalAnswer(IReadOnlyList<ApprovedAccountView> Accounts, IReadOnlyList<string> Skipped);
+
+    public sealed record ConfirmAccountRequest(string? UserName, string? Code);
 
     public static void MapApprovals(this IEndpointRouteBuilder routes)
     {
@@ -32,6 +36,12 @@ internal static class ApprovalEndpoints
             .Describe("ApproveRequest", "Approve a request, which does its act");
         approvals.MapPost("{number:int}/decline", Decline).Describe("DeclineRequest", "Decline a request");
         approvals.MapPost("{number:int}/withdraw", Withdraw).Describe("WithdrawRequest", "Withdraw one's own request");
+        approvals
+            .MapPost("confirm-account", ConfirmAccount)
+            .Describe(
+                "ConfirmAccount",
+                "Unlock restricted content for the owner of an account, with the code that he reads out"
+            );
     }
 
     private static async Task<Ok<Page<AccessRequestView>>> List(Asking asking, RequestQueries requests) =>
@@ -62,14 +72,17 @@ internal static class ApprovalEndpoints
         asking.Http.Response.Headers.CacheControl = "no-store";
         var accounts = result.Accounts?.People ?? [];
         return TypedResults.Ok(
-            new ApprovalAnswer([
-                .. accounts.Select(account => new ApprovedAccountView(
-                    account.Person.Value,
-                    account.Name,
-                    account.UserName,
-                    account.Password
-                )),
-            ])
+            new ApprovalAnswer(
+                [
+                    .. accounts.Select(account => new ApprovedAccountView(
+                        account.Person.Value,
+                        account.Name,
+                        account.UserName,
+                        account.Password
+                    )),
+                ],
+                result.Accounts?.Skipped ?? []
+            )
         );
     }
 
@@ -89,6 +102,15 @@ internal static class ApprovalEndpoints
         RequestCommands requests
     ) =>
         await requests.WithdrawAsync(asking.Viewer, number) is { } refusal
+            ? asking.Refuse(refusal)
+            : TypedResults.NoContent();
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> ConfirmAccount(
+        ConfirmAccountRequest request,
+        Asking asking,
+        Confirmations confirmations
+    ) =>
+        await confirmations.ConfirmAsync(ActingUser.Of(asking.Viewer), request.UserName, request.Code) is { } refusal
             ? asking.Refuse(refusal)
             : TypedResults.NoContent();
 }

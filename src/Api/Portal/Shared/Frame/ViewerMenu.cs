@@ -49,6 +49,7 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
 
     private static readonly MenuEntry[] OfAdministrators =
     [
+        new("/administration/health", "heart-pulse", "Tình trạng", "Health"),
         new("/administration/begin", "flag", "Bắt đầu", "Setup"),
         new("/administration/rollout", "play", "Triển khai", "Rollout"),
         new("/designer", "workflow", "Quy trình", "Procedures"),

@@ -61,6 +61,7 @@ public static class Problems
         ["person-exists"] = StatusCodes.Status409Conflict,
         ["own-record"] = StatusCodes.Status409Conflict,
         ["own-grant"] = StatusCodes.Status409Conflict,
+        ["unconfirmed"] = StatusCodes.Status403Forbidden,
         ["awaits-approval"] = StatusCodes.Status409Conflict,
         ["open-case"] = StatusCodes.Status409Conflict,
         ["speak-first"] = StatusCodes.Status409Conflict,

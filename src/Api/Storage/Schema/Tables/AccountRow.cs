@@ -31,6 +31,11 @@ internal sealed class AccountRow
     /// <summary>Separated by spaces.</summary>
     public string? RecoveryHashes { get; init; }
 
+    public string? RecoveryAddress { get; init; }
+
+    /// <summary>The JSON of <see cref="Access.Unconfirmed"/>. Null if restricted content is not locked.</summary>
+    public string? Unconfirmed { get; init; }
+
     /// <summary>Place in the list of demo accounts.</summary>
     public int Place { get; init; }
 

@@ -189,6 +189,11 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .HasColumnType("integer")
                         .HasColumnName("place");
 
+                    b.Property<string>("RecoveryAddress")
+                        .HasColumnType("text")
+                        .HasColumnName("recovery_address")
+                        .UseCollation("C");
+
                     b.Property<string>("RecoveryHashes")
                         .HasColumnType("text")
                         .HasColumnName("recovery_hashes")
@@ -215,6 +220,11 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.Property<long?>("TotpStep")
                         .HasColumnType("bigint")
                         .HasColumnName("totp_step");
+
+                    b.Property<string>("Unconfirmed")
+                        .HasColumnType("text")
+                        .HasColumnName("unconfirmed")
+                        .UseCollation("C");
 
                     b.HasKey("UserName")
                         .HasName("pk_accounts");

@@ -176,6 +176,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasColumnType("INTEGER")
                         .HasColumnName("place");
 
+                    b.Property<string>("RecoveryAddress")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("recovery_address");
+
                     b.Property<string>("RecoveryHashes")
                         .HasColumnType("TEXT")
                         .HasColumnName("recovery_hashes");
@@ -198,6 +202,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.Property<long?>("TotpStep")
                         .HasColumnType("INTEGER")
                         .HasColumnName("totp_step");
+
+                    b.Property<string>("Unconfirmed")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("unconfirmed");
 
                     b.HasKey("UserName")
                         .HasName("pk_accounts");

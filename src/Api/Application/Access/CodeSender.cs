@@ -1,0 +1,71 @@
+using System.Threading.Channels;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mail.Gateway;
+using Procedures.Api.Application.Shared;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Access;
+
+/// <param name="To">an e-mail address, or a phone number as "+84…"</param>
+/// <param name="IsForPassword">false: the code proves that the address is the owner's</param>
+public sealed record CodeMessage(string To, string Name, string Code, bool IsForPassword)
+{
+    public const int Minutes = 10;
+}
+
+/// <summary>
+/// Sends codes after the request has been answered, so that the time of an answer reveals no account. A code is never stored. If a restart
+/// loses one, its owner asks again.
+/// </summary>
+public sealed class CodeSender(
+    AccessMails mails,
+    IMailTransport transport,
+    GatewayClient gateway,
+    ILogger<CodeSender> log
+) : WorkBeside
+{
+    private const int MostWaiting = 1_000;
+
+    private readonly Channel<CodeMessage> waiting = Channel.CreateBounded<CodeMessage>(MostWaiting);
+
+    public bool SendsMail => transport.IsConfigured;
+    public bool SendsMessages => gateway.IsConfigured;
+    public bool IsConfigured => SendsMail || SendsMessages;
+
+    /// <summary>Returns an address as it is stored, or why no code can go there.</summary>
+    public (string? Address, Refusal? Refusal) Read(string typed)
+    {
+        if (SendsMessages && PhoneNumbers.Read(typed) is { } phone)
+            return (phone, null);
+        if (SendsMail && Mailbox.IsAddress(typed.Trim()))
+            return (typed.Trim(), null);
+        Text wanted = (SendsMail, SendsMessages) switch
+        {
+            (true, true) => new(
+                "Đề nghị ghi địa chỉ thư hoặc số di động.",
+                "Give an e-mail address or a mobile number."
+            ),
+            (true, false) => new("Đề nghị ghi địa chỉ thư điện tử.", "Give an e-mail address."),
+            _ => new("Đề nghị ghi số di động có 10 chữ số.", "Give a mobile number of 10 digits."),
+        };
+        return (null, Refusal.At("address", "invalid", wanted));
+    }
+
+    public void Send(CodeMessage message) => waiting.Writer.TryWrite(message);
+
+    protected override async Task WorkAsync(CancellationToken stopping)
+    {
+        await foreach (var message in waiting.Reader.ReadAllAsync(stopping))
+            if (!await TrySendAsync(message, stopping))
+                log.LogWarning("A code was not sent. Check the mail server and the gateway.");
+    }
+
+    private async Task<bool> TrySendAsync(CodeMessage message, CancellationToken cancel)
+    {
+        if (message.To.Contains('@', StringComparison.Ordinal))
+            return SendsMail && (await mails.SendCodeAsync(message, cancel)).Verdict == MailVerdict.Accepted;
+        return SendsMessages
+            && (await gateway.PostCodeAsync(message.To, message.Code, CodeMessage.Minutes)).Verdict
+                == MailVerdict.Accepted;
+    }
+}

@@ -1,0 +1,82 @@
+using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Running;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Access;
+
+/// <summary>The caller has checked the password, and the code that went to the address.</summary>
+/// <param name="Address">null removes it</param>
+public sealed record SetRecoveryAddress(PersonId Person, string? Address) : UserAct(Person)
+{
+    public const string Set = "recovery-address-set";
+    public const string Removed = "recovery-address-removed";
+
+    public override string Name => Address is null ? Removed : Set;
+    public override bool IsOwn => true;
+
+    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk) =>
+        new(desk.Account is { } account ? desk.Put(account with { RecoveryAddress = Address }) : NoAccount);
+}
+
+/// <summary>Replaces a forgotten password. The caller has checked the code.</summary>
+/// <param name="Stamp">the account's stamp when the code was sent; it changes here, so a code works once</param>
+public sealed record RecoverPassword(PersonId Person, string Stamp, string New) : UserAct(Person)
+{
+    public const string Recovered = "password-recovered";
+
+    public override string Name => Recovered;
+    public override bool IsOwn => true;
+
+    internal override NewPassword MakePassword() => new(PasswordHashes.Hash(New), null);
+
+    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk)
+    {
+        if (desk.Account is not { Enabled: true } account || account.Stamp != Stamp)
+            return new(NoAccount);
+        if (Passwords.FaultOf(New, account.UserName, desk.Name) is { } fault)
+            return new(Refusal.At("new", "weak-password", fault));
+        // whoever runs the mail server or the gateway could read the code, but he has no second factor
+        var unconfirmed = account.Unconfirmed ?? (account.SecondFactor is null ? new(SeenBy: null) : null);
+        return new(desk.PutChosen(account with { Unconfirmed = unconfirmed }));
+    }
+}
+
+/// <summary>A further person says that the account is in its owner's hands. This unlocks restricted content.</summary>
+/// <param name="Code">the owner has read it from his own screen</param>
+internal sealed record ConfirmAccount(PersonId Person, string Code) : UserAct(Person)
+{
+    public const string Confirmed = "account-confirmed";
+
+    public static readonly Refusal WrongCode = At(
+        "code",
+        "Tên đăng nhập và mã này không khớp với tài khoản nào đang chờ xác nhận. Đề nghị hỏi lại chủ tài khoản.",
+        "No account waits with this user name and code. Ask its owner again."
+    );
+
+    private static readonly Refusal NotYours = new(
+        Refusal.NotAllowed.Code,
+        "Người xác nhận phải là bí thư hoặc chủ nhiệm ủy ban kiểm tra cấp ủy quản lý, và chưa từng thấy mật khẩu của tài khoản này.",
+        "The secretary or inspection head of a committee above confirms it, and never the one who has seen its password."
+    );
+
+    public override string Name => Confirmed;
+
+    internal override bool MayBeDoneBy(ActingUser by) => true;
+
+    internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
+    {
+        var digits = string.Concat(Code.Where(char.IsAsciiDigit));
+        if (
+            desk.Account is not { Unconfirmed: not null, OneTime: false } account
+            || digits != Confirmations.CodeOf(account)
+        )
+            return WrongCode;
+        var cell = (await desk.Changes.PersonAsync(Person))!.Value.Cell;
+        var confirmers = new Approvers(desk.Directory, desk.Today).Confirming(account, cell);
+        var isServer = desk.By.Person is null;
+        if (!isServer && !confirmers.Any(post => post.Person == desk.By.Person))
+            return NotYours;
+        return desk.By.IsUnconfirmed ? Refusals.Unconfirmed : desk.Put(account with { Unconfirmed = null });
+    }
+}

@@ -1,0 +1,56 @@
+using Procedures.Api.Storage.Health;
+
+namespace Procedures.Api.Application.Health;
+
+/// <summary>A backup is recent, and a recent one was opened and verified.</summary>
+internal sealed class BackupChecks(HealthStore store) : IChecks
+{
+    private const string Backup = "backup";
+    private const string Verification = "verification";
+
+    /// <summary>One night may run late, but none may be missing.</summary>
+    private static readonly TimeSpan OldestBackup = TimeSpan.FromHours(30);
+    private static readonly TimeSpan OldestVerification = TimeSpan.FromDays(35);
+
+    public async Task<Check[]> RunAsync() =>
+        [
+            OfBackup(await store.SinceAsync(HealthStore.Backup)),
+            OfVerification(await store.SinceAsync(HealthStore.Verification)),
+        ];
+
+    private static Check OfBackup(TimeSpan? age)
+    {
+        if (age <= OldestBackup)
+            return Check.Fine(Backup, "Đã sao lưu trong một ngày qua", "A backup was taken within the last day");
+        Text state = age is { Days: var days }
+            ? new($"Bản sao lưu gần nhất đã {days} ngày", $"The last backup is {days} d old")
+            : new("Chưa sao lưu lần nào", "No backup was ever taken");
+        return new(Backup, Urgency.Now, state)
+        {
+            Remedy = new(
+                "Máy hỏng là mất dữ liệu. Trên máy chủ, chạy “procedures backup TỆP”, rồi xem “systemctl status procedures-backup”.",
+                "If the machine breaks, data is lost. On the server, run “procedures backup FILE”, then read “systemctl status procedures-backup”."
+            ),
+        };
+    }
+
+    private static Check OfVerification(TimeSpan? age)
+    {
+        if (age <= OldestVerification)
+            return Check.Fine(
+                Verification,
+                "Bản sao lưu đã được mở thử trong tháng qua",
+                "A backup was verified within the last month"
+            );
+        Text state = age is { Days: var days }
+            ? new($"Đã {days} ngày chưa mở thử bản sao lưu", $"No backup was verified for {days} days")
+            : new("Chưa mở thử bản sao lưu nào", "No backup was ever verified");
+        return new(Verification, Urgency.ThisWeek, state)
+        {
+            Remedy = new(
+                "Mỗi tháng một lần, trên máy chủ chạy “procedures verify TỆP” với bản sao lưu mới nhất.",
+                "Once a month, run “procedures verify FILE” on the server with the newest backup."
+            ),
+        };
+    }
+}

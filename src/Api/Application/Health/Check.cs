@@ -1,0 +1,31 @@
+namespace Procedures.Api.Application.Health;
+
+/// <summary>The numbers are those of the metric.</summary>
+public enum Urgency
+{
+    Fine = 0,
+    ThisWeek = 1,
+    Now = 2,
+}
+
+/// <summary>The result of one check of the installation.</summary>
+/// <param name="Id">its name in metrics and in the output of the command; it never changes</param>
+/// <param name="State">one line without a full stop</param>
+public sealed record Check(string Id, Urgency Urgency, Text State)
+{
+    /// <summary>What to do, in sentences. Only a bad check has it.</summary>
+    public Text Remedy { get; init; } = new("", "");
+
+    /// <summary>The page on which it is put right. Null if that is done at the server.</summary>
+    public string? Page { get; init; }
+
+    public bool IsBad => Urgency != Urgency.Fine;
+
+    internal static Check Fine(string id, string vi, string en) => new(id, Urgency.Fine, new(vi, en));
+}
+
+/// <summary>Some checks that belong together. A check never depends on restricted content.</summary>
+public interface IChecks
+{
+    Task<Check[]> RunAsync();
+}

@@ -1,0 +1,13 @@
+namespace Procedures.Api.Application.Health;
+
+internal static class HealthRegistration
+{
+    public static IServiceCollection AddHealth(this IServiceCollection services) =>
+        services
+            .AddSingleton<IChecks, BackupChecks>()
+            .AddSingleton<IChecks, ServerChecks>()
+            .AddSingleton<IChecks, SendingChecks>()
+            .AddSingleton<IChecks, OfficeChecks>()
+            .AddSingleton<Doctor>()
+            .AddSingleton<HealthWatch>();
+}

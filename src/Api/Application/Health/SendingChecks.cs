@@ -1,0 +1,99 @@
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mail.Gateway;
+using Procedures.Api.Storage.Health;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Systems;
+
+namespace Procedures.Api.Application.Health;
+
+/// <summary>Mails, short messages and webhooks leave.</summary>
+internal sealed class SendingChecks(
+    HealthStore store,
+    MailServerStore mailServer,
+    IMailTransport transport,
+    GatewayClient gateway,
+    WebhookOutbox webhooks,
+    CaseClock clock
+) : IChecks
+{
+    private const string Mail = "mail";
+    private const string Gateway = "gateway";
+    private const string Webhooks = "webhooks";
+    private const string WaitingPage = "/administration/outbox?state=queued";
+
+    /// <summary>A province's morning mails may take this long to leave.</summary>
+    private static readonly TimeSpan LongestWait = TimeSpan.FromHours(2);
+
+    public async Task<Check[]> RunAsync() => [await OfMailAsync(), await OfGatewayAsync(), await OfWebhooksAsync()];
+
+    private async Task<Check> OfMailAsync()
+    {
+        if (!transport.IsConfigured)
+        {
+            return new(Mail, Urgency.ThisWeek, new("Chưa có máy chủ thư", "There is no mail server"))
+            {
+                Remedy = new(
+                    "Không ai nhận được thư nhắc việc. Ghi Smtp:Host và Smtp:From vào cấu hình, rồi khởi động lại.",
+                    "Nobody gets reminders. Put Smtp:Host and Smtp:From into the settings, then restart."
+                ),
+            };
+        }
+        // one mail that waits for a full mailbox is no fault of the server
+        var isRefusing = (await mailServer.ReadAsync()).Fault is not null;
+        var stuck = await store.CountStuckAsync(messages: false, clock.Now + -LongestWait, orRefused: isRefusing);
+        if (stuck == 0)
+            return Check.Fine(Mail, "Thư gửi đi bình thường", "Mails leave");
+        return new(
+            Mail,
+            isRefusing ? Urgency.Now : Urgency.ThisWeek,
+            new($"{stuck} thư chưa gửi được", $"Mails are stuck: {stuck}")
+        )
+        {
+            Remedy = new(
+                "Xem máy chủ thư trả lời gì. Sửa xong, thư tự gửi tiếp.",
+                "Read what the mail server answers. Once that is put right, the mails leave by themselves."
+            ),
+            Page = WaitingPage,
+        };
+    }
+
+    private async Task<Check> OfGatewayAsync()
+    {
+        if (!gateway.IsConfigured)
+            return Check.Fine(Gateway, "Không dùng cổng tin nhắn", "No gateway is in use");
+        var stuck = await store.CountStuckAsync(messages: true, clock.Now + -LongestWait, orRefused: true);
+        if (stuck == 0)
+            return Check.Fine(Gateway, "Tin nhắn gửi đi bình thường", "Short messages leave");
+        return new(Gateway, Urgency.Now, new("Cổng tin nhắn không nhận tin", "The gateway takes no messages"))
+        {
+            Remedy = new(
+                "Xem cổng trả lời gì, rồi kiểm tra Gateway:Url và Gateway:Secret. Sửa xong, tin tự gửi tiếp.",
+                "Read what it answers, then check Gateway:Url and Gateway:Secret. Once that is put right, the messages leave by themselves."
+            ),
+            Page = $"{WaitingPage}&kind={MailKinds.Message}",
+        };
+    }
+
+    private async Task<Check> OfWebhooksAsync()
+    {
+        if (await webhooks.InTroubleAsync(most: 1) is [])
+            return Check.Fine(
+                Webhooks,
+                "Không có thông tin nào kẹt khi gửi sang hệ thống khác",
+                "No message to another system is stuck"
+            );
+        var state = new Text(
+            "Có thông tin chưa gửi được sang hệ thống khác",
+            "A message has not reached another system"
+        );
+        return new(Webhooks, Urgency.Now, state)
+        {
+            Remedy = new(
+                "Xem hệ thống nhận trả lời gì, rồi gửi lại hoặc thôi gửi.",
+                "Read what that system answers, then send again or give up."
+            ),
+            Page = "/administration/systems#trouble",
+        };
+    }
+}

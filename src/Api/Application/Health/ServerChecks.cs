@@ -1,0 +1,80 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Health;
+using Procedures.Api.Storage.History;
+
+namespace Procedures.Api.Application.Health;
+
+/// <summary>The disk has room, the timers run, and every setting is understood.</summary>
+public sealed class ServerChecks(IDatabase database, HealthStore store, CaseClock clock, IConfiguration configuration)
+    : IChecks
+{
+    private const string Disk = "disk";
+    private const string Timers = "timers";
+    private const string Settings = "settings";
+    private const int UsualLeastFreeMegabytes = 100;
+
+    /// <summary>The check warns while there is still time: at this multiple of the space at which the host stops.</summary>
+    private const int EarlyWarning = 20;
+
+    private static readonly TimeSpan OldestWatch = 5 * HealthWatch.Interval;
+
+    /// <summary>With less free space, a host on SQLite reports that it is not ready.</summary>
+    public static long LeastFreeMegabytes(IConfiguration configuration) =>
+        configuration.GetValue<long>("Health:LeastFreeMegabytes", UsualLeastFreeMegabytes);
+
+    public async Task<Check[]> RunAsync() => [OfDisk(), await OfTimersAsync(), OfSettings()];
+
+    private Check OfDisk()
+    {
+        if (database.FreeBytes >> 20 is not { } megabytes)
+            return Check.Fine(
+                Disk,
+                "Ổ đĩa của PostgreSQL không xem được từ đây",
+                "PostgreSQL's disk cannot be seen from here"
+            );
+        var least = LeastFreeMegabytes(configuration);
+        if (megabytes >= EarlyWarning * least)
+            return Check.Fine(Disk, "Ổ đĩa còn đủ chỗ", "The disk has room");
+        var state = new Text($"Ổ đĩa chỉ còn {megabytes} MB", $"The disk has only {megabytes} MB left");
+        return new(Disk, megabytes < least ? Urgency.Now : Urgency.ThisWeek, state)
+        {
+            Remedy = new(
+                "Chuyển các bản sao lưu cũ sang máy khác, hoặc tăng dung lượng ổ đĩa.",
+                "Move old backups to another machine, or enlarge the disk."
+            ),
+        };
+    }
+
+    private async Task<Check> OfTimersAsync()
+    {
+        // nothing ticks in a demo, whose visitor moves the clock
+        if (clock.IsMovable || await store.SinceAsync(HealthStore.Watch) <= OldestWatch)
+            return Check.Fine(Timers, "Nhắc hạn đang chạy", "The timers run");
+        return new(Timers, Urgency.Now, new("Nhắc hạn và gửi thư đang dừng", "Deadlines and mails have stopped"))
+        {
+            Remedy = new(
+                "Trên máy chủ, đọc “journalctl -u procedures”, rồi chạy “systemctl restart procedures”.",
+                "On the server, read “journalctl -u procedures”, then run “systemctl restart procedures”."
+            ),
+        };
+    }
+
+    private Check OfSettings()
+    {
+        if (KnownSettings.UnknownIn(configuration) is not [_, ..] unknown)
+            return Check.Fine(Settings, "Cấu hình không có mục lạ", "Every setting is understood");
+        var keys = string.Join(", ", unknown.Select(setting => setting.Key));
+        var mends = string.Join("; ", unknown.Select(setting => $"{setting.Key} → {setting.Nearest}"));
+        return new(
+            Settings,
+            Urgency.Now,
+            new($"Cấu hình có mục không có tác dụng: {keys}", $"These settings have no effect: {keys}")
+        )
+        {
+            Remedy = new(
+                $"Sửa tên hoặc xóa đi, rồi khởi động lại. Tên gần nhất: {mends}.",
+                $"Correct or remove them, then restart. The nearest names: {mends}."
+            ),
+        };
+    }
+}

@@ -1,0 +1,27 @@
+using Procedures.Api.Storage.Mail;
+
+namespace Procedures.Api.Application.Mail;
+
+/// <summary>The mail that tells administrators which checks have turned bad.</summary>
+internal static class HealthContent
+{
+    public static MailContent Of(HealthMail mail, string to, MailAddresses addresses, Language language)
+    {
+        var more = mail.Lines.Length > 1 ? $" (+{mail.Lines.Length - 1})" : "";
+        return new()
+        {
+            Language = language,
+            Subject = mail.Lines[0].State.In(language) + more,
+            Greeting = Say($"Kính gửi đồng chí {to},", $"Dear {to},"),
+            Lead = Say("Hệ thống cần người quản trị:", "The system needs its administrator:"),
+            Paragraphs = [.. mail.Lines.Select(line => $"{line.State.In(language)}. {line.Remedy.In(language)}")],
+            Button = new(Say("Xem tình trạng hệ thống", "See the health of the system"), addresses.OfHealth),
+            Footer = Say(
+                "Mỗi việc chỉ báo một lần, cho đến khi được xử lý.",
+                "Each matter is reported once, until it is put right."
+            ),
+        };
+
+        string Say(string vi, string en) => new Text(vi, en).In(language);
+    }
+}

@@ -1,0 +1,55 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Viewing;
+
+namespace Procedures.Api.Application.Setup;
+
+/// <summary>The steps of the first day in which people get their accounts.</summary>
+public sealed class AccountSteps(PostQueries posts, TwoPersonRule rule)
+{
+    /// <summary>They come before all other accounts, because each later account needs one of them.</summary>
+    internal async Task<SetupStepView> ApproversAsync(ViewContext context)
+    {
+        var approvers = await rule.OfProvinceAsync();
+        string[] able = [.. approvers.Where(approver => approver.IsAble).Select(approver => approver.Post.Name)];
+        var isDone = able.Length >= TwoPersonRule.ApproversNeeded;
+        return new(
+            "approvers",
+            context.Say("Hai người duyệt quyền", "The two approvers"),
+            isDone
+                ? string.Join(", ", able)
+                : context.Say(
+                    "Bí thư và chủ nhiệm ủy ban kiểm tra của tỉnh: cấp tài khoản cho cả hai cùng lúc, rồi mỗi người đặt mật khẩu",
+                    "The province's secretary and inspection head: give both an account at once, and let each choose a password"
+                ),
+            isDone,
+            $"/administration/posts?organisation={context.Organisations.Root}",
+            context.Say("Cấp tài khoản cho hai đồng chí", "Give both an account"),
+            "5"
+        );
+    }
+
+    internal async Task<SetupStepView> PostsAsync(ViewContext context, bool hasMembers)
+    {
+        var held = await posts.ListAsync(context.Viewer, new PostQuery(), context.Language);
+        var (ready, all) = (Written.Number(held.All - held.Open), Written.Number(held.All));
+        return new(
+            "posts",
+            context.Say("Chức danh, tài khoản", "Posts and accounts"),
+            !hasMembers
+                ? context.Say(
+                    "Ai là bí thư, cán bộ tổ chức của từng đơn vị",
+                    "Who is secretary, who organisation officer"
+                )
+                : context.Say(
+                    $"{ready}/{all} chức danh đã có người và tài khoản",
+                    $"{ready} of {all} posts have a holder and an account"
+                ),
+            hasMembers && held.Open == 0,
+            "/administration/posts?state=open",
+            context.Say("Giao chức danh, tài khoản", "Give posts and accounts"),
+            "8–60"
+        );
+    }
+}

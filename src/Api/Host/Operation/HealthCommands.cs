@@ -1,0 +1,65 @@
+using Procedures.Api.Application.Health;
+using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Health;
+
+namespace Procedures.Api.Host.Operation;
+
+/// <summary>The checks of the installation at the server: the command "doctor", and what the start and "verify" add to it.</summary>
+internal static class HealthCommands
+{
+    /// <returns>1 if a check is urgent</returns>
+    public static async Task<int> PrintChecksAsync(this IServiceProvider services, TextWriter said)
+    {
+        var checks = await services.GetRequiredService<Doctor>().CheckAsync();
+        foreach (var check in checks)
+        {
+            await said.WriteLineAsync($"{MarkOf(check.Urgency), -5} {check.Id}: {check.State.Vi} / {check.State.En}");
+            if (check.IsBad)
+                await said.WriteLineAsync($"      {check.Remedy.Vi}\n      {check.Remedy.En}");
+        }
+        return checks.Any(check => check.Urgency == Urgency.Now) ? 1 : 0;
+    }
+
+    /// <summary>The host still starts, because an upgrade must not stop an installation that has run with such a key.</summary>
+    public static void WarnOfUnknownSettings(this WebApplication app)
+    {
+        foreach (var (key, nearest) in KnownSettings.UnknownIn(app.Configuration))
+            app.Logger.LogWarning(
+                "The setting {Key} is unknown and has no effect. The nearest is {Nearest}.",
+                key,
+                nearest
+            );
+    }
+
+    /// <summary>Tells the live database that a backup was verified. A machine without that database may verify backups too.</summary>
+    public static async Task NoteVerifiedBackupAsync(this CommandLine line, TextWriter wrong)
+    {
+        if (line.LiveSettings is not { } settings)
+            return;
+        var builder = WebApplication.CreateBuilder((line with { Settings = settings }).Options);
+        await using var live = new ServiceCollection().AddStorage(builder.Configuration).BuildServiceProvider();
+        try
+        {
+            await live.RequireStorageAsync();
+            await live.GetRequiredService<HealthStore>().NoteAsync(HealthStore.Verification);
+        }
+        catch (Exception absent) when (absent is ConfigurationFaultException || DatabaseFaults.IsAway(absent))
+        {
+            await wrong.WriteLineAsync(
+                StartFaults.Both(
+                    "Máy này không nối được cơ sở dữ liệu đang dùng, nên lần kiểm tra này không được ghi lại.",
+                    "This machine cannot reach the live database, so this verification is not noted."
+                )
+            );
+        }
+    }
+
+    private static string MarkOf(Urgency urgency) =>
+        urgency switch
+        {
+            Urgency.Now => "NOW",
+            Urgency.ThisWeek => "SOON",
+            Urgency.Fine => "ok",
+        };
+}

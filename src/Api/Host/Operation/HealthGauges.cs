@@ -1,0 +1,30 @@
+using System.Diagnostics.Metrics;
+using Procedures.Api.Application.Health;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Health;
+
+namespace Procedures.Api.Host.Operation;
+
+/// <summary>Reports the checks of the installation as metrics. The queries block only the reader of the metrics, not the host.</summary>
+internal sealed class HealthGauges
+{
+    public HealthGauges(IMeterFactory meters, Doctor doctor, HealthStore store)
+    {
+        var meter = meters.Create(Measures.Meter);
+        meter.CreateObservableGauge(
+            "procedures.check",
+            () => doctor.CheckAsync().GetAwaiter().GetResult().Select(MeasurementOf),
+            description: "Each check of the installation: 0 is fine, 1 is for this week, 2 is urgent."
+        );
+        meter.CreateObservableGauge(
+            "procedures.backup.age",
+            () =>
+                store.SinceAsync(HealthStore.Backup).GetAwaiter().GetResult()?.TotalSeconds ?? double.PositiveInfinity,
+            unit: "s",
+            description: "The time since the last backup."
+        );
+    }
+
+    private static Measurement<int> MeasurementOf(Check check) =>
+        new((int)check.Urgency, new KeyValuePair<string, object?>("check", check.Id));
+}

@@ -1,0 +1,92 @@
+using System.Data.Common;
+
+namespace Procedures.Api.Host.Operation;
+
+/// <summary>
+/// While the database is away, every request and every job fails with the same long stack trace. This factory's loggers put one line a
+/// minute in their place. Errors of a database that answers are logged as they are.
+/// </summary>
+internal sealed class OutageLog(LoggerFactory loggers, TimeProvider time) : ILoggerFactory
+{
+    public static readonly EventId Event = new(1, "DatabaseAway");
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
+
+    /// <summary>These libraries also report an outage in lines that have no exception.</summary>
+    private static readonly string[] Libraries = ["Microsoft.EntityFrameworkCore", "Npgsql", "Quartz"];
+
+    private readonly Lock counting = new();
+    private long? lastLine;
+    private int leftOut;
+
+    private bool IsRecent => lastLine is { } written && time.GetElapsedTime(written) < Pause;
+
+    public ILogger CreateLogger(string categoryName) =>
+        new Logger(
+            this,
+            loggers.CreateLogger(categoryName),
+            isOfLibrary: Libraries.Any(library => categoryName.StartsWith(library, StringComparison.Ordinal))
+        );
+
+    public void AddProvider(ILoggerProvider provider) => loggers.AddProvider(provider);
+
+    /// <summary>The container disposes the inner factory.</summary>
+    public void Dispose() { }
+
+    private static DbException? OutageIn(Exception? exception) =>
+        exception switch
+        {
+            null => null,
+            DbException { IsTransient: true } outage => outage,
+            _ => OutageIn(exception.InnerException),
+        };
+
+    /// <returns>whether the entry is left out</returns>
+    private bool Takes(Exception? exception, bool isOfLibrary)
+    {
+        var outage = OutageIn(exception);
+        int before;
+        lock (counting)
+        {
+            if (IsRecent && (outage is not null || isOfLibrary))
+            {
+                leftOut++;
+                return true;
+            }
+            if (outage is null)
+                return false;
+            (before, leftOut, lastLine) = (leftOut, 0, time.GetTimestamp());
+        }
+        loggers
+            .CreateLogger<OutageLog>()
+            .LogError(
+                Event,
+                "The database does not answer: {Fault} ({Count} such entries were left out before this one)",
+                outage.Message,
+                before
+            );
+        return true;
+    }
+
+    private sealed class Logger(OutageLog outages, ILogger inner, bool isOfLibrary) : ILogger
+    {
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => inner.BeginScope(state);
+
+        public bool IsEnabled(LogLevel logLevel) => inner.IsEnabled(logLevel);
+
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter
+        )
+        {
+            var isLeftOut =
+                logLevel >= LogLevel.Warning && IsEnabled(logLevel) && outages.Takes(exception, isOfLibrary);
+            if (!isLeftOut)
+                inner.Log(logLevel, eventId, state, exception, formatter);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+using System.Security.Cryptography;
+using System.Text;
+using Microsoft.AspNetCore.DataProtection;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Storage.Access;
+using Procedures.Running;
+
+namespace Procedures.Api.Portal.Access;
+
+/// <summary>An account whose code was typed correctly, and the address that got the code.</summary>
+public sealed record ProvenCode(Account Account, string Address);
+
+/// <summary>
+/// Sends a code and checks it. The form carries the code in a ticket that only this installation can read, so no host stores it.
+/// A name without an account or without an address gets a ticket too, and no code fits it.
+/// </summary>
+public sealed class SentCodes(
+    IDataProtectionProvider protection,
+    Logins logins,
+    Guesses guesses,
+    CodeSender sender,
+    TimeProvider clock
+)
+{
+    private const int Digits = 8;
+
+    private static readonly Refusal WrongCode = Refusal.At(
+        "code",
+        "wrong-code",
+        new(
+            $"Mã không đúng hoặc đã quá {CodeMessage.Minutes} phút. Đề nghị nhập lại, hoặc lấy mã mới.",
+            $"The code is wrong or older than {CodeMessage.Minutes} minutes. Type it again, or get a new one."
+        )
+    );
+
+    private static readonly Refusal TooMany = new(
+        SignIns.TooManyFailures.Code,
+        "Đã thử nhiều lần. Đề nghị thử lại sau một giờ, hoặc nhờ người quản trị cấp mật khẩu một lần.",
+        "There were too many tries. Try again in an hour, or ask the administrator for a one-time password."
+    );
+
+    private readonly IDataProtector protector = protection.CreateProtector("access.sent-codes");
+
+    /// <summary>Every ticket for one user name has the same length.</summary>
+    /// <param name="Seal">a hash of the account's stamp and address</param>
+    /// <param name="NewAddress">null for a forgotten password</param>
+    private sealed record Ticket(string UserName, string Seal, string Code, long Until, string? NewAddress);
+
+    public async Task<(string? Ticket, Refusal? Refusal)> SendForPasswordAsync(HttpContext http, string typedName)
+    {
+        var userName = Logins.KeyOf(typedName);
+        if (userName.Length is 0 or > UserNames.Longest)
+            return (
+                null,
+                Refusal.At("userName", "invalid", new("Đề nghị nhập tên đăng nhập.", "Enter your user name."))
+            );
+        if (!guesses.MaySendCode(userName, KnownBrowsers.NetworkOf(http.Connection.RemoteIpAddress)))
+            return (null, TooMany);
+        var account = await logins.FindAsync(userName, http.RequestAborted);
+        return (Send(userName, account is { Enabled: true } ? account : null, newAddress: null), null);
+    }
+
+    /// <summary>The caller has checked the password.</summary>
+    public (string? Ticket, Refusal? Refusal) SendForAddress(HttpContext http, Account account, string address) =>
+        guesses.MaySendCode(account.UserName, KnownBrowsers.NetworkOf(http.Connection.RemoteIpAddress))
+            ? (Send(account.UserName, account, address), null)
+            : (null, TooMany);
+
+    /// <param name="isForPassword">a code that proves a new address never replaces a password</param>
+    public async Task<(ProvenCode? Proven, Refusal? Refusal)> CheckAsync(
+        string posted,
+        string typed,
+        bool isForPassword
+    )
+    {
+        if (Open(posted) is not { } ticket || (ticket.NewAddress is null) != isForPassword)
+            return (null, WrongCode);
+        // the try is counted before anything is awaited, so that many guesses at once gain nothing
+        if (!guesses.MayTryCode(ticket.UserName))
+            return (null, TooMany);
+        var digits = string.Concat(typed.Where(char.IsAsciiDigit));
+        var isRight = CryptographicOperations.FixedTimeEquals(
+            Encoding.ASCII.GetBytes(digits),
+            Encoding.ASCII.GetBytes(ticket.Code)
+        );
+        if (!isRight || ticket.Until <= clock.GetUtcNow().ToUnixTimeSeconds())
+            return (null, WrongCode);
+        var account = await logins.FindAsync(ticket.UserName, CancellationToken.None);
+        var address = ticket.NewAddress ?? account?.RecoveryAddress;
+        return account is { Enabled: true } && address is not null && SealOf(account) == ticket.Seal
+            ? (new(account, address), null)
+            : (null, WrongCode);
+    }
+
+    private string Send(string userName, Account? account, string? newAddress)
+    {
+        var code = RandomNumberGenerator.GetString("0123456789", Digits);
+        if (account is not null && (newAddress ?? account.RecoveryAddress) is { } address)
+            sender.Send(new(address, account.Name, code, IsForPassword: newAddress is null));
+        var until = clock.GetUtcNow().AddMinutes(CodeMessage.Minutes).ToUnixTimeSeconds();
+        return protector.Protect(
+            JsonSerializer.Serialize(new Ticket(userName, SealOf(account), code, until, newAddress))
+        );
+    }
+
+    /// <summary>A new password or a new address ends all codes.</summary>
+    private static string SealOf(Account? account) =>
+        Convert.ToHexStringLower(
+            SHA256.HashData(Encoding.UTF8.GetBytes($"{account?.Stamp} {account?.RecoveryAddress}"))
+        );
+
+    private Ticket? Open(string posted)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<Ticket>(protector.Unprotect(posted));
+        }
+        catch (Exception forged) when (forged is CryptographicException or FormatException)
+        {
+            return null;
+        }
+    }
+}

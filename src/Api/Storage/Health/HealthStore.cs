@@ -1,0 +1,46 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Secrecy;
+
+namespace Procedures.Api.Storage.Health;
+
+/// <summary>Keeps what the checks of the installation need to know. All hosts and commands share it.</summary>
+public sealed class HealthStore(IDatabase database, SettingStore settings, TimeProvider time)
+{
+    /// <summary>The events whose last real time is noted.</summary>
+    public const string Backup = "last-backup",
+        Verification = "last-verified-backup",
+        Watch = "last-health-watch";
+
+    private const string BadChecks = "bad-checks";
+
+    // a restricted mail is not counted, because the count would reveal it
+    private static readonly Statement CountStuck = new(
+        $"""
+        select count(*) from outbox
+        where state = 'queued' and (kind = '{MailKinds.Message}') = $1:flag and {ByClass.Open}
+        and (queued_at < $2:long or ($3:flag and last_answer is not null))
+        """
+    );
+
+    public Task NoteAsync(string @event) => settings.SetAsync(@event, $"{time.GetUtcNow().ToUnixTimeMilliseconds()}");
+
+    /// <summary>Null if it has never happened.</summary>
+    public async Task<TimeSpan?> SinceAsync(string @event) =>
+        long.TryParse(await settings.GetAsync(@event), CultureInfo.InvariantCulture, out var noted)
+            ? time.GetUtcNow() - DateTimeOffset.FromUnixTimeMilliseconds(noted)
+            : null;
+
+    /// <summary>Counts the waiting mails or short messages that were queued before a time.</summary>
+    /// <param name="orRefused">also counts later ones whose last try has failed</param>
+    public Task<long> CountStuckAsync(bool messages, Instant queuedBefore, bool orRefused) =>
+        database.SingleAsync(CountStuck.With(messages, queuedBefore, orRefused), row => row.Long(0));
+
+    /// <summary>The checks that were bad at the last look.</summary>
+    public async Task<string[]> BadChecksAsync() =>
+        (await settings.GetAsync(BadChecks) ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>Stores the bad checks and the mails about them in one commit.</summary>
+    public Task SaveAsync(IEnumerable<string> badChecks, IEnumerable<Call> mails) =>
+        database.WriteAsync([SettingStore.Setting(BadChecks, string.Join(' ', badChecks)), .. mails]);
+}

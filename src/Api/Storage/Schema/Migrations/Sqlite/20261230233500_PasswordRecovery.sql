@@ -1,0 +1,3 @@
+ALTER TABLE "accounts" ADD "recovery_address" TEXT NULL;
+
+ALTER TABLE "accounts" ADD "unconfirmed" TEXT NULL;

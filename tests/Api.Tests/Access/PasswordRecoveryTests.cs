@@ -1,0 +1,142 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Ways;
+using static Procedures.Api.Tests.Access.ReachableHost;
+using static Procedures.Api.Tests.Records.TheRecords;
+
+namespace Procedures.Api.Tests.Access;
+
+[Collection<WithReachableHost>]
+public sealed class PasswordRecoveryTests(ReachableHost host)
+{
+    [Theory]
+    [InlineData("bithu.thon2", "hai@example.org")]
+    [InlineData("bithu.thon3", "0900 000 003")]
+    public async Task A_code_replaces_the_password_once_and_ends_all_sessions(string userName, string address)
+    {
+        await host.ConfirmAddressAsync(userName, address);
+        var earlier = await host.SignInAsync(userName);
+        var (page, code) = await host.ForgetAsync(userName.ToUpperInvariant(), address);
+        var (other, otherCode) = await host.ForgetAsync(userName, address);
+
+        await page.ChooseAsync(("code", code), "ngắn");
+        page.Errors.ShouldNotBeNull().ShouldContain("ít nhất 12 ký tự");
+        await page.ChooseAsync(("code", $"{code[..4]} {code[4..]}"));
+
+        page.Address.ShouldNotStartWith("/sign-in");
+        (await host.OpenAsync("/work", earlier)).Address.ShouldStartWith("/sign-in");
+        await SignInAsync(userName, "demo").ProblemAsync(401, "wrong-password");
+        await SignInAsync(userName, Chosen).JsonAsync();
+        await other.ChooseAsync(("code", otherCode), "một câu khác hẳn câu trước");
+        other.Errors.ShouldNotBeNull().ShouldContain("Mã không đúng");
+    }
+
+    [Fact]
+    public async Task The_page_says_the_same_with_an_address_without_one_and_without_an_account()
+    {
+        await host.ConfirmAddressAsync("bithu.thon4", "bon@example.org");
+        var (known, _) = await host.ForgetAsync("bithu.thon4", "bon@example.org");
+
+        foreach (var userName in (string[])["bithu.thon5", "khong.co.ai"])
+        {
+            var page = await host.OpenAsync("/sign-in/forgotten");
+            await page.SendAsync(("userName", userName));
+
+            Screen.Words(page.Main).ShouldBe(Screen.Words(known.Main));
+            page.ValueOf("ticket").Length.ShouldBe(known.ValueOf("ticket").Length);
+        }
+    }
+
+    [Fact]
+    public async Task A_code_expires()
+    {
+        await host.ConfirmAddressAsync("bithu.thon6", "sau@example.org");
+        var (page, code) = await host.ForgetAsync("bithu.thon6", "sau@example.org");
+        var now = host.Time.GetUtcNow();
+
+        host.Time.AdjustTime(now.AddMinutes(CodeMessage.Minutes));
+        await page.ChooseAsync(("code", code));
+        host.Time.AdjustTime(now);
+
+        page.Errors.ShouldNotBeNull().ShouldContain("đã quá 10 phút");
+    }
+
+    [Fact]
+    public async Task After_ten_tries_the_right_code_is_refused_too()
+    {
+        await host.ConfirmAddressAsync(SecretaryOf(21), "bay@example.org");
+        var (page, code) = await host.ForgetAsync(SecretaryOf(21), "bay@example.org");
+
+        for (var tries = 0; tries < Guesses.MostCodes; tries++)
+            await page.ChooseAsync(("code", "1"));
+        await page.ChooseAsync(("code", code));
+
+        page.Errors.ShouldNotBeNull().ShouldContain("Đã thử nhiều lần");
+    }
+
+    [Fact]
+    public async Task A_name_gets_five_codes_an_hour_whether_or_not_it_has_an_account()
+    {
+        var page = await host.OpenAsync("/sign-in/forgotten");
+        await page.SendAsync(("userName", "nguoi.la"));
+        for (var sent = 1; sent < Guesses.MostSentToAccount; sent++)
+            await page.ActAsync("send");
+        page.Errors.ShouldBeNull();
+
+        await page.ActAsync("send");
+
+        page.Errors.ShouldNotBeNull().ShouldContain("Đã thử nhiều lần");
+    }
+
+    [Fact]
+    public async Task An_address_needs_the_password_and_its_own_code_and_that_code_replaces_no_password()
+    {
+        const string Address = "tam@example.org";
+        var page = await host.OpenAsync("/account/recovery", await host.SignInAsync(SecretaryOf(22)));
+        await page.SendAsync(("address", Address), ("password", "sai"));
+        page.Errors.ShouldNotBeNull().ShouldContain("Mật khẩu hiện tại không đúng");
+        var code = await host.CodeOfAsync(Address, () => page.SendAsync(("address", Address), ("password", "demo")));
+        await page.SendAsync(("code", "1"));
+        (await host.AccountAsync(SecretaryOf(22))).RecoveryAddress.ShouldBeNull();
+
+        var forgotten = await host.OpenAsync("/sign-in/forgotten");
+        await forgotten.SendAsync(("userName", SecretaryOf(22)));
+        forgotten.Find("[name=ticket]")!.SetAttribute("value", page.ValueOf("ticket"));
+        await forgotten.ChooseAsync(("code", code));
+
+        forgotten.Errors.ShouldNotBeNull().ShouldContain("Mã không đúng");
+    }
+
+    [Fact]
+    public async Task The_second_factor_stays_and_so_nothing_is_locked()
+    {
+        var user = SecretaryOf(23);
+        await host.ConfirmAddressAsync(user, "chin@example.org");
+        var phone = await Phone.SetUpAsync(await host.SignInAsync(user), host.Time.GetUtcNow());
+        var (page, code) = await host.ForgetAsync(user, "chin@example.org");
+
+        await page.ChooseAsync(("code", code));
+
+        page.Address.ShouldBe("/sign-in?done=recovered");
+        await SignInAsync(user, Chosen).ProblemAsync(401, "code-needed");
+        await SignInAsync(user, Chosen, phone.RecoveryCodes[0]).JsonAsync();
+        (await host.AccountAsync(user)).Unconfirmed.ShouldBeNull();
+    }
+
+    [Fact]
+    public void The_authenticator_app_names_the_installation() =>
+        Uri.UnescapeDataString(AuthenticatorKey.New().LinkFor("annv", "thu.example:8443"))
+            .ShouldContain("issuer=Quy trinh Dang thu.example-8443");
+
+    private Task<HttpResponseMessage> SignInAsync(string userName, string password, string? code = null) =>
+        host.Anonymous.PostAsJsonAsync(
+            "/api/sign-in",
+            new
+            {
+                userName,
+                password,
+                code,
+            }
+        );
+}

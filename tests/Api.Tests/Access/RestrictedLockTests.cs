@@ -1,0 +1,213 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Tests.Designer;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Records;
+using Procedures.Api.Tests.Secrecy;
+using Procedures.Api.Tests.Ways;
+using static Procedures.Api.Tests.Access.ReachableHost;
+
+namespace Procedures.Api.Tests.Access;
+
+/// <summary>The keeper of a restricted case loses his password. No single other person reads the case through the way back.</summary>
+[Collection<WithReachableHost>]
+public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
+{
+    private const string Keeper = WaysIn.Insider;
+    private const string Head = "chunhiem.trungtam";
+    private const string Secret = "Nội dung kín qz8";
+    private const string Address = "kiemtra@example.org";
+
+    private Account before = null!;
+    private string @case = "";
+
+    public async ValueTask InitializeAsync()
+    {
+        before = await host.AccountAsync(Keeper);
+        await host.Get<DefinitionStore>().ImportAsync(RestrictedProcedure.Json, publish: true);
+        var opened = await OpenCaseAsync(await host.AsAsync(Keeper)).JsonAsync();
+        @case = $"/api/cases/{opened.Text("id")}/events";
+        (await ReadsAsync(await host.SignInAsync(Keeper))).ShouldBeTrue();
+    }
+
+    public async ValueTask DisposeAsync() => await host.Get<AccountStore>().SaveAsync(before);
+
+    [Theory]
+    [InlineData("slip")]
+    [InlineData("slips in bulk")]
+    [InlineData("password by mail")]
+    [InlineData("code by mail")]
+    [InlineData("code by phone")]
+    public async Task Whoever_gets_in_reads_nothing_restricted_until_a_further_person_confirms(string way)
+    {
+        var browser = await GetInAsync(way);
+
+        (await ReadsAsync(browser)).ShouldBeFalse();
+        Screen.Words((await host.OpenAsync("/work", browser)).Main).ShouldContain("Nội dung hạn chế đang khóa");
+        var code = await CodeAsync(browser);
+        await ConfirmAsync("quantri", code).ProblemAsync(403, "not-allowed");
+        await ConfirmAsync("bithu.congty", code).ProblemAsync(403, "not-allowed");
+        await ConfirmAsync(Head, "0").ProblemAsync(422, "invalid");
+        (await ReadsAsync(browser)).ShouldBeFalse();
+
+        var page = await host.OpenAsync("/approvals/confirm-account", await host.SignInAsync(Head));
+        await page.SendAsync(("userName", Keeper), ("code", code.ShouldNotBeNull()));
+
+        (await ReadsAsync(browser)).ShouldBeTrue();
+    }
+
+    [Fact]
+    public async Task The_approver_who_saw_the_slip_unlocks_nothing_by_himself()
+    {
+        var browser = await GetInAsync("slip");
+        await ConfirmAsync(SecondPerson.OfProvince, await CodeAsync(browser)).ProblemAsync(403, "not-allowed");
+
+        // neither does a second factor that he has set up himself, with a recovery after it
+        var locked = await host.AccountAsync(Keeper);
+        await host.Get<AccountStore>().SaveAsync(locked with { SecondFactor = new("", 0, []) });
+        var owner = new ActingUser(locked.Person, locked.Name, Administrator: false);
+        var recovered = await host.Get<UserCommands>()
+            .DoAsync(owner, new RecoverPassword(locked.Person, locked.Stamp, Chosen));
+
+        recovered.Account!.Unconfirmed.ShouldNotBeNull().SeenBy.ShouldBe(locked.Unconfirmed!.SeenBy);
+    }
+
+    [Fact]
+    public async Task A_password_that_somebody_else_may_have_chosen_must_be_replaced_before_a_code_is_shown()
+    {
+        var firstCode = await CodeAsync(await GetInAsync("slip"));
+        host.Time.Advance(TimeSpan.FromSeconds(11));
+        var owner = await host.SignInAsync(Keeper, Chosen);
+        (await CodeAsync(owner)).ShouldBeNull();
+
+        var page = await host.OpenAsync("/account/password", owner);
+        await page.ChooseAsync(("old", Chosen), "câu này chỉ mình tôi biết");
+
+        await ConfirmAsync(Head, firstCode).ProblemAsync(422, "invalid");
+        (await ConfirmAsync(Head, page.TextOf("#confirmation-code"))).StatusCode.ShouldBe(HttpStatusCode.NoContent);
+    }
+
+    [Fact]
+    public async Task A_slip_that_is_used_to_link_an_office_account_keeps_the_lock()
+    {
+        await GiveSlipAsync();
+        var owner = new ActingUser(before.Person, before.Name, Administrator: false);
+
+        var linked = await host.Get<UserCommands>()
+            .DoAsync(owner, new LinkAtSignIn(before.Person, "https://sign-in.example", "ban"));
+
+        linked.Account!.Unconfirmed.ShouldNotBeNull();
+    }
+
+    [Fact]
+    public async Task An_unconfirmed_account_opens_no_restricted_case_and_neither_asks_nor_approves_nor_confirms()
+    {
+        var (head, administrator) = (await host.AccountAsync(Head), await host.AccountAsync("quantri"));
+        var request = await AskForSlipAsync().WaitsAsync(host);
+        var accounts = host.Get<AccountStore>();
+        await accounts.SaveAsync(before with { Unconfirmed = new(null) });
+        await OpenCaseAsync(await host.AsAsync(Keeper)).ProblemAsync(403, "unconfirmed");
+        var code = Confirmations.CodeOf(before);
+
+        await accounts.SaveAsync(head with { Unconfirmed = new(null) });
+        await accounts.SaveAsync(administrator with { Unconfirmed = new(null) });
+        try
+        {
+            await (await host.AsAsync(Head)).PostAsync($"{request}/approve", null).ProblemAsync(403, "unconfirmed");
+            await ConfirmAsync(Head, code).ProblemAsync(403, "unconfirmed");
+            await AskForSlipAsync().ProblemAsync(403, "unconfirmed");
+        }
+        finally
+        {
+            await accounts.SaveAsync(head);
+            await accounts.SaveAsync(administrator);
+            await host.ApproveAsync(request);
+        }
+    }
+
+    private async Task<PortalSession> GetInAsync(string way)
+    {
+        if (way.StartsWith("code", StringComparison.Ordinal))
+        {
+            var address = way == "code by mail" ? Address : "+84900000009";
+            await host.Get<AccountStore>().SaveAsync(before with { RecoveryAddress = address });
+            var stranger = await PortalSession.OpenAsync(host, "/sign-in");
+            var (forgotten, code) = await host.ForgetAsync(Keeper, address, stranger);
+            await forgotten.ChooseAsync(("code", code));
+            return stranger;
+        }
+        var password =
+            way == "slip" ? await GiveSlipAsync() : await HandOutAsync(way == "slips in bulk" ? "slip" : "mail");
+        var browser = await host.SignInAsync(Keeper, password);
+        await (await host.OpenAsync("/account/password", browser)).ChooseAsync(("old", password));
+        return browser;
+    }
+
+    private async Task<HttpResponseMessage> AskForSlipAsync() =>
+        await (await host.AsAsync("quantri")).PostAsync($"/api/users/{before.Person}/one-time-password", null);
+
+    private async Task<string> GiveSlipAsync() =>
+        (await AskForSlipAsync().ApprovedAsync(host)).Single().Text("oneTimePassword");
+
+    /// <summary>Only somebody who has not chosen a password gets one in bulk.</summary>
+    private async Task<string> HandOutAsync(string way)
+    {
+        await host.Get<AccountStore>().SaveAsync(before with { OneTime = true, Email = Address });
+        var row = new
+        {
+            person = before.Person.Value,
+            role = "inspection-officer",
+            organisation = DemoProvince.MainCommittee.Value,
+        };
+        var administrator = await host.AsAsync("quantri");
+        var given = await administrator
+            .PostAsJsonAsync("/api/posts/accounts", new { way, rows = new[] { row } })
+            .ApprovedAsync(host);
+        var shown = given.Single().GetProperty("oneTimePassword").GetString();
+        if (way == "slip")
+            return shown!;
+
+        shown.ShouldBeNull();
+        var earlier = host.Smtp.Mails.Count;
+        var sent = await host.Get<OutboxSender>().SendDueAsync();
+        var mails = await host.Smtp.MailsAsync(earlier + sent.Sent);
+        var mail = mails.Skip(earlier).Single(mail => mail.Subject.StartsWith("Mật khẩu", StringComparison.Ordinal));
+        return Regex.Match(mail.Text, @"\w{4}(-\w{4}){3}").Value;
+    }
+
+    private Task<HttpResponseMessage> OpenCaseAsync(HttpClient keeper) =>
+        keeper.PostAsJsonAsync(
+            "/api/cases",
+            new
+            {
+                procedure = RestrictedProcedure.Id,
+                organisation = host.Cell,
+                subject = new { kind = "member", id = 18 },
+                data = new { reason = Secret },
+            }
+        );
+
+    private async Task<bool> ReadsAsync(PortalSession browser)
+    {
+        using var answer = await browser.Client.GetAsync(@case);
+        answer.StatusCode.ShouldBeOneOf(HttpStatusCode.OK, HttpStatusCode.NotFound);
+        var inbox = Screen.Words((await host.OpenAsync("/work", browser)).Main);
+        inbox.Contains("HC 2026", StringComparison.Ordinal).ShouldBe(answer.IsSuccessStatusCode, inbox);
+        return answer.IsSuccessStatusCode;
+    }
+
+    private async Task<string?> CodeAsync(PortalSession browser) =>
+        (await host.OpenAsync("/account/confirmation", browser)).TextOf("#confirmation-code");
+
+    private async Task<HttpResponseMessage> ConfirmAsync(string by, string? code) =>
+        await (await host.AsAsync(by)).PostAsJsonAsync(
+            "/api/approvals/confirm-account",
+            new { userName = Keeper, code }
+        );
+}

@@ -1,0 +1,314 @@
+using System.Text.RegularExpressions;
+using Microsoft.Extensions.Configuration;
+using Procedures.Api.Application.Health;
+using Procedures.Api.Application.Mailing;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Health;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Tests.Access;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Faults;
+using Procedures.Api.Tests.Infrastructure;
+using Procedures.Api.Tests.Records;
+using Procedures.Api.Tests.Systems;
+using Procedures.Api.Tests.Ways;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Operation;
+
+/// <summary>Each check turns bad and good again.</summary>
+[Collection<WithReachableHost>]
+public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : IClassFixture<ConnectedHost>
+{
+    [Fact]
+    public async Task The_commands_backup_and_verify_turn_their_checks_good()
+    {
+        using var folder = new TemporaryFolder();
+        string[] data = ["--data", folder.File("live")];
+        await InProcess.RunAsync(["create-administrator", "--user-name", "quantri", "--name", "Người Mẫu", .. data]);
+        var (code, said) = await InProcess.RunAsync(["doctor", .. data]);
+        code.ShouldBe(1);
+        said.ShouldMatch("(?s)NOW +backup: Chưa sao lưu.*procedures backup.*NOW +timers.*SOON +verification");
+
+        await InProcess.RunAsync(["backup", folder.File("b.db"), .. data]);
+        await InProcess.RunAsync(["verify", folder.File("b.db"), .. data]);
+
+        (await InProcess.RunAsync(["doctor", .. data])).Item2.ShouldMatch("(?s)ok +backup.*ok +verification");
+    }
+
+    [Theory]
+    [InlineData("backup", HealthStore.Backup, 2, Urgency.Now)]
+    [InlineData("verification", HealthStore.Verification, 36, Urgency.ThisWeek)]
+    public Task A_backup_and_its_verification_grow_old(string check, string @event, int days, Urgency urgency) =>
+        TurnsAsync(
+            check,
+            urgency,
+            () => NoteAsync(@event, TimeSpan.FromDays(days)),
+            () => NoteAsync(@event, TimeSpan.Zero)
+        );
+
+    [Fact]
+    public Task The_disk_fills() =>
+        TurnsAsync(
+            "disk",
+            Urgency.Now,
+            () => Set("Health:LeastFreeMegabytes", $"{int.MaxValue}"),
+            () => Set("Health:LeastFreeMegabytes", "0")
+        );
+
+    [Fact]
+    public async Task A_key_is_misspelt()
+    {
+        var bad = await TurnsAsync(
+            "settings",
+            Urgency.Now,
+            () => Set("Database:Keys", "bí mật"),
+            () => Set("Database:Keys", null)
+        );
+
+        bad.Remedy.En.ShouldContain("Database:Keys → Database:Key.");
+        $"{bad}".ShouldNotContain("bí mật");
+    }
+
+    [Theory]
+    [InlineData("access:requiresecondfacter", "Access:RequireSecondFactor")]
+    [InlineData("Databse:Key", "Database:Key")]
+    [InlineData("Smtp:OAuth:Client", "Smtp:OAuth:ClientId")]
+    [InlineData("Connections:archive:Uri", "Connections:archive:Url")]
+    [InlineData("database:KEY", null)]
+    [InlineData("Proxy:Addresses:0", null)]
+    [InlineData("Smtp:OAuth:Scope", null)]
+    [InlineData("Logging:LogLevel:Default", null)]
+    public void Only_our_unknown_keys_are_named(string key, string? nearest)
+    {
+        var configuration = new ConfigurationBuilder().AddInMemoryCollection([new(key, "x")]).Build();
+
+        KnownSettings.UnknownIn(configuration).Select(setting => setting.Nearest).SingleOrDefault().ShouldBe(nearest);
+    }
+
+    [Fact]
+    public void Every_key_that_the_code_or_the_manual_names_is_known()
+    {
+        var sections = string.Join('|', KnownSettings.All.Select(key => key.Split(':')[0]).Distinct());
+        var files = Directory
+            .EnumerateFiles(Path.Combine(Repository.Root, "src", "Api"), "*.cs", SearchOption.AllDirectories)
+            .Append(Path.Combine(Repository.Root, "docs", "reference", "settings.md"));
+
+        var named = files
+            .SelectMany(file => Regex.Matches(File.ReadAllText(file), $"[\"`](({sections})(:[A-Z]\\w+)+)[\"`]"))
+            .Select(match => match.Groups[1].Value)
+            .ToHashSet();
+
+        named.Count.ShouldBeGreaterThan(20);
+        named.Except(KnownSettings.All).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task The_timers_stop()
+    {
+        var ticking = new CaseClock(host.Time, start: null);
+        var doctor = new Doctor([
+            new ServerChecks(host.Get<IDatabase>(), host.Get<HealthStore>(), ticking, host.Get<IConfiguration>()),
+        ]);
+
+        await TurnsAsync(
+            "timers",
+            Urgency.Now,
+            () => NoteAsync(HealthStore.Watch, TimeSpan.FromMinutes(6)),
+            host.Get<HealthWatch>().RunAsync,
+            doctor
+        );
+    }
+
+    [Fact]
+    public Task The_mail_server_refuses() =>
+        TurnsAsync(
+            "mail",
+            Urgency.Now,
+            async () =>
+            {
+                await host.Smtp.RefuseAllAsync("sender", "550 5.7.1 not allowed");
+                await QueueAsync(
+                    "refused",
+                    MailKinds.Health,
+                    new HealthMail([new(new("Thử", "Trial"), new("Thử", "Trial"))])
+                );
+                await host.Get<OutboxSender>().SendDueAsync();
+            },
+            async () =>
+            {
+                await host.Smtp.TakeAllAsync();
+                host.Time.Advance(TimeSpan.FromSeconds(61));
+                await host.Get<OutboxSender>().SendDueAsync();
+            }
+        );
+
+    [Fact]
+    public Task The_gateway_refuses() =>
+        TurnsAsync(
+            "gateway",
+            Urgency.Now,
+            async () =>
+            {
+                await host.Gateway.AnswerAsync("401");
+                await QueueAsync("unsent", MailKinds.Message, new ShortMessage(1));
+                await host.Get<MessageSender>().SendDueAsync();
+            },
+            async () =>
+            {
+                await host.Gateway.AnswerAsync("204");
+                host.Time.Advance(TimeSpan.FromSeconds(121));
+                await host.Get<MessageSender>().SendDueAsync();
+            }
+        );
+
+    [Fact]
+    public async Task Another_system_refuses()
+    {
+        var (sent, _) = await connected.FileAsync();
+
+        await TurnsAsync(
+            "webhooks",
+            Urgency.Now,
+            () => AnswerAsync("500"),
+            () => AnswerAsync("204"),
+            connected.Get<Doctor>()
+        );
+
+        async Task AnswerAsync(string status)
+        {
+            await connected.Receiver.AnswerAsync(status);
+            await connected.RunSqlAsync("update webhook_outbox set due_at = due_at - 3600000");
+            await connected.SendAsync(sent);
+        }
+    }
+
+    [Fact]
+    public async Task Work_waits_for_somebody_who_cannot_sign_in()
+    {
+        await host.MeetingAsync(24);
+
+        await TurnsAsync(
+            "work",
+            Urgency.Now,
+            () => EnableAsync(TheRecords.SecretaryOf(24), false),
+            () => EnableAsync(TheRecords.SecretaryOf(24), true)
+        );
+    }
+
+    [Fact]
+    public Task An_approver_is_missing() =>
+        TurnsAsync(
+            "approvers",
+            Urgency.ThisWeek,
+            () => EnableAsync(SecondPerson.OfProvince, false),
+            () => EnableAsync(SecondPerson.OfProvince, true)
+        );
+
+    [Fact]
+    public async Task The_holidays_of_next_year_are_missing()
+    {
+        var clock = host.Get<CaseClock>();
+        var now = clock.Now;
+        clock.LiveAt(Instant.StartOf(new(2029, 11, 1)));
+        try
+        {
+            var tet = new
+            {
+                day = "2030-02-04",
+                kind = "off",
+                name = "Tết",
+                documentType = "Thông báo",
+                issuer = "Tỉnh ủy",
+                number = "5-TB/TU",
+                documentDate = "2029-10-01",
+                state = "confirmed",
+                reason = "Lịch mới",
+            };
+            await TurnsAsync(
+                "holidays",
+                Urgency.ThisWeek,
+                () => Task.CompletedTask,
+                () => host.DoAsync("quantri", "/api/calendars", tet)
+            );
+        }
+        finally
+        {
+            clock.LiveAt(now);
+        }
+    }
+
+    [Fact]
+    public async Task A_check_that_turns_bad_is_on_the_first_page_and_is_mailed_once()
+    {
+        await ReachAdministratorAsync();
+        await NoteAsync(HealthStore.Backup, TimeSpan.Zero);
+        await host.Get<HealthWatch>().RunAsync();
+        await host.Get<OutboxSender>().SendDueAsync();
+        await NoteAsync(HealthStore.Backup, TimeSpan.FromDays(3));
+
+        await host.Get<HealthWatch>().RunAsync();
+        await host.Get<HealthWatch>().RunAsync();
+
+        (await host.Get<OutboxSender>().SendDueAsync()).Sent.ShouldBe(1);
+        var page = await host.OpenAsync("/work", await host.SignInAsync("quantri"));
+        Screen.Words(page.Main).ShouldContain("Bản sao lưu gần nhất đã 3 ngày");
+        host.Smtp.Mails.ShouldContain(mail =>
+            mail.Subject == "Bản sao lưu gần nhất đã 3 ngày" && mail.Text.Contains("procedures backup")
+        );
+        Screen
+            .Words((await host.OpenAsync("/work", await host.SignInAsync(host.Secretary))).Main)
+            .ShouldNotContain("sao lưu");
+    }
+
+    /// <returns>the check while it was bad</returns>
+    private async Task<Check> TurnsAsync(
+        string id,
+        Urgency urgency,
+        Func<Task> spoil,
+        Func<Task> mend,
+        Doctor? doctor = null
+    )
+    {
+        doctor ??= host.Get<Doctor>();
+        await spoil();
+        var bad = (await doctor.CheckAsync()).Single(check => check.Id == id);
+        await mend();
+
+        bad.Urgency.ShouldBe(urgency);
+        bad.Remedy.Vi.ShouldNotBeEmpty();
+        (await doctor.CheckAsync()).Single(check => check.Id == id).Urgency.ShouldBe(Urgency.Fine);
+        return bad;
+    }
+
+    private Task NoteAsync(string @event, TimeSpan ago) =>
+        host.Get<SettingStore>().SetAsync(@event, $"{(host.Time.GetUtcNow() - ago).ToUnixTimeMilliseconds()}");
+
+    private Task Set(string key, string? value)
+    {
+        host.Get<IConfiguration>()[key] = value;
+        return Task.CompletedTask;
+    }
+
+    private Task EnableAsync(string userName, bool enabled) =>
+        host.RunSqlAsync($"update accounts set enabled = {enabled} where user_name = '{userName}'");
+
+    private async Task QueueAsync(string key, string kind, MailModel says)
+    {
+        var administrator = await ReachAdministratorAsync();
+        var call = host.Get<Outbox>()
+            .Queuing(key, kind, administrator.Person, administrator.Name, says, host.Get<CaseClock>().Now);
+        await host.Get<IDatabase>().WriteAsync([call]);
+    }
+
+    /// <summary>Gives him an address and a phone.</summary>
+    private async Task<Account> ReachAdministratorAsync()
+    {
+        var administrator = await host.AccountAsync("quantri");
+        await host.Get<AccountStore>().SaveAsync(administrator with { Email = "quantri@example.org" });
+        await host.Get<MailChoiceStore>().SetAsync(administrator.Person, new(MailChoice.Daily, "+84900000001"));
+        return administrator;
+    }
+}
