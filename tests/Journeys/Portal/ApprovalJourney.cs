@@ -37,6 +37,8 @@ public sealed class ApprovalJourney(Browser browser)
         await page.GotoAsync("/approvals/audit-log");
         await Assertions.Expect(main).ToContainTextAsync("chức danh chủ nhiệm ủy ban kiểm tra");
         await page.ShouldSuitBothWidthsAsync();
+        await page.GotoAsync("/approvals/confirm-account");
+        await page.ShouldSuitBothWidthsAsync();
         await page.GotoAsync("/approvals/access-log");
         await page.ShouldSuitBothWidthsAsync();
 

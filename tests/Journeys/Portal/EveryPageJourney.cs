@@ -147,6 +147,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             ("/figures/forms?period=2025-H2&form=3&typing=true", null),
             ("/figures/half-year?period=2025-H2", null),
             ("/closings", null),
+            ("/administration/health", null),
             ("/administration/trouble", null),
             ("/administration/outbox", null),
             ("/administration/systems", null),
