@@ -270,7 +270,7 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
     {
         (await database.ColumnsWithAsync(Denouncer)).ShouldBeEmpty();
         var thief = new DataCipher { Keys = new DataKeys(database.Cipher.Keys.All[..earlierKeys]).WithNewKey() };
-        foreach (var column in EncryptedColumn.All)
+        foreach (var column in EncryptedColumn.OfContent)
         {
             var read = new Statement($"select {column.Name} from {column.Table} where {column.Filter}");
             var values = await database.ListAsync(read.With(), row => row.Value(0, column.Type));

@@ -31,7 +31,7 @@ internal static class StoredWords
     }
 
     /// <summary>What packed texts say, with whichever dictionary; of other bytes, the letters that they spell.</summary>
-    private static string Unpacked(byte[] stored)
+    public static string Unpacked(byte[] stored)
     {
         var text = Encoding.UTF8.GetString(stored is [_, 0x28, 0xB5, 0x2F, 0xFD, ..] ? Packed.Open(stored) : stored);
         // Random bytes may spell this code point, which cannot be normalised.

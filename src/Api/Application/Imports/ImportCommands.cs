@@ -165,7 +165,12 @@ public sealed class ImportCommands(
             var addresses = await AccountStore.AddressesAsync(session);
             var written =
                 now.Kind == ListKind.Members
-                    ? await new MemberImports(reader.People(), clock).ConfirmAsync(session, now, act, directory)
+                    ? await new MemberImports(database, reader.People(), clock).ConfirmAsync(
+                        session,
+                        now,
+                        act,
+                        directory
+                    )
                     : await OrganisationImportStore.ConfirmAsync(session, now, directory, clock.Now);
             if (
                 await CheckAsync(
@@ -219,7 +224,7 @@ public sealed class ImportCommands(
             var addresses = await AccountStore.AddressesAsync(session);
             var written =
                 now.Kind == ListKind.Members
-                    ? await new MemberImports(reader.People(), clock).UndoAsync(session, now, act, directory)
+                    ? await new MemberImports(database, reader.People(), clock).UndoAsync(session, now, act, directory)
                     : await OrganisationImportStore.UndoAsync(session, now, directory);
             if (
                 await CheckAsync(

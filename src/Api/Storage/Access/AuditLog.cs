@@ -51,7 +51,10 @@ public static class AuditLog
         ("key", Str),
         ("body_hash", Str),
         ("people", Int)
-    );
+    )
+    {
+        Encrypted = ["reason", "detail"],
+    };
     private static readonly Statement ReadKey = new(
         "select body_hash, person, organisation from administration_acts where acted_by = $1:int and route = $2:text and key = $3:text"
     );

@@ -19,6 +19,7 @@ internal sealed class ChainedLog
 
     private readonly string counter;
     private readonly Column[] types;
+    private readonly string[] columnNames;
     private readonly Statement insert;
     private readonly Statement readBlock;
     private readonly Statement readHash;
@@ -33,7 +34,8 @@ internal sealed class ChainedLog
         this.counter = counter;
         unchainedSetting = $"unchained.{table}";
         types = [.. columns.Select(column => column.Type)];
-        var names = string.Join(", ", columns.Select(column => column.Name));
+        columnNames = [.. columns.Select(column => column.Name)];
+        var names = string.Join(", ", columnNames);
         var values = string.Join(", ", Enumerable.Range(1, columns.Length).Select(number => $"${number}"));
         // the database links the row, so that a commit can add many rows without reading between them
         var previous =
@@ -47,11 +49,18 @@ internal sealed class ChainedLog
         setHash = new($"update {table} set hash = $2:bytes where number = $1:int");
     }
 
+    /// <summary>The columns that Database:Key encrypts. The hash covers their plain text, so it outlasts a change of the key.</summary>
+    public string[] Encrypted { get; init; } = [];
+
     /// <summary>Returns the first of the numbers. Other writers wait until this transaction ends.</summary>
     public Task<int> TakeNumbersAsync(ITransaction session, int count) => session.TakeNumbersAsync(counter, 0, count);
 
     /// <summary>Rows must be written in the order of their numbers.</summary>
-    public Call Adding(params object?[] values) => insert.With([.. values, EventChain.Start, DigestOf(values)]);
+    public Call Adding(params object?[] values)
+    {
+        var stored = values.Select((value, column) => IsEncrypted(column) ? Concealed.Text((string?)value) : value);
+        return insert.With([.. stored, EventChain.Start, DigestOf(values)]);
+    }
 
     /// <summary>0 while the log is empty.</summary>
     public async Task<int> LastNumberAsync(IDatabase database, CancellationToken cancel) =>
@@ -110,12 +119,27 @@ internal sealed class ChainedLog
 
             void Add(Row row)
             {
-                var digest = DigestOf(
-                    types.Select((type, column) => row.IsNull(column) ? null : row.Value(column, type))
-                );
+                var digest = DigestOf(types.Select((_, column) => PlainValue(row, column)));
                 last = new(row.Int(0), row.BytesOrNull(types.Length), Hashes.Of(last.Computed, digest));
                 block.Add(last);
             }
+        }
+    }
+
+    private bool IsEncrypted(int column) => Encrypted.Contains(columnNames[column]);
+
+    private object? PlainValue(Row row, int column)
+    {
+        if (row.IsNull(column))
+            return null;
+        try
+        {
+            return IsEncrypted(column) ? row.DecryptedText(column) : row.Value(column, types[column]);
+        }
+        catch (Exception damaged) when (damaged is InvalidDataException or FormatException)
+        {
+            // the chain breaks at this row
+            return row.Text(column);
         }
     }
 

@@ -24,7 +24,7 @@ public sealed class SignInLogStore(IDatabase database)
     {
         var found = await database.ListAsync(Latest.With(person, exceptEntry), row => new PastSignIn(
             row.Instant(0),
-            new(row.Text(1), row.Text(2))
+            new(row.Text(1), row.DecryptedText(2))
         ));
         return found.SingleOrDefault();
     }

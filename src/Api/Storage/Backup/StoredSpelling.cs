@@ -2,6 +2,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
+using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 
@@ -32,7 +33,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
     // the subject of an open case comes from its first entry: later corrections change forms, not the key
     private static readonly Statement Cases = new(
         $"""
-        select c.id, c.number, c.subject_name, c.search, e.payload from {CaseRows.ForSystem} c
+        select c.id, c.number, c.subject_name, c.search, e.payload, c.class from {CaseRows.ForSystem} c
         left join case_events e on e.case_id = c.id and e.number = 1 and c.subject_kind = 'applicant' and c.closed_at is null where c.id > $1:case order by c.id limit $2:int
         """
     );
@@ -77,11 +78,10 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
     private IEnumerable<Call> OfCase(Row row)
     {
         // if the case has a title, the subject's name follows it in the search column
-        if (
-            Folded.Of($"{row.Text(1)} {row.Text(2)}") is var search
-            && !row.Text(3).StartsWith(search, StringComparison.Ordinal)
-        )
-            yield return PutCase.With(row.Case(0), search);
+        var search = Folded.Of($"{row.Text(1)} {row.DecryptedText(2)}");
+        var isRestricted = ((Confidentiality)row.Int(5)).IsNeedToKnow();
+        if (!row.DecryptedText(3).StartsWith(search, StringComparison.Ordinal))
+            yield return PutCase.With(row.Case(0), database.Cipher.EncryptIf(isRestricted, search));
         // the key from the earlier rules stays until the case is closed; no subject matches it any more
         if (
             row.DecryptedBytesOrNull(4) is { } first
@@ -89,7 +89,10 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
         )
             yield return KeepSubject.With(
                 opened.Procedure,
-                SubjectKeys.Of(opened.Subject, opened.Occasion, settings.SubjectKey),
+                Concealed.SubjectKey(
+                    opened.Procedure,
+                    SubjectKeys.Of(opened.Subject, opened.Occasion, settings.SubjectKey)
+                ),
                 opened.Id
             );
     }

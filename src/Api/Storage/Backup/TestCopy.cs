@@ -18,8 +18,10 @@ internal static class TestCopy
     private static readonly string These = $"(select id from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
 
     // a row of the register names the entry that caused it: "0193f0c1-…/12"
+    private const string CaseOfCause = "substr(replace(cause, '-', ''), 1, 32)";
+
     private static readonly string OfThese =
-        $"substr(replace(cause, '-', ''), 1, 32) in (select lower(hex(id)) from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
+        $"{CaseOfCause} in (select lower(hex(id)) from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
 
     // an uploaded file that no step has linked yet may belong to a need-to-know case
     private static readonly string Files =
@@ -38,6 +40,19 @@ internal static class TestCopy
         "update import_rows set personal_key = null, card_key = null",
     ];
 
+    // These need the plain rows. By then the need-to-know cases are gone.
+    private static readonly string[] Histories =
+    [
+        // an expelled person becomes "out", which is the state that everybody may see
+        $"update persons set state = '{MemberStates.Out}' where state = '{MemberStates.Expelled}'",
+        $"""
+            update member_rows set state = '{MemberStates.Out}', record = json_remove(json_set(record, '$.state', '{MemberStates.Out}'), '$.exitDecisionNo')
+            where json_extract(record, '$.state') = '{MemberStates.Expelled}'
+            """,
+        // other effects of a decision on a member stay, or the cell would be counted wrongly; only their cause is hidden
+        $"update member_rows set cause = 'import' where cause like '%/%' and {CaseOfCause} not in (select lower(hex(id)) from {CaseRows.ForSystem})",
+    ];
+
     public static async Task MakeAsync(string file, DatabaseKey key, CancellationToken cancel)
     {
         var whole = $"{file}.{Path.GetRandomFileName()}";
@@ -51,6 +66,7 @@ internal static class TestCopy
             );
             await SignInKeys.ReplaceAsync(copy, cancel);
             await new DatabaseEncryption(copy, key).DecryptAsync(cancel);
+            await copy.WriteAsync([.. Histories.Select(sql => new Statement(sql).With())], cancel);
             await using (File.Open(file, Backups.Private(FileMode.Create))) { }
             await copy.SaveAsync(file, cancel);
         }
@@ -67,11 +83,6 @@ internal static class TestCopy
         // a sanction that was entered by hand or imported is as confidential as one that a case has written
         yield return $"delete from records where kind = '{RecordKinds.Sanction}' or {OfThese}";
         yield return $"delete from settings where name like '{RestrictedFaultStore.Key}%'";
-        // an expelled person becomes "out", which is the state that everybody may see
-        yield return $"update persons set state = '{MemberStates.Out}' where state = '{MemberStates.Expelled}'";
-        yield return $"update member_rows set state = '{MemberStates.Out}', record = json_remove(json_set(record, '$.state', '{MemberStates.Out}'), '$.exitDecisionNo') where state = '{MemberStates.Expelled}'";
-        // other effects of a decision on a member stay, or the cell would be counted wrongly; only their cause is hidden
-        yield return $"update member_rows set cause = 'import' where {OfThese}";
         yield return $"""
             delete from case_numbers where exists (select 1 from {CaseRows.ForSystem} c where c.{ByClass.NeedToKnow} and c.number like case_numbers.prefix || '%')
             and not exists (select 1 from {CaseRows.ForSystem} c where c.{ByClass.Open} and c.number like case_numbers.prefix || '%')

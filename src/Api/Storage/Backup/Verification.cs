@@ -89,7 +89,7 @@ public sealed class Verification(
         $"select 1 from {CaseRows.ForSystem} where id = $1:case and {ByClass.NeedToKnow}"
     );
     private static readonly Statement CountRecordsOf = new(
-        "select count(*) from records where person = $1:int and cause = $2:text"
+        "select count(*) from records where person in ($1:int, $3:int) and cause = $2:text"
     );
     private static readonly Statement CountRecordsAt = new(
         "select count(*) from records where organisation = $1:int and cause = $2:text"
@@ -234,15 +234,15 @@ public sealed class Verification(
                     {
                         CaseId = id,
                         Number = row.Int(0),
-                        Person = row.PersonOrNull(1),
-                        Name = row.Text(2),
+                        Person = row.RevealedPersonOrNull(1),
+                        Name = row.DecryptedText(2),
                         Role = row.Text(3),
                         Organisation = row.Organisation(4),
                         Part = row.Text(5),
                         Step = row.TextOrNull(6),
                         Since = row.Instant(7),
                         Until = row.InstantOrNull(8),
-                        Why = row.TextOrNull(9),
+                        Why = row.DecryptedTextOrNull(9),
                         By = row.Text(10),
                     }
                 )), new Query(ReadDeadlines.With(id), row => rows.Put(
@@ -289,7 +289,7 @@ public sealed class Verification(
                         CaseId = id,
                         Entry = row.Int(3),
                         Class = (Confidentiality)row.Int(4),
-                        Sheet = row.Text(5),
+                        Sheet = row.DecryptedText(5),
                     }
                 )));
         count.Cases++;
@@ -369,7 +369,9 @@ public sealed class Verification(
             return;
         await database.ReadAsync(
             cancel,
-            new Query(CountMemberRows.With(StepRows.CauseOf(id, entry.Number)), row => found = row.Int(0))
+            new Query(CountMemberRows.With(Concealed.Cause(StepRows.CauseOf(id, entry.Number))), row =>
+                found = row.Int(0)
+            )
         );
         count.MemberRows += found;
         if (found < effects)
@@ -400,7 +402,7 @@ public sealed class Verification(
                 new Query(
                     of.Key.Organisation is { } at
                         ? CountRecordsAt.With(at, cause)
-                        : CountRecordsOf.With(of.Key.Person, cause),
+                        : CountRecordsOf.With(of.Key.Person, cause, Concealed.Alias(of.Key.Person)),
                     row => found = row.Int(0)
                 )
             );

@@ -51,7 +51,7 @@ internal static class RelatedCases
                         (
                             row.CaseOrNull(0),
                             new(
-                                row.Text(1),
+                                fact.Within is null ? row.DecryptedText(1) : row.Text(1),
                                 row.TextOrNull(3),
                                 row.TextOrNull(4),
                                 row.Long(5),

@@ -72,7 +72,7 @@ public sealed class ScopeStore(IDatabase database)
                     page.Add(
                         plain
                             ? new MemberRecord(row.Person(0), row.Text(1), null, "", "", known, row.Organisation(3))
-                            : MemberJson.Read(known)
+                            : MemberJson.Read(database.Cipher.Decrypt(known))
                     );
                 })
             );

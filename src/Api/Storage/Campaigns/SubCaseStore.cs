@@ -324,6 +324,7 @@ public sealed class SubCaseStore(IDatabase database)
     private static ListedSubCase Read(StoredCampaign campaign, Row row)
     {
         const int first = 16;
+        const int number = first + Campaign.MostMilestones * 2;
         return new(
             new SubCaseRow
             {
@@ -347,8 +348,8 @@ public sealed class SubCaseStore(IDatabase database)
                 Shown = row.TextOrNull(15),
                 Milestones = SubCaseStatements.DaysOf(row, first),
             },
-            row.TextOrNull(first + Campaign.MostMilestones * 2),
-            row.TextOrNull(first + Campaign.MostMilestones * 2 + 1)
+            row.TextOrNull(number),
+            row.IsNull(number) ? row.TextOrNull(number + 1) : row.DecryptedText(number + 1)
         );
     }
 

@@ -1,4 +1,6 @@
+using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
@@ -57,6 +59,7 @@ internal static class CaseFilters
         return rows;
     }
 
+    /// <summary>Applies the search, except for its words: see <see cref="RestrictedWords"/>.</summary>
     public static IQueryable<CaseRow> Found(
         this IQueryable<CaseRow> rows,
         CaseSearch search,
@@ -67,7 +70,10 @@ internal static class CaseFilters
         if (search.Numbers is { } numbers)
             rows = rows.Where(row => EF.Parameter(numbers).Contains(row.Number));
         if (search.Subjects is { } subjects)
-            rows = rows.Where(row => subjects.Contains(row.SubjectPerson!.Value));
+        {
+            var stored = subjects.Union(subjects.Select(db.Cipher.AliasOf)).ToArray();
+            rows = rows.Where(row => stored.Contains(row.SubjectPerson!.Value));
+        }
         var all = db.CasesVisibleTo(ReadScope.ForSystem);
         if (search.Period is var (period, procedures))
             rows = isOfWholeProvince
@@ -76,12 +82,33 @@ internal static class CaseFilters
                         .At(search)
                 )
                 : rows.Where(row => row.Period + "" == period);
-        // Nearly all cases of a province recur. They are found by their member, unit, procedure or period.
-        if (search.Words is { } words)
-            rows = isOfWholeProvince
-                ? rows.Among(all.Where(row => row.Period == null).WithWords(words, row => row.Search, whole: false))
-                : rows.WithWords(words, row => row.Search, whole: false);
         return rows.At(search);
+    }
+
+    /// <summary>The cases in whose stored words each of these begins a word.</summary>
+    public static IQueryable<CaseRow> Beginning(
+        this IQueryable<CaseRow> rows,
+        string? words,
+        ProceduresDb db,
+        bool isOfWholeProvince
+    )
+    {
+        if (words is null)
+            return rows;
+        // Nearly all cases of a province recur. They are found by their member, unit, procedure or period.
+        var single = db.CasesVisibleTo(ReadScope.ForSystem).Where(row => row.Period == null);
+        return isOfWholeProvince
+            ? rows.Among(single.WithWords(words, row => row.Search, whole: false))
+            : rows.WithWords(words, row => row.Search, whole: false);
+    }
+
+    /// <summary>Matches the cases about a person. A restricted one names only the alias.</summary>
+    public static Expression<Func<CaseRow, bool>> About(PersonId person, DataCipher cipher)
+    {
+        var alias = cipher.AliasOf(person);
+        return alias == person
+            ? row => row.SubjectPerson == person
+            : row => row.SubjectPerson == person || row.SubjectPerson == alias;
     }
 
     /// <summary>As a subquery, so that the database finds the few cases first and sorts them afterwards.</summary>

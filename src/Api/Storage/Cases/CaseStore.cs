@@ -359,14 +359,15 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         if (filter.InTrouble)
             rows = rows.Where(row => row.Faults > 0);
         if (filter.Subject is { } subject)
-            rows = rows.Where(row => row.SubjectPerson == subject);
+            rows = rows.Where(CaseFilters.About(subject, db.Cipher));
         if (filter.Organisation is { } organisation)
         {
             if (PathOf(organisation) is not { } path)
                 return new([], null);
             rows = rows.Where(Gate.Within<CaseRow>(path, row => row.UnitPath));
         }
-        rows = rows.Matching(filter.Query, row => row.Search);
+        rows = await rows.BeginningAsync(db, scope, filter.Search.Words, isOfWholeProvince);
+        rows = await rows.MatchingAsync(db, scope, filter.Query);
         if (Cursor.ReadPlace(filter.Cursor) is var (opened, number))
         {
             var before = new Instant(opened);
@@ -383,6 +384,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             && filter is { Procedure: not null, Status: null, Search.Period: null }
         )
             rows = rows.NewestOfEachStatus(size + 1);
+        var cipher = db.Cipher;
         var page = await rows.Newest(size + 1)
             .Select(row => new CaseListRow(
                 row.Id,
@@ -390,8 +392,8 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
                 row.Procedure,
                 row.DefinitionVersion,
                 row.Organisation,
-                row.SubjectName,
-                row.SubjectPerson,
+                cipher.Decrypt(row.SubjectName),
+                cipher.PersonBehind(row.SubjectPerson),
                 row.Status,
                 row.Outcome,
                 row.OpenedAt,

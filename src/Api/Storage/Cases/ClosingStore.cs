@@ -111,16 +111,16 @@ public sealed class ClosingStore(IDatabase database)
         return inScope;
     }
 
-    private static Closing Read(AdministrationActRow row) =>
+    private Closing Read(AdministrationActRow row) =>
         new(
             Guid.Parse(row.OtherName!),
             row.At,
             row.ActedBy!.Value,
             row.ActedByName,
             row.Organisation!.Value,
-            ClosedCases.Read(row.Detail!)
+            ClosedCases.Read(database.Cipher.Decrypt(row.Detail!))
         )
         {
-            Note = row.Reason,
+            Note = database.Cipher.Decrypt(row.Reason),
         };
 }

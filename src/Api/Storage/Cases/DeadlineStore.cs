@@ -121,6 +121,7 @@ public sealed class DeadlineStore
             );
         }
         var size = Cursor.Size(filter.Size);
+        var cipher = db.Cipher;
         var page = await rows.OrderBy(row => row.deadline.Due)
             .ThenBy(row => row.deadline.CaseId)
             .ThenBy(row => row.deadline.Deadline)
@@ -130,7 +131,7 @@ public sealed class DeadlineStore
                 row.@case.Number,
                 row.@case.Procedure,
                 row.@case.DefinitionVersion,
-                row.@case.SubjectName,
+                cipher.Decrypt(row.@case.SubjectName),
                 row.@case.Organisation,
                 row.deadline.Deadline,
                 row.deadline.Of,

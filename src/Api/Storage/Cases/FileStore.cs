@@ -79,7 +79,10 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
                 return new FileSaving.WrongType();
             var id = Guid.CreateVersion7().ToString("N");
             name = FileTypes.CleanName(name);
-            await database.WriteAsync([Begin.With(id, name, type, by, Instant.From(time.GetUtcNow()))], cancel);
+            await database.WriteAsync(
+                [Begin.With(id, Concealed.Text(name), type, by, Instant.From(time.GetUtcNow()))],
+                cancel
+            );
             using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
             long size = 0;
             for (var number = 0; read > 0; number++)
@@ -125,7 +128,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
         var by = default(PersonId);
         await database.ReadAsync(cancel, new Query(Find.With(id), row =>
             {
-                file = new(id, row.Text(0), row.Long(2), row.Text(3), row.Text(1));
+                file = new(id, row.DecryptedText(0), row.Long(2), row.Text(3), row.Text(1));
                 (by, @case) = (row.Person(4), row.CaseOrNull(5));
             }));
         if (file is null)
@@ -144,7 +147,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
     public async Task<StoredFile?> OfRegisterAsync(string id, CancellationToken cancel = default) =>
         await database.OneAsync<StoredFile?>(
             Find.With(id),
-            row => new(id, row.Text(0), row.Long(2), row.Text(3), row.Text(1)),
+            row => new(id, row.DecryptedText(0), row.Long(2), row.Text(3), row.Text(1)),
             cancel
         );
 
@@ -154,7 +157,10 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
     public async Task<IReadOnlyDictionary<string, string>> NamesAsync(CaseId @case, CancellationToken cancel = default)
     {
         var names = new Dictionary<string, string>();
-        await database.ReadAsync(cancel, new Query(OfCase.With(@case), row => names[row.Text(0)] = row.Text(1)));
+        await database.ReadAsync(
+            cancel,
+            new Query(OfCase.With(@case), row => names[row.Text(0)] = row.DecryptedText(1))
+        );
         return names;
     }
 

@@ -64,7 +64,7 @@ public sealed class InstanceStore(IDatabase database)
         }
         if (filter.InTrouble)
             rows = rows.Where(row => row.Faults > 0);
-        rows = rows.Matching(filter.Number, row => row.Search);
+        rows = await rows.MatchingAsync(db, scope, filter.Number);
         var total = await rows.CountAsync(cancel);
         var ordered = filter.OldestFirst
             ? rows.OrderBy(row => row.OpenedAt).ThenBy(row => row.Number)

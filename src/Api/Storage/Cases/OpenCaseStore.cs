@@ -35,7 +35,7 @@ public sealed class OpenCaseStore(IDatabase database)
         $"select procedure, organisation, count(*) from {CaseRows.ForAnybody} c where status in ('running', 'suspended') group by procedure, organisation"
     );
     private static readonly Statement SubCasesAbout = new(
-        $"select id from {CaseRows.ForSystem} where subject_person = $1:int and parent is not null and status in ('running', 'suspended') order by opened_at"
+        $"select id from {CaseRows.ForSystem} where subject_person in ($1:int, $2:int) and parent is not null and status in ('running', 'suspended') order by opened_at"
     );
     private static readonly Statement CasesBelow = new(
         $"select id from {CaseRows.ForAnybody} c where unit_path >= $1:text and unit_path < $2:text and status in ('running', 'suspended')"
@@ -80,13 +80,13 @@ public sealed class OpenCaseStore(IDatabase database)
 
     /// <summary>Returns the open sub-cases about a member, secret ones included. They are for the system and are shown to nobody.</summary>
     public Task<List<CaseId>> SubCasesAboutAsync(PersonId person, CancellationToken cancel) =>
-        database.ListAsync(SubCasesAbout.With(person), row => row.Case(0), cancel);
+        database.ListAsync(SubCasesAbout.With(person, Concealed.Alias(person)), row => row.Case(0), cancel);
 
     /// <summary>Every case, with its version while it runs. For the demo, which plays the officials.</summary>
     public Task<List<KnownCase>> EveryAsync(CancellationToken cancel) =>
         database.ListAsync(
             Every.With(),
-            row => new KnownCase(row.Text(0), row.Organisation(1), row.Text(2), row.Case(3), row.IntOrNull(4)),
+            row => new KnownCase(row.Text(0), row.Organisation(1), row.DecryptedText(2), row.Case(3), row.IntOrNull(4)),
             cancel
         );
 

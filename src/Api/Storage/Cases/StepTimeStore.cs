@@ -53,6 +53,7 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
         CancellationToken cancel = default
     )
     {
+        var cipher = database.Cipher;
         List<CaseOnDay> latest;
         await using (var db = database.Open())
             latest = await db.CasesVisibleTo(scope)
@@ -68,7 +69,7 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
                 .OrderByDescending(row => row.OpenedAt)
                 .Take(MostCases)
                 .Select(row => new CaseOnDay(
-                    new(row.Id, row.Number, row.SubjectName, row.DefinitionVersion, row.Organisation),
+                    new(row.Id, row.Number, cipher.Decrypt(row.SubjectName), row.DefinitionVersion, row.Organisation),
                     row.Version,
                     today
                 ))

@@ -11,7 +11,7 @@ namespace Procedures.Api.Storage.Cases;
 public sealed class SubjectCaseStore(IDatabase database, CaseStore cases)
 {
     public Task<CaseState[]> AboutAsync(ReadScope scope, PersonId person) =>
-        ReadAsync(scope, row => row.SubjectPerson == person);
+        ReadAsync(scope, CaseFilters.About(person, database.Cipher));
 
     /// <param name="paths">the paths of the organisations themselves; cases further below are left out</param>
     public Task<CaseState[]> AtAsync(ReadScope scope, string[] paths, string[] procedures, DateOnly since)

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>AES-256-GCM with a random nonce. A box is the nonce, the tag and the ciphertext, in this order.</summary>
+/// <summary>AES-256-GCM. A box is the nonce, the tag and the ciphertext, in this order.</summary>
 internal static class AesBox
 {
     public const int KeyBytes = 32;
@@ -11,12 +11,20 @@ internal static class AesBox
     private const int TagBytes = 16;
     private const int Overhead = NonceBytes + TagBytes;
 
-    public static byte[] Seal(byte[] key, ReadOnlySpan<byte> plain)
+    // setting up a key takes longer than opening the record of a member
+    [ThreadStatic]
+    private static (byte[] Key, AesGcm Aes)? last;
+
+    /// <param name="derivedNonce">at least 12 bytes that no other plain text may ever get; empty for a random nonce</param>
+    public static byte[] Seal(byte[] key, ReadOnlySpan<byte> plain, ReadOnlySpan<byte> derivedNonce = default)
     {
         var box = new byte[Overhead + plain.Length];
         var nonce = box.AsSpan(..NonceBytes);
-        RandomNumberGenerator.Fill(nonce);
-        using var aes = new AesGcm(key, TagBytes);
+        if (derivedNonce.IsEmpty)
+            RandomNumberGenerator.Fill(nonce);
+        else
+            derivedNonce[..NonceBytes].CopyTo(nonce);
+        var aes = AesWith(key);
         aes.Encrypt(nonce, plain, ciphertext: box.AsSpan(Overhead..), tag: box.AsSpan(NonceBytes..Overhead));
         return box;
     }
@@ -27,7 +35,7 @@ internal static class AesBox
         if (box.Length < Overhead)
             return null;
         var plain = new byte[box.Length - Overhead];
-        using var aes = new AesGcm(key, TagBytes);
+        var aes = AesWith(key);
         try
         {
             aes.Decrypt(nonce: box[..NonceBytes], ciphertext: box[Overhead..], tag: box[NonceBytes..Overhead], plain);
@@ -37,5 +45,15 @@ internal static class AesBox
         {
             return null;
         }
+    }
+
+    private static AesGcm AesWith(byte[] key)
+    {
+        if (last?.Key != key)
+        {
+            last?.Aes.Dispose();
+            last = (key, new AesGcm(key, TagBytes));
+        }
+        return last.Value.Aes;
     }
 }

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Diagnostics.CodeAnalysis;
+using System.Security.Cryptography;
 using System.Text;
 using Procedures.Api.Storage.Encryption;
 
@@ -11,38 +12,70 @@ namespace Procedures.Api.Storage.Database;
 /// </summary>
 public sealed class DataCipher
 {
-    private const string TextMark = "encrypted:";
+    internal const string TextMark = "encrypted:";
+
+    /// <summary>Texts are filled up to a multiple of this, or their length would tell one name from another.</summary>
+    private const int TextBlock = 64;
+
+    private PersonAliases? aliases;
+    private byte[] nonceKey = [];
 
     private static ReadOnlySpan<byte> Mark => [0xFE, (byte)'E', (byte)'N', 1];
 
     /// <summary>Set when the storage is prepared, before anything is read.</summary>
-    internal DataKeys Keys { get; set; } = DataKeys.None;
+    internal DataKeys Keys
+    {
+        get;
+        set
+        {
+            aliases = value.All.IsEmpty ? null : new(value.Derived("aliases"));
+            nonceKey = value.All.IsEmpty ? [] : value.Derived("nonces");
+            field = value;
+        }
+    } = DataKeys.None;
 
     internal bool IsOn => !Keys.All.IsEmpty;
 
     [return: NotNullIfNotNull(nameof(plain))]
-    public string? Encrypt(string? plain)
-    {
-        if (!IsOn || plain is null)
-            return plain;
-        return TextMark + Convert.ToBase64String(Encrypt(Encoding.UTF8.GetBytes(plain)));
-    }
+    public string? Encrypt(string? plain) => IsOn && plain is not null ? AsText(Encrypt(Padded(plain))) : plain;
 
-    public string Decrypt(string stored)
+    [return: NotNullIfNotNull(nameof(stored))]
+    public string? Decrypt(string? stored)
     {
-        if (!IsOn || !stored.StartsWith(TextMark, StringComparison.Ordinal))
+        if (!IsOn || stored is null || !IsEncrypted(stored))
             return stored;
-        return Encoding.UTF8.GetString(Decrypt(Convert.FromBase64String(stored[TextMark.Length..])));
+        var padded = Decrypt(Convert.FromBase64String(stored[TextMark.Length..]));
+        return Encoding.UTF8.GetString(padded.AsSpan().TrimEnd((byte)0));
     }
 
-    internal byte[] Encrypt(byte[] plain)
+    /// <summary>For a column that also has plain rows. A text that only looks encrypted is encrypted too, so that it stays text.</summary>
+    internal string EncryptIf(bool isSecret, string plain) => isSecret || IsEncrypted(plain) ? Encrypt(plain) : plain;
+
+    /// <summary>Equal texts give equal values, so SQL can compare them.</summary>
+    internal string EncryptRepeatably(string plain) => IsOn ? AsText(EncryptRepeatably(Padded(plain), "")) : plain;
+
+    /// <summary>Equal bytes give equal values, but only within one context.</summary>
+    internal byte[] EncryptRepeatably(byte[] plain, string context)
     {
         if (!IsOn)
             return plain;
-        Span<byte> keyNumber = stackalloc byte[sizeof(ushort)];
-        BinaryPrimitives.WriteUInt16BigEndian(keyNumber, (ushort)(Keys.All.Length - 1));
-        return [.. Mark, .. keyNumber, .. AesBox.Seal(Keys.All[^1], plain)];
+        byte[] both = [.. Encoding.UTF8.GetBytes(context), 0, .. plain];
+        return Marked(AesBox.Seal(Keys.All[^1], plain, derivedNonce: HMACSHA256.HashData(nonceKey, both)));
     }
+
+    /// <summary>For a column that must hold JSON: an object becomes a JSON string.</summary>
+    internal string EncryptJson(string json) => IsOn ? $"\"{Encrypt(json)}\"" : json;
+
+    internal string DecryptJson(string stored) => IsOn && stored is ['"', .. var text, '"'] ? Decrypt(text) : stored;
+
+    /// <summary>The number under which a restricted case or a sanction names a person.</summary>
+    internal PersonId AliasOf(PersonId person) => aliases?.Of(person) ?? person;
+
+    internal PersonId PersonBehind(PersonId stored) => aliases?.Behind(stored) ?? stored;
+
+    internal PersonId? PersonBehind(PersonId? stored) => stored is { } person ? PersonBehind(person) : null;
+
+    internal byte[] Encrypt(byte[] plain) => IsOn ? Marked(AesBox.Seal(Keys.All[^1], plain)) : plain;
 
     /// <exception cref="InvalidDataException">The value was changed, or belongs to a key that this host does not have.</exception>
     internal byte[] Decrypt(byte[] stored)
@@ -56,5 +89,24 @@ public sealed class DataCipher
             );
         return AesBox.Open(Keys.All[keyNumber], content[sizeof(ushort)..])
             ?? throw new InvalidDataException("An encrypted value is damaged.");
+    }
+
+    private static bool IsEncrypted(string text) => text.StartsWith(TextMark, StringComparison.Ordinal);
+
+    private static string AsText(byte[] encrypted) => TextMark + Convert.ToBase64String(encrypted);
+
+    private static byte[] Padded(string text)
+    {
+        var blocks = Encoding.UTF8.GetByteCount(text) / TextBlock + 1;
+        var padded = new byte[blocks * TextBlock];
+        Encoding.UTF8.GetBytes(text, padded);
+        return padded;
+    }
+
+    private byte[] Marked(byte[] box)
+    {
+        Span<byte> keyNumber = stackalloc byte[sizeof(ushort)];
+        BinaryPrimitives.WriteUInt16BigEndian(keyNumber, (ushort)(Keys.All.Length - 1));
+        return [.. Mark, .. keyNumber, .. box];
     }
 }

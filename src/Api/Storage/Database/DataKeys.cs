@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text;
 
 namespace Procedures.Api.Storage.Database;
 
@@ -16,6 +17,10 @@ internal sealed record DataKeys(ImmutableArray<byte[]> All)
     private sealed record Wrapped(byte[] Salt, int Rounds, byte[] Box);
 
     public DataKeys WithNewKey() => new(All.Add(RandomNumberGenerator.GetBytes(AesBox.KeyBytes)));
+
+    /// <summary>A key for another purpose than encrypting. It changes with the last key.</summary>
+    public byte[] Derived(string purpose) =>
+        HKDF.Expand(HashAlgorithmName.SHA256, All[^1], AesBox.KeyBytes, Encoding.UTF8.GetBytes(purpose));
 
     public string Wrap(string databaseKey)
     {

@@ -65,7 +65,7 @@ internal sealed class PostgresStore : IStore
     // there is no queue here, so every committed step counts: it shares processor and disk with the others
     public long Waited => Interlocked.Read(ref steps);
 
-    public ProceduresDb Open() => contexts.Value.CreateDbContext();
+    public ProceduresDb Open() => contexts.Value.CreateDbContext().With(Cipher);
 
     public Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone, CancellationToken cancel) =>
         RunAsync(step, Begin, cancel);
@@ -269,7 +269,7 @@ internal sealed class PostgresStore : IStore
                         : new NpgsqlParameter
                         {
                             NpgsqlDbType = TypeOf(column),
-                            Value = Value(call.Values[i]) ?? DBNull.Value,
+                            Value = Value(Concealed.Stored(call.Values[i], Cipher)) ?? DBNull.Value,
                         }
                 );
             }

@@ -40,6 +40,16 @@ internal readonly struct Row(DbDataReader reader, DataCipher? cipher = null)
 
     public string DecryptedText(int column) => Cipher.Decrypt(Text(column));
 
+    public string? DecryptedTextOrNull(int column) => Cipher.Decrypt(TextOrNull(column));
+
+    /// <summary>The data of a record.</summary>
+    public JsonElement DecryptedJson(int column) => JsonElement.Parse(Cipher.DecryptJson(Text(column)));
+
+    /// <summary>The person in a column that may hold an alias.</summary>
+    public PersonId RevealedPerson(int column) => Cipher.PersonBehind(Person(column));
+
+    public PersonId? RevealedPersonOrNull(int column) => Cipher.PersonBehind(PersonOrNull(column));
+
     public bool Flag(int column) => reader.GetBoolean(column);
 
     public DateOnly Day(int column) =>

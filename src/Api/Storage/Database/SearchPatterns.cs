@@ -10,11 +10,19 @@ internal static class SearchPatterns
 
     /// <summary>Returns a LIKE pattern for each word of a search. LIKE's special characters are escaped with \.</summary>
     public static IEnumerable<string> Of(string? query) =>
-        Folded
-            .Of(query)
-            .Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            .Take(8)
+        WordsOf(query)
             .Select(word =>
                 $"%{word.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("%", "\\%", StringComparison.Ordinal).Replace("_", "\\_", StringComparison.Ordinal)}%"
             );
+
+    /// <summary>Does in the program what the patterns of <see cref="Of"/> do in SQL.</summary>
+    public static bool Match(string? query, string folded) =>
+        WordsOf(query).All(word => folded.Contains(word, StringComparison.Ordinal));
+
+    /// <summary>Whether each search word begins a word of the text.</summary>
+    public static bool MatchBeginnings(string? query, string folded) =>
+        WordsOf(query).All(word => $" {folded}".Contains($" {word}", StringComparison.Ordinal));
+
+    private static IEnumerable<string> WordsOf(string? query) =>
+        Folded.Of(query).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(8);
 }

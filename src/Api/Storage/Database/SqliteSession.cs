@@ -46,7 +46,7 @@ internal sealed class SqliteSession : IDisposable
         settings.ExecuteNonQuery();
     }
 
-    public DataCipher? Cipher { get; init; }
+    public DataCipher Cipher { get; init; } = new();
 
     public void Read(IEnumerable<Query> queries)
     {
@@ -94,7 +94,7 @@ internal sealed class SqliteSession : IDisposable
             if (call.Statement.Columns[i] != Column.Bytes && Equals(bound[i], call.Values[i]))
                 continue;
             bound[i] = Unknown;
-            Check(SqliteValues.Bind(statement, places[i], Call.Plain(call.Values[i])));
+            Check(SqliteValues.Bind(statement, places[i], Call.Plain(Concealed.Stored(call.Values[i], Cipher))));
             bound[i] = call.Values[i];
         }
         return Step(statement);
@@ -224,7 +224,7 @@ internal sealed class SqliteSession : IDisposable
             prepared.Add(call.Statement, command);
         }
         for (var i = 0; i < call.Values.Length; i++)
-            command.Parameters[i].Value = Value(call.Values[i]);
+            command.Parameters[i].Value = Value(Concealed.Stored(call.Values[i], Cipher));
         watch?.Before(call.Statement.Sql);
         return command;
     }

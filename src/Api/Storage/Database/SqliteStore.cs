@@ -69,7 +69,7 @@ internal sealed class SqliteStore : IStore
 
     public long? FreeBytes => new DriveInfo(Path.GetDirectoryName(Path.GetFullPath(File))!).AvailableFreeSpace;
 
-    public ProceduresDb Open() => contexts.Value.CreateDbContext();
+    public ProceduresDb Open() => contexts.Value.CreateDbContext().With(Cipher);
 
     public async Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone, CancellationToken cancel)
     {

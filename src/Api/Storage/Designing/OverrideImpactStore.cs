@@ -118,7 +118,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
                         row.Id,
                         row.Number,
                         row.Procedure,
-                        row.SubjectName,
+                        db.Cipher.Decrypt(row.SubjectName),
                         row.Organisation,
                         row.Step
                     )),
@@ -126,7 +126,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
                     row.Id,
                     row.Number,
                     row.Procedure,
-                    row.SubjectName,
+                    db.Cipher.Decrypt(row.SubjectName),
                     row.Organisation,
                     null
                 )),
@@ -213,7 +213,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
                         deadline.row.Due,
                         due,
                         deadline.Number,
-                        deadline.SubjectName,
+                        db.Cipher.Decrypt(deadline.SubjectName),
                         deadline.Organisation,
                         deadline.DefinitionVersion,
                         deadline.row.Class.IsNeedToKnow() || deadline.Class.IsNeedToKnow()

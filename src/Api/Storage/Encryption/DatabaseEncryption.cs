@@ -9,7 +9,14 @@ public sealed class DatabaseEncryption
 {
     private const string KeysSetting = "data-keys";
 
-    private static readonly Statement DropKeys = new($"delete from settings where name = '{KeysSetting}'");
+    /// <summary>It is there once the key covers the <see cref="PersonalColumns"/>. Earlier releases left those readable.</summary>
+    internal const string PersonalSetting = "personal-columns";
+
+    private static readonly Statement DropKeys = new(
+        $"delete from settings where name in ('{KeysSetting}', '{PersonalSetting}')"
+    );
+
+    private static readonly Call MarkPersonal = SettingStore.Setting(PersonalSetting, "encrypted");
 
     private readonly IStore store;
     private readonly SettingStore settings;
@@ -40,8 +47,9 @@ public sealed class DatabaseEncryption
         var stored = await settings.GetAsync(KeysSetting);
         if (stored is not null)
             store.Cipher.Keys = DataKeys.Unwrap(stored, key.Old) ?? Unwrap(stored);
+        await CatchUpAsync();
         var keys = store.Cipher.Keys.WithNewKey();
-        await RewriteAsync(stored, keys, SettingStore.Setting(KeysSetting, keys.Wrap(newKey)));
+        await RewriteAsync(stored, keys, SettingStore.Setting(KeysSetting, keys.Wrap(newKey)), MarkPersonal);
         await EraseOldValuesAsync();
     }
 
@@ -56,6 +64,8 @@ public sealed class DatabaseEncryption
                 : await settings.GetAsync(KeysSetting, cancel);
         if (stored is not null)
             store.Cipher.Keys = Unwrap(stored);
+        if (await CatchUpAsync() && !isNew)
+            await EraseOldValuesAsync();
     }
 
     /// <summary>For a test copy, which must open without the real key.</summary>
@@ -64,14 +74,37 @@ public sealed class DatabaseEncryption
         if (await settings.GetAsync(KeysSetting, cancel) is not { } stored)
             return;
         store.Cipher.Keys = Unwrap(stored);
+        await CatchUpAsync();
         await RewriteAsync(stored, DataKeys.None, DropKeys.With());
+    }
+
+    /// <summary>Encrypts what an earlier release left readable, once and in one transaction.</summary>
+    /// <returns>false if there was nothing to do</returns>
+    private async Task<bool> CatchUpAsync()
+    {
+        if (!store.Cipher.IsOn || await settings.GetAsync(PersonalSetting) is not null)
+            return false;
+        return await store.RunAsync(
+            async transaction =>
+            {
+                await AuditLog.NextAsync(transaction, 0);
+                // another host may have been first
+                if (await SettingStore.GetAsync(transaction, PersonalSetting) is not null)
+                    return false;
+                foreach (var column in PersonalColumns.All)
+                    await column.RewriteAsync(transaction, from: new DataCipher(), to: store.Cipher);
+                await transaction.CommitAsync([MarkPersonal]);
+                return true;
+            },
+            alone: true
+        );
     }
 
     private DataKeys Unwrap(string stored) =>
         DataKeys.Unwrap(stored, key.Value) ?? throw (key.IsSet ? DatabaseKey.Wrong() : DatabaseKey.Missing());
 
     /// <param name="storedBefore">the wrapped keys from which <paramref name="keys"/> were made</param>
-    private async Task RewriteAsync(string? storedBefore, DataKeys keys, Call storingKeys)
+    private async Task RewriteAsync(string? storedBefore, DataKeys keys, params Call[] storingKeys)
     {
         var next = new DataCipher { Keys = keys };
         store.Cipher.Keys = await store.RunAsync(
@@ -85,7 +118,7 @@ public sealed class DatabaseEncryption
                     );
                 foreach (var column in EncryptedColumn.All)
                     await column.RewriteAsync(transaction, store.Cipher, next);
-                await transaction.CommitAsync([storingKeys]);
+                await transaction.CommitAsync(storingKeys);
                 return keys;
             },
             alone: true
@@ -95,7 +128,7 @@ public sealed class DatabaseEncryption
     /// <summary>Both databases keep overwritten values in the free space of their files until the files are written anew.</summary>
     private async Task EraseOldValuesAsync()
     {
-        var tables = string.Join(", ", EncryptedColumn.All.Select(column => column.Table));
+        var tables = string.Join(", ", EncryptedColumn.All.Select(column => column.Table).Distinct());
         // PostgreSQL also keeps samples of values as statistics.
         string[] statements =
             store is SqliteStore

@@ -13,7 +13,8 @@ internal sealed record EncryptedColumn(string Table, string Name, Column Type, (
     /// <summary>Parts of files are the largest values. This many take 50 MB.</summary>
     private const int RowsAtOnce = 200;
 
-    public static readonly EncryptedColumn[] All =
+    /// <summary>Keys, and what people have written into cases.</summary>
+    public static readonly EncryptedColumn[] OfContent =
     [
         new("settings", "value", Str, [("name", Str)])
         {
@@ -35,10 +36,15 @@ internal sealed record EncryptedColumn(string Table, string Name, Column Type, (
         new("idempotency", "body", Bytes, [("request", Bytes)]),
     ];
 
-    /// <summary>The rows that hold a value to encrypt.</summary>
-    public string Filter { get; private init; } = $"{Name} is not null";
+    public static IEnumerable<EncryptedColumn> All => OfContent.Concat(PersonalColumns.All);
 
-    private sealed record StoredValue(object[] Id, object Value);
+    /// <summary>How a stored value changes from one cipher to another.</summary>
+    public Func<StoredValue, DataCipher, DataCipher, object> Rewrite { get; init; } = Reencrypt;
+
+    /// <summary>The rows that hold a value to encrypt.</summary>
+    public string Filter { get; init; } = $"{Name} is not null";
+
+    public sealed record StoredValue(object[] Id, object Value);
 
     /// <summary>Decrypts every value with one cipher and encrypts it with the other.</summary>
     public async Task RewriteAsync(ITransaction transaction, DataCipher from, DataCipher to)
@@ -48,8 +54,8 @@ internal sealed record EncryptedColumn(string Table, string Name, Column Type, (
         Column[] idTypes = [.. Id.Select(part => part.Type)];
         var select = $"select {id}, {Name} from {Table} where {Filter}";
         var order = $"order by {id} limit {RowsAtOnce}";
-        var readFirst = new Statement($"{select} {order}");
-        var readNext = new Statement($"{select} and ({id}) > ({idParameters}) {order}", idTypes);
+        var readFirst = new Statement($"{select} {order}") { IsLong = true };
+        var readNext = new Statement($"{select} and ({id}) > ({idParameters}) {order}", idTypes) { IsLong = true };
         // The old value is compared, so that nothing is overwritten if a host still runs.
         var replace = new Statement(
             $"update {Table} set {Name} = ${Id.Length + 2} where ({id}) = ({idParameters}) and {Name} = ${Id.Length + 1}",
@@ -59,7 +65,7 @@ internal sealed record EncryptedColumn(string Table, string Name, Column Type, (
         var rows = await transaction.ListAsync(readFirst.With(), Read);
         while (rows.Count > 0)
         {
-            var updates = rows.Select(row => replace.With([.. row.Id, row.Value, Rewritten(row.Value, from, to)]));
+            var updates = rows.Select(row => replace.With([.. row.Id, row.Value, Rewrite(row, from, to)]));
             await transaction.WriteAsync([.. updates]);
             rows = await transaction.ListAsync(readNext.With(rows[^1].Id), Read);
         }
@@ -68,6 +74,6 @@ internal sealed record EncryptedColumn(string Table, string Name, Column Type, (
     private StoredValue Read(Row row) =>
         new([.. Id.Select((part, index) => row.Value(index, part.Type))], row.Value(Id.Length, Type));
 
-    private static object Rewritten(object value, DataCipher from, DataCipher to) =>
-        value is string text ? to.Encrypt(from.Decrypt(text)) : to.Encrypt(from.Decrypt((byte[])value));
+    private static object Reencrypt(StoredValue row, DataCipher from, DataCipher to) =>
+        row.Value is string text ? to.Encrypt(from.Decrypt(text)) : to.Encrypt(from.Decrypt((byte[])row.Value));
 }

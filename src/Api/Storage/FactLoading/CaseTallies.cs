@@ -39,7 +39,10 @@ internal static class CaseTallies
                     Instant.StartOf(fact.Since),
                     PeriodEnds.OutOfScope
                 ),
-                row => cases.Add((row.TextOrNull(0), row.TextOrNull(1) is { } sheet ? JsonElement.Parse(sheet) : null))
+                row =>
+                    cases.Add(
+                        (row.TextOrNull(0), row.DecryptedTextOrNull(1) is { } sheet ? JsonElement.Parse(sheet) : null)
+                    )
             ),
         ]);
         return CaseTally.Of(cases);

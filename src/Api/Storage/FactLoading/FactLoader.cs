@@ -208,7 +208,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
                         found is null
                         && eyes.Knows((Confidentiality)row.Int(2), row.Text(3), (Confidentiality?)row.IntOrNull(4))
                     )
-                        found = new SharedMeeting(row.Text(1), JsonElement.Parse(row.Text(0)));
+                        found = new SharedMeeting(row.Text(1), JsonElement.Parse(row.DecryptedText(0)));
                 }
             ),
         ]);
@@ -219,7 +219,13 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     {
         var cases = ImmutableArray.CreateBuilder<EarlierCase>();
         var call = fact.Person is { } person
-            ? StepStatements.ReadEarlierOfPerson.With(person, fact.Procedure, fact.Before, fact.Period ?? "")
+            ? StepStatements.ReadEarlierOfPerson.With(
+                person,
+                fact.Procedure,
+                fact.Before,
+                fact.Period ?? "",
+                Concealed.Alias(person)
+            )
             : StepStatements.ReadEarlierOfPlace.With(fact.UnitPath, fact.Procedure, fact.Before, fact.Period ?? "");
         await read([new Query(call, row => cases.Add(new(row.Case(0), row.TextOrNull(1), row.TextOrNull(2))))]);
         return cases.ToImmutable();
@@ -230,7 +236,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
         var cases = ImmutableArray.CreateBuilder<WaitingCase>();
         await read([
             new Query(StepStatements.ReadWaiting.With(fact.With, fact.Procedure, fact.Step, fact.Except), row =>
-                cases.Add(new(row.Case(0), row.Text(1), row.Text(2), row.Organisation(3)))
+                cases.Add(new(row.Case(0), row.Text(1), row.DecryptedText(2), row.Organisation(3)))
             ),
         ]);
         return cases.ToImmutable();

@@ -98,8 +98,11 @@ internal static class FactQueries
     private static (Query, Func<object?>) OfReview(UnderReviewFact fact)
     {
         var isOpen = false;
-        return (new(StepStatements.ReadRestricted.With(fact.Person), row => isOpen |= row.Case(0) != fact.Except), () =>
-            isOpen
+        return (
+            new(StepStatements.ReadRestricted.With(Concealed.Alias(fact.Person)), row =>
+                isOpen |= row.Case(0) != fact.Except
+            ),
+            () => isOpen
         );
     }
 
@@ -108,7 +111,7 @@ internal static class FactQueries
         var members = ImmutableArray.CreateBuilder<RollMember>();
         return (new(StepStatements.ReadRoll.With(roll.Cell, roll.On), row =>
             {
-                if (MemberJson.Read(row.Text(0)) is { IsMember: true } member)
+                if (MemberJson.Read(row.DecryptedText(0)) is { IsMember: true } member)
                     members.Add(RollMember.Of(member) with { HasMail = row.Int(1) > 0 });
             }), () => members.ToImmutable());
     }
@@ -118,7 +121,7 @@ internal static class FactQueries
         var members = ImmutableArray.CreateBuilder<MemberRecord>();
         return (new(StepStatements.ReadRoll.With(cell.Cell, cell.On), row =>
             {
-                if (MemberJson.Read(row.Text(0)) is { IsMember: true, TemporaryHere: false } member)
+                if (MemberJson.Read(row.DecryptedText(0)) is { IsMember: true, TemporaryHere: false } member)
                     members.Add(member);
             }), () => members.ToImmutable());
     }
@@ -127,13 +130,13 @@ internal static class FactQueries
     {
         var records = ImmutableArray.CreateBuilder<RegisterRecord>();
         var call = fact.Person is { } person
-            ? StepStatements.ReadRecordsOfPerson.With(person, fact.Kind)
+            ? StepStatements.ReadRecordsOfPerson.With(Concealed.PersonOf(fact.Kind, person), fact.Kind)
             : StepStatements.ReadRecordsOfPlace.With(fact.Organisation, fact.Kind);
         return (new(call, row => records.Add(RecordOf(row, fact.Kind))), () => records.ToImmutable());
     }
 
     private static RegisterRecord RecordOf(Row row, string kind) =>
-        new(row.Long(0), kind, row.Day(1), row.DayOrNull(2), JsonElement.Parse(row.Text(3)), row.TextOrNull(4));
+        new(row.Long(0), kind, row.Day(1), row.DayOrNull(2), row.DecryptedJson(3), row.TextOrNull(4));
 
     /// <summary>Reads the records of many people, with one query for each kind.</summary>
     private sealed class PeoplesRecords(IEnumerable<FactKey> keys)
@@ -152,8 +155,8 @@ internal static class FactQueries
 
         private IEnumerable<Query> QueriesOf(string kind, IEnumerable<PersonId> people) =>
             StepStatements.ReadRecordsOfPeople.Of(
-                people,
-                row => found[(row.Person(5), kind)].Add(RecordOf(row, kind)),
+                people.Select(person => Concealed.PersonOf(kind, person)),
+                row => found[(row.RevealedPerson(5), kind)].Add(RecordOf(row, kind)),
                 kind
             );
     }

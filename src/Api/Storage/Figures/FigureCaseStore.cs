@@ -293,7 +293,7 @@ public sealed class FigureCaseStore(
         var names = new Dictionary<CaseId, FigureCaseName>();
         Query[] queries =
         [
-            .. ReadNames.Of(ids, row => names[row.Case(0)] = new(row.Text(1), row.Text(2), row.TextOrNull(3))),
+            .. ReadNames.Of(ids, row => names[row.Case(0)] = new(row.Text(1), row.DecryptedText(2), row.TextOrNull(3))),
         ];
         if (queries.Length > 0)
             await database.ReadAsync(cancel, queries);

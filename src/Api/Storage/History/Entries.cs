@@ -26,11 +26,14 @@ internal static class Entries
 /// <summary>A member's record as JSON text.</summary>
 internal static class MemberJson
 {
-    public static string Write(MemberRecord record) => JsonSerializer.Serialize(record, CaseJson.Options);
+    private static string Write(MemberRecord record) => JsonSerializer.Serialize(record, CaseJson.Options);
+
+    /// <summary>The record has the ethnic origin, a suspension and an expulsion.</summary>
+    public static Concealed Stored(MemberRecord record) => Concealed.Text(Write(record));
 
     /// <summary>Columns: record, valid_from, valid_to, recorded_at, cause.</summary>
     public static MemberRow Read(Row row) =>
-        new(Read(row.Text(0)), row.Day(1), row.DayOrNull(2), row.Instant(3), row.Text(4));
+        new(Read(row.DecryptedText(0)), row.Day(1), row.DayOrNull(2), row.Instant(3), row.DecryptedText(4));
 
     public static MemberRecord Read(string json) => JsonSerializer.Deserialize<MemberRecord>(json, CaseJson.Options)!;
 }

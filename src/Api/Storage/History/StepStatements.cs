@@ -18,9 +18,12 @@ internal static class StepStatements
         "select body, case_id, entry, answer from idempotency where request = $1:bytes"
     );
 
-    public static readonly Statement ReadOpenSubject = new(
+    private static readonly Statement ReadOpenSubject = new(
         "select case_id from open_subjects where procedure = $1:text and subject_key = $2:bytes"
     );
+
+    public static Call ReadingOpenSubject(string procedure, byte[] key) =>
+        ReadOpenSubject.With(procedure, Concealed.SubjectKey(procedure, key));
 
     public static readonly Statement ReadHash = new(
         "select hash from case_events where case_id = $1:case and number = $2:int"
@@ -274,14 +277,15 @@ internal static class StepStatements
     );
 
     private const string Earlier =
-        $"{CaseRows.NotMistaken} and procedure = $2:text and id <> $3:case and ($4:text = '' or period < $4) order by opened_at desc, number desc limit 24";
+        $"{CaseRows.NotMistaken} and id <> $3:case and ($4:text = '' or period < $4) order by opened_at desc, number desc limit 24";
 
+    // $5 is the person's alias; the empty text keeps the databases from the index of procedures
     public static readonly Statement ReadEarlierOfPerson = new(
-        $"select id, period, outcome from {CaseRows.ForSystem} where subject_person = $1:int and {Earlier}"
+        $"select id, period, outcome from {CaseRows.ForSystem} where subject_person in ($1:int, $5:int) and procedure || '' = $2:text and {Earlier}"
     );
 
     public static readonly Statement ReadEarlierOfPlace = new(
-        $"select id, period, outcome from {CaseRows.ForSystem} where unit_path = $1:text and subject_kind = 'organisation' and {Earlier}"
+        $"select id, period, outcome from {CaseRows.ForSystem} where unit_path = $1:text and subject_kind = 'organisation' and procedure = $2:text and {Earlier}"
     );
 
     /// <summary>Reads the other cases that wait for a person at a step, oldest first.</summary>
@@ -319,7 +323,7 @@ internal static class StepStatements
         Str
     );
 
-    /// <summary>Reads the open need-to-know cases about a person.</summary>
+    /// <summary>Reads the open need-to-know cases about a person, by the alias.</summary>
     public static readonly Statement ReadRestricted = new(
         $"""
         select id from {CaseRows.ForSystem} c where subject_person = $1:int and {ByClass.NeedToKnow} and closed_at is null

@@ -140,7 +140,7 @@ internal static class StoredCases
                     DefinitionVersion = row.Text(1),
                     Number = row.Text(2),
                     Organisation = row.Organisation(3),
-                    Subject = new Subject(row.Text(4), row.PersonOrNull(5), null, row.Text(6)),
+                    Subject = new Subject(row.Text(4), row.RevealedPersonOrNull(5), null, row.DecryptedText(6)),
                     Class = (Confidentiality)row.Int(7),
                     Status = CaseStatusNames.Read(row.Text(8)),
                     Outcome = row.TextOrNull(9),

@@ -105,12 +105,12 @@ public static class ImportLineStore
             row.Text(4),
             row.OrganisationOrNull(5),
             row.PersonOrNull(6),
-            row.TextOrNull(7) is { } line && IsMember(line) ? ImportJson.Read<ListedMember>(line) : null,
-            row.TextOrNull(8) is { } remarks ? ImportJson.Read<LineRemarks>(remarks) : LineRemarks.Nothing
+            row.DecryptedTextOrNull(7) is { } line && IsMember(line) ? ImportJson.Read<ListedMember>(line) : null,
+            row.DecryptedTextOrNull(8) is { } remarks ? ImportJson.Read<LineRemarks>(remarks) : LineRemarks.Nothing
         )
         {
             Code =
-                row.TextOrNull(7) is { } listed
+                row.DecryptedTextOrNull(7) is { } listed
                 && !IsMember(listed)
                 && ImportJson.Read<ListedOrganisation>(listed) is { Provisional: false } organisation
                     ? organisation.Code
@@ -143,7 +143,7 @@ public static class ImportLineStore
         int import,
         IReadOnlyList<StagedLine> lines,
         CancellationToken cancel
-    ) => database.ImportAsync([StagedLine.Table(import, lines)], cancel);
+    ) => database.ImportAsync([StagedLine.Table(import, lines, database.Cipher)], cancel);
 
     /// <summary>How many lines are new, changed, the same, and in conflict.</summary>
     public static Task<List<(string State, int Lines)>> CountMatchedAsync(
@@ -158,5 +158,5 @@ public static class ImportLineStore
         int line,
         LineRemarks remarks,
         CancellationToken cancel
-    ) => database.WriteAsync([SetConflict.With(import, line, ImportJson.Write(remarks))], cancel);
+    ) => database.WriteAsync([SetConflict.With(import, line, Concealed.Text(ImportJson.Write(remarks)))], cancel);
 }

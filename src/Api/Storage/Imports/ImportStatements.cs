@@ -83,6 +83,9 @@ internal static class ImportStatements
         from member_rows where cause = $4:text and person in (select person from import_rows where {Fresh} and not kept)
         """
     );
+    public static readonly Statement TakenOff = new(
+        $"select person from import_rows where {Fresh} and not kept order by number"
+    );
     public static readonly Statement TakeOff = new(
         $"update persons set state = 'out' where id in (select person from import_rows where {Fresh} and not kept)"
     );

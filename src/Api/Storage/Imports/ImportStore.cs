@@ -249,7 +249,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     /// <summary>The lines of a list of organisations that the register has matched.</summary>
     public Task<List<(OrganisationId Id, ListedOrganisation Line)>> MatchedOrganisationsAsync(int number) =>
         database.ListAsync(ListedSums.With(number), row =>
-            (row.Organisation(0), ImportJson.Read<ListedOrganisation>(row.Text(1)))
+            (row.Organisation(0), ImportJson.Read<ListedOrganisation>(row.DecryptedText(1)))
         );
 
     public Task<List<(OrganisationId Cell, int Members)>> MembersByCellAsync() =>

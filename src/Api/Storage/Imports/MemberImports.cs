@@ -11,7 +11,7 @@ namespace Procedures.Api.Storage.Imports;
 public sealed record ImportWritten(ImportOutcome Outcome, OrganisationDirectory? After = null);
 
 /// <summary>Writes a list of members into the register, or takes it back: inside the one transaction of the act.</summary>
-public sealed class MemberImports(RegisterPeople people, CaseClock clock)
+public sealed class MemberImports(IDatabase database, RegisterPeople people, CaseClock clock)
 {
     private const int Block = 250;
     private static readonly LineRemarks Overtaken = new(
@@ -92,10 +92,10 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
         var back = (
             await session.WriteAsync([
                 ImportStatements.TakeOff.With(import.Number),
-                ImportStatements.TakeOffLists.With(import.Number, now, cause, was),
                 ImportStatements.AnnulCards.With(import.Number, was),
             ])
         )[0];
+        await TakeOffListsAsync(session, import, now, cause, was);
         await foreach (var (row, found) in ChangesAsync(session, ImportStatements.ChangesToTakeBack, import))
         {
             var rows = FollowedHistory.TakeBack(found.History, was, now, cause);
@@ -121,6 +121,33 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
                     posts: directory.AllPosts.Select(post => posts.Contains(post) ? post with { To = null } : post)
                 );
         return new(import.Outcome with { TakenBack = back, KeptCount = kept.Count, Kept = [.. kept.Take(20)] }, after);
+    }
+
+    /// <summary>Ends the histories that the import began. SQL cannot change an encrypted record, so those pass through the program.</summary>
+    private async Task TakeOffListsAsync(ITransaction session, Import import, Instant now, string cause, string was)
+    {
+        if (!database.Cipher.IsOn)
+        {
+            await session.WriteAsync([ImportStatements.TakeOffLists.With(import.Number, now, cause, was)]);
+            return;
+        }
+        var people = await session.ListAsync(ImportStatements.TakenOff.With(import.Number), row => row.Person(0));
+        foreach (var block in people.Chunk(Block))
+        {
+            var rows = new List<MemberRow>();
+            await session.ReadAsync([.. StepStatements.ReadHistories.Of(block, row => rows.Add(MemberJson.Read(row)))]);
+            await session.WriteAsync([
+                .. rows.Where(row => row.Cause == was).Select(Out).Select(RegisterRows.MemberCall),
+            ]);
+        }
+
+        MemberRow Out(MemberRow row) =>
+            row with
+            {
+                Record = row.Record.IsMember ? row.Record with { State = MemberStates.Out } : row.Record,
+                RecordedAt = now,
+                Cause = cause,
+            };
     }
 
     /// <summary>
@@ -178,9 +205,9 @@ public sealed class MemberImports(RegisterPeople people, CaseClock clock)
             var block = await session.ListAsync(statement.With(import.Number, last, Block), row => new ChangedRow(
                 row.Int(0),
                 row.Person(1),
-                MemberJson.Read(row.Text(2)),
+                MemberJson.Read(row.DecryptedText(2)),
                 row.TextOrNull(3),
-                row.TextOrNull(4) is { } remarks ? ImportJson.Read<LineRemarks>(remarks) : LineRemarks.Nothing
+                row.DecryptedTextOrNull(4) is { } remarks ? ImportJson.Read<LineRemarks>(remarks) : LineRemarks.Nothing
             ));
             if (block.Count == 0)
                 yield break;

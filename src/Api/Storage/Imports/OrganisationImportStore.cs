@@ -48,8 +48,8 @@ public static class OrganisationImportStore
                 row.Int(0),
                 new(row.Text(1), row.Int(2)),
                 row.Text(3),
-                ImportJson.Read<ListedOrganisation>(row.Text(4)),
-                RemarksOf(row.TextOrNull(5))
+                ImportJson.Read<ListedOrganisation>(row.DecryptedText(4)),
+                RemarksOf(row.DecryptedTextOrNull(5))
             )
         );
         // the tree may have changed since the preview: a line with a different result is set aside, and so is everything below it
@@ -129,7 +129,7 @@ public static class OrganisationImportStore
                         row.Int(0),
                         row.Text(1) == "new",
                         row.Organisation(2),
-                        row.TextOrNull(3) is { } was ? ImportJson.Read<Organisation>(was) : null
+                        row.DecryptedTextOrNull(3) is { } was ? ImportJson.Read<Organisation>(was) : null
                     )
                 )
             ),

@@ -118,7 +118,7 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
                 // the last row that covers the day counts; if none covers it, the last row of all
                 var now = from <= on && !(row.DayOrNull(4) < on);
                 if (now || !covers)
-                    latest = row.Text(2);
+                    latest = row.DecryptedText(2);
                 covers |= now;
             })]);
         Add();

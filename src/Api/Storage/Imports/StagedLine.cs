@@ -19,8 +19,8 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
         ("organisation", Int, line => line.Organisation),
         ("person", Int, line => line.Person),
         ("seen", Long, line => line.Seen),
-        ("line", Str, line => line.Line),
-        ("told", Str, line => line.RemarksJson),
+        ("line", Str, line => Concealed.Text(line.Line)),
+        ("told", Str, line => Concealed.Text(line.RemarksJson)),
         ("kept", Flag, _ => false),
         ("post", Str, line => line.Post),
         ("post_at", Int, line => line.PostAt),
@@ -29,7 +29,7 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
         ("sorted", Str, line => line.Record is null ? null : NameOrder.Of(line.Record.Name)),
         ("birth_date", Day, line => line.Record?.BirthDate),
         ("birth_known", Int, line => line.Record?.BirthKnown),
-        ("member_state", Str, line => line.Record?.State),
+        ("member_state", Str, line => Concealed.State(line.Record?.State)),
         ("unit_path", Str, line => line.UnitPath),
         ("join_date", Day, line => line.Record?.JoinDate),
         ("join_known", Int, line => line.Record?.JoinKnown),
@@ -37,7 +37,7 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
         ("voting_from", Day, line => line.Record?.VotingFrom),
         ("valid_from", Day, line => line.ValidFrom),
         ("email", Str, line => line.Email),
-        ("record", Str, line => line.Record is null ? null : MemberJson.Write(line.Record)),
+        ("record", Str, line => line.Record is null ? null : MemberJson.Stored(line.Record)),
         ("card", Str, line => line.Card),
         ("personal_key", Long, line => line.PersonalKey is 0 ? null : line.PersonalKey),
         ("card_key", Long, line => line.CardKey is 0 ? null : line.CardKey),
@@ -67,12 +67,14 @@ public sealed record StagedLine(int Number, LinePlace At, RowState State, string
     public long CardKey { get; init; }
 
     /// <summary>Returns a block of lines as a table, to be written at once.</summary>
-    internal static ImportTable Table(int import, IReadOnlyList<StagedLine> lines) =>
+    internal static ImportTable Table(int import, IReadOnlyList<StagedLine> lines, DataCipher cipher) =>
         new(
             "import_rows",
             ["import", .. Columns.Select(column => column.Name)],
             [Int, .. Columns.Select(column => column.Type)],
-            lines.Select(line => (object?[])[import, .. Columns.Select(column => column.Value(line))])
+            lines.Select(line =>
+                (object?[])[import, .. Columns.Select(column => Concealed.Stored(column.Value(line), cipher))]
+            )
         );
 
     /// <summary>Returns the call that replaces the stored line.</summary>

@@ -132,7 +132,7 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
 
     private static LateItem ItemOf(Row row)
     {
-        var @case = new CaseSummary(row.Case(0), row.Text(1), row.Text(2), row.Text(3), row.Organisation(4));
+        var @case = new CaseSummary(row.Case(0), row.Text(1), row.DecryptedText(2), row.Text(3), row.Organisation(4));
         return new(@case, row.Int(9), row.Text(10), row.Day(11), [])
         {
             Procedure = row.Text(5),

@@ -161,7 +161,10 @@ public sealed class DigestStore
                 .. cases
                     .Distinct()
                     .Select(id => new Query(ReadHead.With(id), row =>
-                        heads.Add(id, new(row.Case(0), row.Text(1), row.Text(2), row.Text(3), row.Organisation(4)))
+                        heads.Add(
+                            id,
+                            new(row.Case(0), row.Text(1), row.DecryptedText(2), row.Text(3), row.Organisation(4))
+                        )
                     )),
             ]
         );
@@ -251,7 +254,7 @@ public sealed class DigestStore
                     };
                 return;
             }
-            var head = new CaseSummary(id, row.Text(8), row.Text(9), row.Text(10), row.Organisation(11));
+            var head = new CaseSummary(id, row.Text(8), row.DecryptedText(9), row.Text(10), row.Organisation(11));
             var (of, due) = (row.Text(2), row.Day(5));
             var (isWork, every) = Drawn(head.DefinitionVersion, of, due);
             if (!isWork || !referenceData.InUse.At(row.Text(17), head.Organisation, today))
@@ -285,7 +288,13 @@ public sealed class DigestStore
 
         public void AddParked(Row row)
         {
-            var head = new CaseSummary(row.Case(0), row.Text(1), row.Text(2), row.Text(3), row.Organisation(4));
+            var head = new CaseSummary(
+                row.Case(0),
+                row.Text(1),
+                row.DecryptedText(2),
+                row.Text(3),
+                row.Organisation(4)
+            );
             Found.Add(
                 new OpenItem(
                     new DigestItem(

@@ -49,7 +49,7 @@ public sealed class MeetingStore(IDatabase database)
         [
             .. rows.Select(row =>
                 row.Sheet is { } sheet && row.Outcome == PeriodMeeting.Held
-                    ? Read(row.Organisation, row.Period, row.Outcome, JsonElement.Parse(sheet))
+                    ? Read(row.Organisation, row.Period, row.Outcome, JsonElement.Parse(database.Cipher.Decrypt(sheet)))
                     : new PeriodMeeting(row.Organisation, row.Period, row.Outcome)
             ),
         ];

@@ -1,6 +1,7 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
+using Procedures.Definitions;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Projecting;
@@ -36,21 +37,26 @@ internal static class CircleStatements
     );
     private static readonly Statement ForgetDoers = new("update work_items set done_by = null where case_id = $1:case");
 
-    public static IEnumerable<Call> Of(CaseId @case, ProjectedRows rows)
+    private static readonly Statement RenameInvolved = new(
+        $"update circle set person = $3:int where case_id = $1:case and person = $2:int and part = '{Knower.Involved}'"
+    );
+
+    public static IEnumerable<Call> Of(CaseState after, ProjectedRows rows, DataCipher cipher)
     {
+        var @case = after.Id;
         foreach (var row in rows.Knowers)
             yield return PutKnower.With(
                 row.CaseId,
                 row.Number,
-                row.Person,
-                row.Name,
+                row is { Part: Knower.Involved, Person: { } involved } ? Stored(involved, after, cipher) : row.Person,
+                cipher.Encrypt(row.Name),
                 row.Role,
                 row.Organisation,
                 row.Part,
                 row.Step,
                 row.Since,
                 row.Until,
-                row.Why,
+                cipher.Encrypt(row.Why),
                 row.By
             );
         foreach (var (item, person) in rows.Left)
@@ -60,6 +66,23 @@ internal static class CircleStatements
         yield return DropPast.With(@case);
         yield return ForgetDoers.With(@case);
     }
+
+    /// <summary>A case that is no longer restricted names its subject. Its rows must not show the alias of that person.</summary>
+    public static IEnumerable<Call> FollowingClass(CaseState before, CaseState after, DataCipher cipher)
+    {
+        if (!cipher.IsOn || before.Circle is null || before.Class.IsNeedToKnow() == after.Class.IsNeedToKnow())
+            return [];
+        return before
+            .Circle.Values.Where(row => row.As == Knower.Involved)
+            .Select(row => row.Person)
+            .OfType<PersonId>()
+            .Select(person =>
+                RenameInvolved.With(after.Id, Stored(person, before, cipher), Stored(person, after, cipher))
+            );
+    }
+
+    private static PersonId Stored(PersonId involved, CaseState @case, DataCipher cipher) =>
+        @case.Class.IsNeedToKnow() ? cipher.AliasOf(involved) : involved;
 
     /// <summary>"|inspects12||keeps15|": parameter $3 of <see cref="Exists"/>.</summary>
     public static string PostsOf(ReadScope scope) =>

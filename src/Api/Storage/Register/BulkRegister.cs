@@ -187,7 +187,7 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                                 NameOrder.Of(member.Name),
                                 member.BirthDate,
                                 emails.GetValueOrDefault(member.Id),
-                                member.State,
+                                Concealed.StateFor(database.Cipher, member.State),
                                 member.Cell,
                                 paths[member.Cell],
                                 member.JoinDate,
@@ -220,10 +220,10 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                                 row.ValidFrom,
                                 row.ValidTo,
                                 row.RecordedAt,
-                                row.Cause,
-                                row.Record.State,
+                                Concealed.Stored(Concealed.Cause(row.Cause), database.Cipher),
+                                Concealed.StateFor(database.Cipher, row.Record.State),
                                 row.Record.VotingFrom,
-                                MemberJson.Write(row.Record),
+                                MemberJson.Stored(row.Record).For(database.Cipher),
                             }
                         )
                 ),
@@ -252,14 +252,23 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
                         new object?[]
                         {
                             memberRecord.Record.Kind,
-                            memberRecord.Member.Id,
+                            Concealed.Stored(
+                                Concealed.PersonOf(memberRecord.Record.Kind, memberRecord.Member.Id),
+                                database.Cipher
+                            ),
                             paths[memberRecord.Member.Cell],
                             memberRecord.Record.From,
                             memberRecord.Record.To,
                             Instant.StartOf(memberRecord.Record.From),
                             "seed",
                             // without white space, as cases write it: the keeper is searched for as text
-                            JsonSerializer.Serialize(memberRecord.Record.Data),
+                            Concealed.Stored(
+                                Concealed.DataOf(
+                                    memberRecord.Record.Kind,
+                                    JsonSerializer.Serialize(memberRecord.Record.Data)
+                                ),
+                                database.Cipher
+                            ),
                         }
                     )
                 ),

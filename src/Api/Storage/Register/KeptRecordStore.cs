@@ -78,7 +78,11 @@ public sealed class KeptRecordStore(IDatabase database)
         var ending = new List<Stored>();
         if (endedBy is not null && records.Count > 0)
             await read([
-                .. ReadOfPeople.Of(people, row => ending.Add(StoredOf(row)), endedBy),
+                .. ReadOfPeople.Of(
+                    people.Select(person => Concealed.PersonOf(endedBy, person)),
+                    row => ending.Add(StoredOf(row)),
+                    endedBy
+                ),
                 .. ReadOfPlaces.Of(places, row => ending.Add(StoredOf(row)), endedBy),
             ]);
 
@@ -99,15 +103,8 @@ public sealed class KeptRecordStore(IDatabase database)
 
     private static Stored StoredOf(Row row) =>
         new(
-            new(
-                row.Long(0),
-                row.Text(1),
-                row.Day(2),
-                row.DayOrNull(3),
-                JsonElement.Parse(row.Text(4)),
-                row.TextOrNull(5)
-            ),
-            row.IsNull(6) ? null : row.Person(6),
+            new(row.Long(0), row.Text(1), row.Day(2), row.DayOrNull(3), row.DecryptedJson(4), row.TextOrNull(5)),
+            row.RevealedPersonOrNull(6),
             row.IsNull(7) ? null : row.Organisation(7)
         );
 }

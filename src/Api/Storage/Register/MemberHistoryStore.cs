@@ -30,7 +30,7 @@ public sealed class MemberHistoryStore(IDatabase database)
                     if (history.Count > 0 && history[0].Person != row.Person(0))
                         EndPerson();
                     var record = new MemberRecord(row.Person(0), "", null, "", "", row.Text(2), row.Organisation(1));
-                    history.Add(new(record, row.Day(3), row.DayOrNull(4), row.Instant(5), row.Text(6)));
+                    history.Add(new(record, row.Day(3), row.DayOrNull(4), row.Instant(5), row.DecryptedText(6)));
                 }));
             EndPerson();
             after = last;

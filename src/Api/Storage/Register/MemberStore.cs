@@ -141,7 +141,7 @@ public sealed class MemberStore
     public async Task<MemberListing> ListAsync(ReadScope scope, MemberFilter filter, CancellationToken cancel = default)
     {
         await using var db = database.Open();
-        var rows = Found(db, scope, filter);
+        var (rows, expelled) = await FoundAsync(db, scope, filter);
         if (
             cursors.Read(filter.Cursor, 2) is [var name, var number]
             && int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var shown)
@@ -176,7 +176,17 @@ public sealed class MemberStore
             })
             .ToListAsync(cancel);
         return new(
-            [.. page.Take(size).Select(row => row.Shown)],
+            [
+                .. page.Take(size)
+                    .Select(row =>
+                        expelled.Contains(row.Shown.Person)
+                            ? row.Shown with
+                            {
+                                State = MemberStates.Expelled,
+                            }
+                            : row.Shown
+                    ),
+            ],
             page.Count > size ? cursors.Write(page[size - 1].Sorted, page[size - 1].Shown.Person) : null
         );
     }
@@ -185,21 +195,66 @@ public sealed class MemberStore
     public async Task<PersonId[]> AllAsync(ReadScope scope, MemberFilter filter, CancellationToken cancel = default)
     {
         await using var db = database.Open();
-        return await Found(db, scope, filter)
-            .OrderBy(row => row.Sorted)
-            .ThenBy(row => row.Id)
-            .Select(row => row.Id)
-            .ToArrayAsync(cancel);
+        var (rows, _) = await FoundAsync(db, scope, filter);
+        return await rows.OrderBy(row => row.Sorted).ThenBy(row => row.Id).Select(row => row.Id).ToArrayAsync(cancel);
     }
 
     /// <summary>How many a filter finds.</summary>
     public async Task<int> CountAsync(ReadScope scope, MemberFilter filter, CancellationToken cancel = default)
     {
         await using var db = database.Open();
-        return await Found(db, scope, filter).CountAsync(cancel);
+        var (rows, _) = await FoundAsync(db, scope, filter);
+        return await rows.CountAsync(cancel);
     }
 
-    private IQueryable<PersonRow> Found(ProceduresDb db, ReadScope scope, MemberFilter filter)
+    /// <returns>the rows, and those among them whose stored state conceals an expulsion that the reader may know of</returns>
+    private async Task<(IQueryable<PersonRow> Rows, PersonId[] Expelled)> FoundAsync(
+        ProceduresDb db,
+        ReadScope scope,
+        MemberFilter filter
+    )
+    {
+        var rows = Within(db, scope, filter);
+        var asksForExpelled =
+            filter is { State: MemberStates.Expelled or MemberStates.Out } or { State: null, WithExpelled: true };
+        if (!db.Cipher.IsOn || !asksForExpelled)
+            return (Named(InState(rows, scope, filter), db, scope, filter), []);
+
+        var gone = rows.Where(row => row.State == MemberStates.Out);
+        var expelled = await ExpelledAmongAsync(gone.Matching(filter.Query, row => row.Search), scope);
+        rows = filter.State switch
+        {
+            MemberStates.Out => gone.Where(row => !expelled.Contains(row.Id)),
+            MemberStates.Expelled => gone.Where(row => expelled.Contains(row.Id)),
+            _ => rows.Where(PersonRow.IsMember).Concat(gone.Where(row => expelled.Contains(row.Id))),
+        };
+        return (Named(rows, db, scope, filter), expelled);
+    }
+
+    /// <summary>With Database:Key, only the encrypted record tells an expelled member from others who are out.</summary>
+    private async Task<PersonId[]> ExpelledAmongAsync(IQueryable<PersonRow> gone, ReadScope scope)
+    {
+        if (!scope.IsHost)
+        {
+            var visibleCells = CellsWithVisibleSanctions(scope);
+            gone = gone.Where(row => visibleCells.Contains(row.Cell));
+        }
+        var people = await gone.Select(row => row.Id).ToListAsync();
+        var records = await FactQueries.ReadAsync(
+            queries => database.ReadAsync(CancellationToken.None, queries),
+            [.. people.Select(person => new MemberFact(person, clock.Today))],
+            clock.Now
+        );
+        return
+        [
+            .. records
+                .Values.OfType<MemberRecord>()
+                .Where(record => record.State == MemberStates.Expelled)
+                .Select(record => record.Id),
+        ];
+    }
+
+    private IQueryable<PersonRow> Within(ProceduresDb db, ReadScope scope, MemberFilter filter)
     {
         var rows = db.Persons.Where(Gate.WithinAny<PersonRow>(scope.UnitPaths, row => row.UnitPath));
         if (filter.Organisation is { } organisation)
@@ -213,7 +268,11 @@ public sealed class MemberStore
             rows = rows.Where(row => cells.Contains(row.Cell));
         if (filter.People?.ToArray() is { } people)
             rows = rows.Where(row => people.Contains(row.Id));
-        rows = filter.State switch
+        return rows;
+    }
+
+    private IQueryable<PersonRow> InState(IQueryable<PersonRow> rows, ReadScope scope, MemberFilter filter) =>
+        filter.State switch
         {
             null when filter.WithExpelled && CellsWithVisibleSanctions(scope) is var visibleCells => rows.Where(
                     PersonRow.IsMember
@@ -230,6 +289,14 @@ public sealed class MemberStore
             ),
             var state => rows.Where(row => row.State == state),
         };
+
+    private static IQueryable<PersonRow> Named(
+        IQueryable<PersonRow> rows,
+        ProceduresDb db,
+        ReadScope scope,
+        MemberFilter filter
+    )
+    {
         if (string.IsNullOrWhiteSpace(filter.Query) || !scope.SeesEverywhere || filter.Organisation is not null)
             return rows.Matching(filter.Query, row => row.Search);
         // the names of a province are read from their index, not person by person
@@ -355,7 +422,7 @@ public sealed class MemberStore
             })
             .ToListAsync(cancel);
         foreach (var row in rows.Where(row => row.RecordedAt <= then))
-            names[row.Person] = MemberJson.Read(row.Record).Name;
+            names[row.Person] = MemberJson.Read(db.Cipher.Decrypt(row.Record)).Name;
         return names;
     }
 

@@ -51,8 +51,8 @@ public sealed class ProposalStore(IDatabase database)
                 byName,
                 act.Person,
                 cell,
-                JsonSerializer.Serialize<RegisterAct>(act, CaseJson.Options),
-                words
+                Concealed.Text(JsonSerializer.Serialize<RegisterAct>(act, CaseJson.Options)),
+                Concealed.Repeatable(words)
             ),
         ]);
 
@@ -64,7 +64,8 @@ public sealed class ProposalStore(IDatabase database)
         database.ListAsync(About.With(person, proposedBy), Read);
 
     public async Task<(MemberAct Act, OrganisationId Cell)?> FindAsync(long proposal) =>
-        await database.ListAsync(One.With(proposal), row => (ActOf(row.Text(0)), row.Organisation(1))) is [var found]
+        await database.ListAsync(One.With(proposal), row => (ActOf(row.DecryptedText(0)), row.Organisation(1)))
+            is [var found]
             ? found
             : null;
 
@@ -83,8 +84,8 @@ public sealed class ProposalStore(IDatabase database)
             row.Person(1),
             row.Text(2),
             row.Organisation(3),
-            row.Text(4),
-            ActOf(row.Text(5)),
+            row.DecryptedText(4),
+            ActOf(row.DecryptedText(5)),
             row.Person(6),
             row.Text(7),
             row.Instant(8),

@@ -14,7 +14,7 @@ public static class RecordRows
         "insert into records (kind, person, organisation, unit_path, valid_from, valid_to, recorded_at, cause, state, replaces, data, personal_key, card_key)";
 
     private static readonly Statement ReadOfPerson = new(
-        "select id, replaces, cause, state from records where person = $1:int"
+        "select id, replaces, cause, state from records where person in ($1:int, $2:int)"
     );
     private static readonly Statement ReadOfPlace = new(
         "select id, replaces, cause, state from records where organisation = $1:int"
@@ -24,12 +24,12 @@ public static class RecordRows
         $"{Insert} select kind, person, organisation, unit_path, valid_from, valid_to, $2:long, $3:text, $4:text, $5:long, data, personal_key, card_key from records where id = $1:long"
     );
 
-    // if both entries have a rating of the same year, the rating of the kept entry counts
+    // if both entries have a rating of the same year, the rating of the kept entry counts; $5 is the alias of $2
     private static readonly Statement Copy = new(
         $"""
-        {Insert} select r.kind, $2:int, null, coalesce((select p.unit_path from persons p where p.id = $2), r.unit_path),
+        {Insert} select r.kind, case when r.kind = '{RecordKinds.Sanction}' then $5:int else $2:int end, null, coalesce((select p.unit_path from persons p where p.id = $2), r.unit_path),
         r.valid_from, r.valid_to, $3:long, $4:text, r.state, null, r.data, r.personal_key, r.card_key from records r
-        where r.id = $1:long and not exists (select 1 from records k where k.person = $2 and k.kind = r.kind and k.cause <> $4
+        where r.id = $1:long and not exists (select 1 from records k where k.person in ($2, $5) and k.kind = r.kind and k.cause <> $4
         and (k.valid_from = r.valid_from and k.data = r.data or r.kind = '{RecordKinds.Rating}' and k.year = r.year and k.object = r.object))
         """
     );
@@ -46,7 +46,7 @@ public static class RecordRows
         var calls = new List<Call>();
         foreach (var row in Standing(await OfAsync(loader, person)).Where(row => row.State != RegisterRecord.Annulled))
         {
-            calls.Add(Copy.With(row.Id, kept, now, cause));
+            calls.Add(Copy.With(row.Id, kept, now, cause, Concealed.Alias(kept)));
             calls.Add(Replace.With(row.Id, now, cause, RegisterRecord.Annulled, row.Id));
         }
         return calls;
@@ -57,7 +57,7 @@ public static class RecordRows
         Standing(await OfAsync(loader, person)).Any(row => row.State != RegisterRecord.Annulled);
 
     internal static Task<List<RecordLink>> OfAsync(FactLoader loader, PersonId person) =>
-        ReadAsync(loader, ReadOfPerson.With(person));
+        ReadAsync(loader, ReadOfPerson.With(person, Concealed.Alias(person)));
 
     internal static Task<List<RecordLink>> OfAsync(FactLoader loader, OrganisationId organisation) =>
         ReadAsync(loader, ReadOfPlace.With(organisation));

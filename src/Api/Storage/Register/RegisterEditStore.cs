@@ -103,7 +103,7 @@ public sealed class RegisterEditStore(IDatabase database)
             new(OpenCasesAt.With(organisation), row => (open, visible) = ((int)row.Long(0), (int)row.Long(1))),
             new(StepStatements.ReadRoll.With(organisation, on), row =>
             {
-                var person = MemberJson.Read(row.Text(0));
+                var person = MemberJson.Read(row.DecryptedText(0));
                 if (person.IsMember)
                     members++;
                 else if (person.State is MemberStates.Applicant or MemberStates.Sympathiser)

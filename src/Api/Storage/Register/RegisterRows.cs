@@ -151,10 +151,10 @@ public static class RegisterRows
             row.ValidFrom,
             row.ValidTo,
             row.RecordedAt,
-            row.Cause,
-            row.Record.State,
+            Concealed.Cause(row.Cause),
+            Concealed.State(row.Record.State),
             row.Record.VotingFrom,
-            MemberJson.Write(row.Record)
+            MemberJson.Stored(row.Record)
         );
 
     public static Call PersonCall(MemberRecord record, OrganisationDirectory directory, DateOnly today) =>
@@ -164,7 +164,7 @@ public static class RegisterRows
             Folded.Of(record.Name),
             NameOrder.Of(record.Name),
             record.BirthDate,
-            record.State,
+            Concealed.State(record.State),
             record.Cell,
             directory.Find(record.Cell) is null ? "/" : directory.PathAt(record.Cell, today),
             record.JoinDate,

@@ -1,5 +1,6 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Definitions;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Register;
@@ -13,8 +14,8 @@ public sealed class SanctionStore(IDatabase database)
 {
     private static readonly Statement ReadSanctions = new(
         $"""
-        select r.valid_from, r.grade, count(*) from records r where r.kind = '{RecordKinds.Sanction}' and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $1:day and r.valid_from < $2:day and r.person is not null
-        and (r.state is null or r.state = '{RegisterRecord.UnderReview}') and not exists (select 1 from records n where n.replaces = r.id) group by r.valid_from, r.grade
+        select r.valid_from, r.data from records r where r.kind = '{RecordKinds.Sanction}' and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $1:day and r.valid_from < $2:day and r.person is not null
+        and (r.state is null or r.state = '{RegisterRecord.UnderReview}') and not exists (select 1 from records n where n.replaces = r.id)
         """
     );
     private static readonly Statement ReadStruckOff = new(
@@ -29,14 +30,14 @@ public sealed class SanctionStore(IDatabase database)
 
     public async Task<List<NotedSanction>> OfPersonAsync(PersonId person, CancellationToken cancel = default) =>
         await database.ListAsync(
-            Read.With(person),
+            Read.With(Concealed.Alias(person)),
             row => new NotedSanction(
                 new(
                     row.Long(0),
                     RecordKinds.Sanction,
                     row.Day(1),
                     row.DayOrNull(2),
-                    JsonElement.Parse(row.Text(3)),
+                    row.DecryptedJson(3),
                     row.TextOrNull(4)
                 ),
                 row.IsNull(5) ? null : row.Long(5)
@@ -45,16 +46,19 @@ public sealed class SanctionStore(IDatabase database)
         );
 
     /// <summary>How many sanctions of each grade took effect on each day, from the first day up to but not including the end.</summary>
-    public Task<List<(DateOnly On, string Grade, int Count)>> CountAsync(
+    public async Task<List<(DateOnly On, string Grade, int Count)>> CountAsync(
         DateOnly first,
         DateOnly end,
         CancellationToken cancel
-    ) =>
-        database.ListAsync(
+    )
+    {
+        var sanctions = await database.ListAsync(
             ReadSanctions.With(first, end),
-            row => (row.Day(0), row.TextOrNull(1) ?? "", (int)row.Long(2)),
+            row => (On: row.Day(0), Grade: Value.At(row.DecryptedJson(1), "grade").Print()),
             cancel
         );
+        return [.. sanctions.CountBy(sanction => sanction).Select(same => (same.Key.On, same.Key.Grade, same.Value))];
+    }
 
     /// <summary>Returns one date for each member who was struck off between the first day and the end.</summary>
     public Task<List<DateOnly>> StruckOffAsync(DateOnly first, DateOnly end, CancellationToken cancel) =>

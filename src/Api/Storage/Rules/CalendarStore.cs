@@ -149,7 +149,7 @@ public sealed class CalendarStore
                             from,
                             to,
                             row.Text(9),
-                            row.Text(10),
+                            row.DecryptedText(10),
                             place,
                             row.Text(12),
                             ((Confidentiality)row.Int(8)).IsNeedToKnow()

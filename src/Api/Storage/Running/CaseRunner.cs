@@ -236,7 +236,11 @@ public sealed class CaseRunner
     /// <summary>Notifies the open restricted cases about a person that an attempt was barred.</summary>
     public async Task NotifyOfAttemptAsync(PersonId person, CancellationToken cancel = default)
     {
-        var open = await database.ListAsync(StepStatements.ReadRestricted.With(person), row => row.Case(0), cancel);
+        var open = await database.ListAsync(
+            StepStatements.ReadRestricted.With(Concealed.Alias(person)),
+            row => row.Case(0),
+            cancel
+        );
         foreach (var @case in open)
             await HandleAsync(@case, new AttemptBarred { By = Actor.Clock }, cancel: cancel);
     }

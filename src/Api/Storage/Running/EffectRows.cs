@@ -111,7 +111,7 @@ internal static class EffectRows
         var at = effect.Organisation ?? after.Subject.Facts.Cell ?? after.Organisation;
         return StepStatements.AddRecord.With(
             row.Kind,
-            effect.Organisation is null ? effect.Of : null,
+            Concealed.PersonOf(row.Kind, effect.Organisation is null ? effect.Of : null),
             effect.Organisation,
             tree.Find(at) is null ? "/" : tree.PathAt(at, now.Day),
             row.From,
@@ -120,7 +120,7 @@ internal static class EffectRows
             StepRows.CauseOf(after.Id, entry.Number),
             row.State,
             effect.Replaced is > 0 ? effect.Replaced : null,
-            row.Data.GetRawText()
+            Concealed.DataOf(row.Kind, row.Data.GetRawText())
         );
     }
 }

@@ -102,10 +102,9 @@ internal sealed class OpeningBlock
             ? Task.CompletedTask
             : read([
                 .. Plan.Openings.Select(opening => new Query(
-                    (opening.Occasion is not null ? StepStatements.ReadOpening : StepStatements.ReadOpenSubject).With(
-                        procedure,
-                        KeyOf(opening)
-                    ),
+                    opening.Occasion is not null
+                        ? StepStatements.ReadOpening.With(procedure, KeyOf(opening))
+                        : StepStatements.ReadingOpenSubject(procedure, KeyOf(opening)),
                     row => open[Convert.ToHexString(KeyOf(opening))] = row.Case(0)
                 )),
             ]);

@@ -41,7 +41,7 @@ internal sealed class OpeningPlanner(
         else
             await read([
                 new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)),
-                new Query(StepStatements.ReadOpenSubject.With(procedure, subjectKey), row =>
+                new Query(StepStatements.ReadingOpenSubject(procedure, subjectKey), row =>
                     other = other == command.Id ? other : row.Case(0)
                 ),
             ]);

@@ -150,7 +150,13 @@ internal sealed class StepPlanner(
         );
         if (!accepted.State.IsClosed)
             foreach (var identity in identities)
-                rows.Add(StepStatements.KeepSubject.With(step.Before.Procedure, identity.Key, step.Before.Id));
+                rows.Add(
+                    StepStatements.KeepSubject.With(
+                        step.Before.Procedure,
+                        Concealed.SubjectKey(step.Before.Procedure, identity.Key),
+                        step.Before.Id
+                    )
+                );
         return (
             new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version) { Joined = answeredLater },
             rows
@@ -170,7 +176,7 @@ internal sealed class StepPlanner(
         foreach (var (field, key) in identities)
         {
             var found = await step.Transaction.ListAsync(
-                StepStatements.ReadOpenSubject.With(step.Before.Procedure, key),
+                StepStatements.ReadingOpenSubject(step.Before.Procedure, key),
                 row => row.Case(0)
             );
             if (found is not [.., var other] || other == step.Before.Id)
@@ -194,9 +200,7 @@ internal sealed class StepPlanner(
             return null;
         var key = SubjectKeys.Of(after.Subject, settings.SubjectKey);
         var open = new List<CaseId>();
-        await read([
-            new Query(StepStatements.ReadOpenSubject.With(after.Procedure, key), row => open.Add(row.Case(0))),
-        ]);
+        await read([new Query(StepStatements.ReadingOpenSubject(after.Procedure, key), row => open.Add(row.Case(0)))]);
         if (open is not [var other, ..])
             return null;
         if (definition.Class.IsNeedToKnow())

@@ -60,6 +60,7 @@ internal sealed class StepRows(DataCipher cipher)
         var state = after.IsClosed || after.Version == 1 ? null : cipher.Encrypt(Packed.Of(CaseJson.WriteUtf8(after)));
         var digest = after.IsClosed ? Hashes.Of(CaseJson.WriteUtf8(after)) : null;
         var faults = after.Faults.Count();
+        var isRestricted = after.Class.IsNeedToKnow();
         if (before is null)
         {
             calls.Add(
@@ -71,9 +72,9 @@ internal sealed class StepRows(DataCipher cipher)
                     after.Organisation,
                     unitPath,
                     after.Subject.Kind,
-                    after.Subject.Person,
-                    after.Name,
-                    SearchOf(after),
+                    StoredSubject(after),
+                    cipher.EncryptIf(isRestricted, after.Name),
+                    cipher.EncryptIf(isRestricted, SearchOf(after)),
                     after.Class,
                     after.Status,
                     after.Outcome,
@@ -111,8 +112,8 @@ internal sealed class StepRows(DataCipher cipher)
                     state,
                     after.Organisation,
                     unitPath,
-                    after.Name,
-                    SearchOf(after),
+                    cipher.EncryptIf(isRestricted, after.Name),
+                    cipher.EncryptIf(isRestricted, SearchOf(after)),
                     after.Status,
                     after.Outcome,
                     after.ClosedAt,
@@ -164,7 +165,7 @@ internal sealed class StepRows(DataCipher cipher)
                         assignee.Returned
                     )
             );
-        calls.AddRange(CircleStatements.Of(after.Id, rows));
+        calls.AddRange(CircleStatements.Of(after, rows, cipher));
         // the undo of a closing in bulk brings the work back with its drafts
         var keepsDrafts = entry.Events is [ClosedInBulk, ..];
         foreach (var item in rows.WorkItems)
@@ -251,7 +252,7 @@ internal sealed class StepRows(DataCipher cipher)
                     meeting.CaseId,
                     meeting.Entry,
                     meeting.Class,
-                    meeting.Sheet
+                    cipher.EncryptIf(meeting.Class.IsNeedToKnow(), meeting.Sheet)
                 )
             );
         if (rows.VoidMeetingsFrom is { } taken)
@@ -265,24 +266,33 @@ internal sealed class StepRows(DataCipher cipher)
     /// <param name="another">the case opens although somebody of the same name and birthday has an open case</param>
     public void AddSubject(CaseState? before, CaseState after, byte[]? subjectKey, bool another)
     {
-        if (before is null && subjectKey is not null)
+        var storedKey = subjectKey is null ? null : Concealed.SubjectKey(after.Procedure, subjectKey).For(cipher);
+        if (before is null && storedKey is not null)
             calls.Add(
                 (another ? StepStatements.OpenAnother : StepStatements.OpenSubject).With(
                     after.Procedure,
-                    subjectKey,
+                    storedKey,
                     after.Id
                 )
             );
         // a closed case opens again
-        if (before?.IsClosed == true && !after.IsClosed && subjectKey is not null)
-            calls.Add(StepStatements.KeepSubject.With(after.Procedure, subjectKey, after.Id));
+        if (before?.IsClosed == true && !after.IsClosed && storedKey is not null)
+            calls.Add(StepStatements.KeepSubject.With(after.Procedure, storedKey, after.Id));
         if (after.IsClosed && before?.IsClosed != true)
             calls.Add(StepStatements.CloseSubject.With(after.Id));
         if (after.Outcome == CaseEnds.Discarded)
             calls.Add(StepStatements.DropOpening.With(after.Id));
-        if (before is not null && before.Subject.Person != after.Subject.Person)
-            calls.Add(StepStatements.SetSubjectPerson.With(after.Id, after.Subject.Person));
+        if (before is null)
+            return;
+        if (StoredSubject(before) != StoredSubject(after))
+            calls.Add(StepStatements.SetSubjectPerson.With(after.Id, StoredSubject(after)));
+        calls.AddRange(CircleStatements.FollowingClass(before, after, cipher));
     }
+
+    private PersonId? StoredSubject(CaseState @case) =>
+        @case.Subject.Person is { } person && @case.Class.IsNeedToKnow()
+            ? cipher.AliasOf(person)
+            : @case.Subject.Person;
 
     /// <summary>Adds the register rows that the entry's effects produce for one person, on top of the history that was read.</summary>
     public void AddRegister(

@@ -67,6 +67,15 @@ internal abstract class ProceduresDb(DbContextOptions options) : DbContext(optio
     public DbSet<ScheduleRow> Schedules => Set<ScheduleRow>();
     public DbSet<DataProtectionKeyRow> DataProtectionKeys => Set<DataProtectionKeyRow>();
 
+    /// <summary>The cipher of the store that opened this context.</summary>
+    public DataCipher Cipher { get; private set; } = new();
+
+    public ProceduresDb With(DataCipher cipher)
+    {
+        Cipher = cipher;
+        return this;
+    }
+
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
         modelBuilder.ApplyConfigurationsFromAssembly(typeof(ProceduresDb).Assembly);

@@ -18,13 +18,14 @@ public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache refe
     public async Task<List<NumberedPaper>> FindAsync(ReadScope scope, int serial, OrganisationId[] keptRegisters)
     {
         await using var db = database.Open();
+        var cipher = db.Cipher;
         var numbered = db.Papers.Where(row => row.Serial == serial);
         var ofCases = await numbered
             .Join(
                 db.CasesVisibleTo(scope with { IsOpenOnly = true }),
                 paper => paper.CaseId,
                 @case => @case.Id,
-                (paper, @case) => new NumberedPaper(paper, @case.Procedure, @case.SubjectName)
+                (paper, @case) => new NumberedPaper(paper, @case.Procedure, cipher.Decrypt(@case.SubjectName))
             )
             .ToListAsync();
         var noted = await numbered

@@ -32,7 +32,7 @@ public sealed class CircleStore(IDatabase database)
         $"""
         select distinct c.id, c.number, c.opened_at, c.closed_at, k.role from {Handling}
         and k.organisation = $1:int and c.{ByClass.NeedToKnow}
-        and not exists (select 1 from circle i where i.case_id = c.id and i.person = $3:int and i.part = '{Knower.Involved}')
+        and not exists (select 1 from circle i where i.case_id = c.id and i.person in ($3:int, $4:int) and i.part = '{Knower.Involved}')
         """
     );
     private static readonly Statement ReadPath = new(
@@ -53,8 +53,8 @@ public sealed class CircleStore(IDatabase database)
                 ReadKnowers.With(id),
                 row => new Knower(
                     row.Int(0),
-                    row.PersonOrNull(1),
-                    row.Text(2),
+                    row.RevealedPersonOrNull(1),
+                    row.DecryptedText(2),
                     row.Text(3),
                     row.Organisation(4),
                     row.Text(5),
@@ -63,7 +63,7 @@ public sealed class CircleStore(IDatabase database)
                 )
                 {
                     Until = row.InstantOrNull(8),
-                    Why = row.TextOrNull(9),
+                    Why = row.DecryptedTextOrNull(9),
                     By = row.Text(10),
                 },
                 cancel
@@ -104,7 +104,7 @@ public sealed class CircleStore(IDatabase database)
         Instant now
     )
     {
-        var rows = await database.ListAsync(ReadHandled.With(organisation, now, head), row =>
+        var rows = await database.ListAsync(ReadHandled.With(organisation, now, head, Concealed.Alias(head)), row =>
             (Case: new HeadedCase(row.Case(0), row.Text(1), row.Instant(2), row.InstantOrNull(3)), Role: row.Text(4))
         );
         return rows.Where(row => roles.Heads(role, row.Role)).Select(row => row.Case);

@@ -56,6 +56,7 @@ internal static class Gate
     {
         var (person, now, inspected) = (scope.Person, scope.Now, scope.Inspects.ToArray());
         var kept = scope.Keeps.ToArray();
+        var alias = db.Cipher.AliasOf(person);
         var byPost = inspected.Union(kept).ToArray();
         // a commission's post gives no access to a case in which its holder is involved
         var rows =
@@ -72,7 +73,9 @@ internal static class Gate
                                 : inspected.Contains(row.Organisation)
                         )
                         && !db.Circle.Any(knower =>
-                            knower.CaseId == row.CaseId && knower.Person == person && knower.Part == Knower.Involved
+                            knower.CaseId == row.CaseId
+                            && (knower.Person == person || knower.Person == alias)
+                            && knower.Part == Knower.Involved
                         )
                     )
                 );

@@ -38,8 +38,13 @@ public sealed class DueWorkStore
         $"{Members} and p.state = $4:text order by p.id limit {Page}"
     );
 
+    // SQL cannot join these subjects with their people
+    private static readonly Statement ReadAliases = new(
+        $"select subject_person from {CaseRows.ForSystem} where subject_person < 0 and procedure = $1:text and status in ('running', 'suspended')"
+    );
+
     private static readonly Statement ReadCasesOf = new(
-        $"select id from {CaseRows.ForSystem} where subject_person = $1:int and procedure = $2:text and {CaseRows.NotDiscarded}"
+        $"select id from {CaseRows.ForSystem} where subject_person in ($1:int, $3:int) and procedure || '' = $2:text and {CaseRows.NotDiscarded}"
     );
 
     private static readonly Statement ReadEntry = new(
@@ -52,19 +57,26 @@ public sealed class DueWorkStore
 
     /// <summary>Returns, page by page, the people who have no open case of the procedure, with their records of that day.</summary>
     /// <param name="state">only those in this state</param>
-    public IAsyncEnumerable<MemberRecord> MembersWithoutOpenCaseAsync(
+    public async IAsyncEnumerable<MemberRecord> MembersWithoutOpenCaseAsync(
         string procedure,
         string? state,
         DateOnly on,
-        CancellationToken cancel = default
-    ) =>
-        PagesAsync(
-            after =>
-                state is null
-                    ? ReadMembers.With(after, procedure, on)
-                    : ReadMembersInState.With(after, procedure, on, state),
-            cancel
-        );
+        [EnumeratorCancellation] CancellationToken cancel = default
+    )
+    {
+        HashSet<PersonId> behindAliases =
+        [
+            .. await database.ListAsync(ReadAliases.With(procedure), row => row.RevealedPerson(0), cancel),
+        ];
+        await foreach (var member in PagesAsync(Read, cancel))
+            if (!behindAliases.Contains(member.Id))
+                yield return member;
+
+        Call Read(int after) =>
+            state is null
+                ? ReadMembers.With(after, procedure, on)
+                : ReadMembersInState.With(after, procedure, on, Concealed.State(state));
+    }
 
     /// <summary>Returns the register's people page by page, with their records of that day.</summary>
     /// <param name="state">only those in this state</param>
@@ -75,7 +87,9 @@ public sealed class DueWorkStore
     ) =>
         PagesAsync(
             after =>
-                state is null ? ReadEverybody.With(after, "", on) : ReadEverybodyInState.With(after, "", on, state),
+                state is null
+                    ? ReadEverybody.With(after, "", on)
+                    : ReadEverybodyInState.With(after, "", on, Concealed.State(state)),
             cancel
         );
 
@@ -92,7 +106,7 @@ public sealed class DueWorkStore
             await database.ReadAsync(cancel, new Query(read(after), row =>
                 {
                     after = row.Int(0);
-                    page.Add(MemberJson.Read(row.Text(1)));
+                    page.Add(MemberJson.Read(row.DecryptedText(1)));
                 }));
             foreach (var record in page)
                 yield return record;
@@ -106,7 +120,11 @@ public sealed class DueWorkStore
         CancellationToken cancel = default
     )
     {
-        var cases = await database.ListAsync(ReadCasesOf.With(person, procedure), row => row.Case(0), cancel);
+        var cases = await database.ListAsync(
+            ReadCasesOf.With(person, procedure, Concealed.Alias(person)),
+            row => row.Case(0),
+            cancel
+        );
         return
         [
             .. (await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), cases)).Values.Select(

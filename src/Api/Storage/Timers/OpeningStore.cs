@@ -30,7 +30,7 @@ public sealed class OpeningStore(IDatabase database)
         var subjects = new HashSet<int>();
         await database.ReadAsync(cancel, new Query(ReadPeriod.With(procedure, period), row =>
             {
-                var person = row.IntOrNull(1);
+                var person = row.RevealedPersonOrNull(1)?.Value;
                 if (!organisations && person is not null)
                     subjects.Add(person.Value);
                 else if (
@@ -62,14 +62,7 @@ public sealed class OpeningStore(IDatabase database)
                 if (!noted.TryGetValue(key, out var rows))
                     noted.Add(key, rows = []);
                 rows.Add(
-                    new(
-                        row.Long(0),
-                        key.Item1,
-                        row.Day(1),
-                        row.DayOrNull(2),
-                        JsonElement.Parse(row.Text(3)),
-                        row.TextOrNull(4)
-                    )
+                    new(row.Long(0), key.Item1, row.Day(1), row.DayOrNull(2), row.DecryptedJson(3), row.TextOrNull(4))
                 );
             }));
         return directory

@@ -245,12 +245,12 @@ public sealed class UserStore
         );
     }
 
-    private static async Task<ImmutableArray<AuditLogRow>> LatestAsync(
+    private async Task<ImmutableArray<AuditLogRow>> LatestAsync(
         IQueryable<AdministrationActRow> rows,
         CancellationToken cancel
     ) => [.. (await rows.OrderByDescending(row => row.Number).ToListAsync(cancel)).Select(EntryOf)];
 
-    private static AuditLogRow EntryOf(AdministrationActRow row) =>
+    private AuditLogRow EntryOf(AdministrationActRow row) =>
         new(
             row.Number,
             row.At,
@@ -265,8 +265,8 @@ public sealed class UserStore
             row.FirstDay,
             row.LastDay,
             row.OtherName,
-            row.Reason,
-            row.Detail
+            database.Cipher.Decrypt(row.Reason),
+            database.Cipher.Decrypt(row.Detail)
         );
 
     /// <summary>Returns the organisations whose names match, and the people who hold posts there.</summary>

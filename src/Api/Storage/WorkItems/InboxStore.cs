@@ -61,7 +61,10 @@ public sealed class InboxStore(IDatabase database)
         $"""
         select {Columns}, null, null, null from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id
         where w.done_by = $1 and {KeptDone} and w.done_at <= $4 and (w.done_at < $4 or w.case_id > $5 or (w.case_id = $5 and w.item > $6))
-        and {string.Join(" and ", Enumerable.Range(7, Words).Select(number => $"c.search like ${number} escape '\\'"))}
+        and (c.search like '{DataCipher.TextMark}%' or {string.Join(
+            " and ",
+            Enumerable.Range(7, Words).Select(number => $"c.search like ${number} escape '\\'")
+        )})
         order by w.done_at desc, w.case_id, w.item limit $3
         """,
         [Int, Str, Int, Long, Case, Int, .. Enumerable.Repeat(Str, Words)]
@@ -118,7 +121,7 @@ public sealed class InboxStore(IDatabase database)
 
     /// <summary>Returns the person's done work, the latest first.</summary>
     /// <param name="words">parts of number or name</param>
-    public Task<InboxListing> DoneAsync(
+    public async Task<InboxListing> DoneAsync(
         ReadScope scope,
         string? words = null,
         string? cursor = null,
@@ -134,7 +137,7 @@ public sealed class InboxStore(IDatabase database)
                 ? (last, new CaseId(key), place)
                 : (long.MaxValue, default, 0);
         size = Cursor.Size(size);
-        return ReadAsync(
+        var page = await ReadAsync(
             scope,
             Done.With([
                 scope.Person,
@@ -148,6 +151,13 @@ public sealed class InboxStore(IDatabase database)
             size,
             cancel
         );
+        // SQL lets encrypted words pass
+        return database.Cipher.IsOn
+            ? page with
+            {
+                Items = [.. page.Items.Where(entry => SearchPatterns.Match(words, entry.Search))],
+            }
+            : page;
     }
 
     private async Task<InboxListing> ReadAsync(ReadScope scope, Call call, int size, CancellationToken cancel)
@@ -179,7 +189,7 @@ public sealed class InboxStore(IDatabase database)
     public async Task<string?> SubjectNameAsync(ReadScope scope, CaseId @case, CancellationToken cancel = default) =>
         scope.IsOpenOnly
             ? null
-            : await database.OneAsync(SubjectName.With(@case, scope.Person), row => row.Text(0), cancel);
+            : await database.OneAsync(SubjectName.With(@case, scope.Person), row => row.DecryptedText(0), cancel);
 
     /// <summary>What a campaign is called; null where only a circle may know of it.</summary>
     public async Task<string?> CampaignNameAsync(CaseId launching, CancellationToken cancel = default) =>
@@ -330,8 +340,8 @@ public sealed class InboxStore(IDatabase database)
             row.Text(1),
             row.Text(2),
             row.Text(3),
-            row.Text(4),
-            row.Text(16),
+            row.DecryptedText(4),
+            row.DecryptedText(16),
             row.Organisation(5),
             row.Int(6),
             row.Int(7),

@@ -41,10 +41,10 @@ public sealed class ReroutingStore
         $"select c.id from {CaseRows.ForSystem} c where {OpenBelow} and not c.{ByClass.Open}"
     );
     private static readonly Statement AboutPerson = new(
-        $"select id from {CaseRows.ForSystem} where subject_person = $1:int and status in ('running', 'suspended')"
+        $"select id from {CaseRows.ForSystem} where subject_person in ($1:int, $2:int) and status in ('running', 'suspended')"
     );
     private static readonly Statement EverAboutPerson = new(
-        $"select id from {CaseRows.ForSystem} where subject_person = $1:int"
+        $"select id from {CaseRows.ForSystem} where subject_person in ($1:int, $2:int)"
     );
     private static readonly Statement CellOf = new("select cell from persons where id = $1:int");
 
@@ -110,10 +110,12 @@ public sealed class ReroutingStore
                 queries.Add(Each(Below(Restricted, change.Organisation!.Value)));
                 break;
             case RoutingChangeKind.Member:
-                queries.AddRange(change.People.Select(person => Each(AboutPerson.With(person))));
+                queries.AddRange(
+                    change.People.Select(person => Each(AboutPerson.With(person, Concealed.Alias(person))))
+                );
                 break;
             case RoutingChangeKind.Life or RoutingChangeKind.Joined:
-                queries.Add(Each(EverAboutPerson.With(change.People[0])));
+                queries.Add(Each(EverAboutPerson.With(change.People[0], Concealed.Alias(change.People[0]))));
                 break;
             case RoutingChangeKind.Presence:
                 queries.AddRange(change.People.Select(person => Each(OfPerson.With(person))));

@@ -178,9 +178,9 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
                                 EventDate = opened.Day,
                                 Subject = new Subject(
                                     kind,
-                                    row.PersonOrNull(11),
+                                    row.RevealedPersonOrNull(11),
                                     kind == Subject.OrganisationKind ? organisation : null,
-                                    row.Text(12)
+                                    row.DecryptedText(12)
                                 ),
                             };
                         var work = state.WorkItems.GetValueOrDefault(item.Item)

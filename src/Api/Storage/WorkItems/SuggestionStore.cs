@@ -30,7 +30,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
 {
     private static readonly Statement ReadNoted = new(
         """
-        select r.person, r.id, r.valid_from, r.valid_to, r.data, r.state from records r where r.kind = $1:text and r.person >= $2:int and r.person <= $3:int and (r.state is null or r.state = 'under-review')
+        select r.id, r.valid_from, r.valid_to, r.data, r.state, r.person from records r where r.kind = $1:text and r.person >= $2:int and r.person <= $3:int and (r.state is null or r.state = 'under-review')
         and not exists (select 1 from records n where n.person = r.person and n.kind = r.kind and n.replaces = r.id) order by r.person, r.valid_from, r.id
         """
     );
@@ -227,26 +227,24 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     )
     {
         var records = people.ToDictionary(person => person, _ => new List<RegisterRecord>());
-        await database.ReadAsync(
-            cancel,
-            new Query(
-                ReadNoted.With(kind, people.Min(person => person.Value), people.Max(person => person.Value)),
-                row =>
-                    records
-                        .GetValueOrDefault(row.Person(0))
-                        ?.Add(
-                            new(
-                                row.Long(1),
-                                kind,
-                                row.Day(2),
-                                row.DayOrNull(3),
-                                JsonElement.Parse(row.Text(4)),
-                                row.TextOrNull(5)
-                            )
-                        )
-            )
-        );
+        // aliases lie in no range
+        var queries =
+            kind == RecordKinds.Sanction && database.Cipher.IsOn
+                ? StepStatements.ReadRecordsOfPeople.Of(people.Select(database.Cipher.AliasOf), Add, kind)
+                :
+                [
+                    new Query(
+                        ReadNoted.With(kind, people.Min(person => person.Value), people.Max(person => person.Value)),
+                        Add
+                    ),
+                ];
+        await database.ReadAsync(cancel, [.. queries]);
         return records;
+
+        void Add(Row row) =>
+            records
+                .GetValueOrDefault(row.RevealedPerson(5))
+                ?.Add(new(row.Long(0), kind, row.Day(1), row.DayOrNull(2), row.DecryptedJson(3), row.TextOrNull(4)));
     }
 
     /// <summary>The key that the case gets when somebody opens it.</summary>

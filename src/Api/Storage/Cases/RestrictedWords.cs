@@ -1,0 +1,62 @@
+using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema;
+using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Definitions;
+
+namespace Procedures.Api.Storage.Cases;
+
+/// <summary>
+/// With Database:Key, SQL cannot search the words of restricted cases. A reader knows few of these cases, so the program searches them.
+/// </summary>
+internal static class RestrictedWords
+{
+    /// <summary>Keeps the cases whose number, title or subject has every word of the query.</summary>
+    public static Task<IQueryable<CaseRow>> MatchingAsync(
+        this IQueryable<CaseRow> rows,
+        ProceduresDb db,
+        ReadScope scope,
+        string? query
+    ) =>
+        rows.JoinAsync(db, scope, query, rows.Matching(query, row => row.Search), words =>
+            SearchPatterns.Match(query, words)
+        );
+
+    /// <summary>Keeps the cases in which every word of the query begins a word.</summary>
+    public static Task<IQueryable<CaseRow>> BeginningAsync(
+        this IQueryable<CaseRow> rows,
+        ProceduresDb db,
+        ReadScope scope,
+        string? query,
+        bool isOfWholeProvince
+    ) =>
+        rows.JoinAsync(db, scope, query, rows.Beginning(query, db, isOfWholeProvince), words =>
+            SearchPatterns.MatchBeginnings(query, words)
+        );
+
+    /// <param name="foundBySql">those of the rows whose stored words match</param>
+    private static async Task<IQueryable<CaseRow>> JoinAsync(
+        this IQueryable<CaseRow> rows,
+        ProceduresDb db,
+        ReadScope scope,
+        string? query,
+        IQueryable<CaseRow> foundBySql,
+        Func<string, bool> matches
+    )
+    {
+        if (!db.Cipher.IsOn || !SearchPatterns.Of(query).Any())
+            return foundBySql;
+        // an encrypted text may contain a short word by chance
+        var ordinary = foundBySql.Where(row => !EF.Functions.Like(row.Search, DataCipher.TextMark + "%"));
+        var restricted = db.CasesVisibleTo(ReadScope.ForSystem).Where(row => row.Class >= NeedToKnow.From);
+        if (!scope.IsHost)
+        {
+            var circle = Gate.Circle(db, scope);
+            restricted = restricted.Where(row => circle.Contains(row.Id));
+        }
+        var known = await restricted.Select(row => new { row.Id, row.Search }).ToListAsync();
+        var found = known.Where(row => matches(db.Cipher.Decrypt(row.Search))).Select(row => row.Id).ToArray();
+        return found.Length == 0 ? ordinary : ordinary.Concat(rows.Where(row => found.Contains(row.Id)));
+    }
+}
