@@ -51,6 +51,7 @@ internal static class Hosting
         builder.Services.AddSingleton<IListeningAddress, ServerAddress>();
         builder.Services.AddApiDescription();
         builder.Services.AddProblems();
+        builder.Services.AddSingleton<RefusalLog>();
         builder.Services.ConfigureHttpJsonOptions(options =>
         {
             options.SerializerOptions.Encoder = JavaScriptEncoder.Create(UnicodeRanges.All);
@@ -68,6 +69,7 @@ internal static class Hosting
         app.UseProblems("/status/500");
         app.UseAuthentication();
         app.UseOpenSignIn();
+        app.UseMiddleware<RefusalLog>();
         app.UseMiddleware<Allowances>();
         app.UseAuthorization();
         app.UseLargeBodies();

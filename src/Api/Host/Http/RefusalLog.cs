@@ -1,0 +1,64 @@
+using Microsoft.AspNetCore.Antiforgery;
+using Microsoft.AspNetCore.Diagnostics;
+using Procedures.Api.Portal.Access;
+
+namespace Procedures.Api.Host.Http;
+
+/// <summary>
+/// Logs requests that were refused for a missing right, for too many tries, or for a forged form.
+/// A line has the pattern of the route and the number of the sign-in in the audit log, so it names no person and no case.
+/// </summary>
+internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : IMiddleware
+{
+    /// <summary>Nobody can fill the disk with refused requests.</summary>
+    public const int MostInMinute = 60;
+
+    private readonly Lock counting = new();
+    private long minute;
+    private int refusals;
+
+    public async Task InvokeAsync(HttpContext context, RequestDelegate next)
+    {
+        await next(context);
+        var isStatusPage = context.Features.Get<IStatusCodeReExecuteFeature>() is not null;
+        if (isStatusPage || ReasonOf(context) is not { } reason)
+            return;
+        var count = Count();
+        if (count == MostInMinute + 1)
+            log.LogWarning(
+                "More than {Most} requests were refused in this minute. The rest is not logged.",
+                MostInMinute
+            );
+        if (count > MostInMinute)
+            return;
+        var viewer = await context.RequestServices.GetRequiredService<CurrentViewer>().GetAsync();
+        log.LogInformation(
+            "Refused ({Reason}): {Method} {Route}, sign-in {SignIn}",
+            reason,
+            context.Request.Method,
+            (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText,
+            viewer?.Session?.AuditEntry
+        );
+    }
+
+    private static string? ReasonOf(HttpContext http)
+    {
+        if (http.Features.Get<IAntiforgeryValidationFeature>() is { IsValid: false })
+            return "old or forged form";
+        var leadsToNoRight = http.Response.Headers.Location.ToString().Contains("/no-right", StringComparison.Ordinal);
+        if (http.Response.StatusCode == StatusCodes.Status403Forbidden || leadsToNoRight)
+            return "no right";
+        return http.Response.StatusCode == StatusCodes.Status429TooManyRequests ? "too many tries" : null;
+    }
+
+    private int Count()
+    {
+        var now = clock.GetUtcNow().UtcTicks / TimeSpan.TicksPerMinute;
+        lock (counting)
+        {
+            if (now != minute)
+                (minute, refusals) = (now, 0);
+            return ++refusals;
+        }
+    }
+}
