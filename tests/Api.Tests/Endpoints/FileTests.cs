@@ -42,6 +42,19 @@ public sealed class FileTests(FileTests.SmallFiles host) : IClassFixture<FileTes
         (await back.Content.ReadAsByteArrayAsync()).Length.ShouldBe(300_000);
     }
 
+    [Theory]
+    [InlineData("don.PDF", "don.PDF")]
+    [InlineData("don.hta", "don.hta.pdf")]
+    [InlineData("don.pdf.exe", "don.pdf.exe.pdf")]
+    [InlineData("don\r\n\".", "don.pdf")]
+    public async Task A_file_comes_back_with_the_ending_of_what_it_is(string sent, string stored)
+    {
+        var client = await host.AsAsync(host.Secretary);
+        var file = await client.PostAsync("/api/files?name=" + Uri.EscapeDataString(sent), Pdf(100)).JsonAsync();
+        var back = await client.GetAsync($"/api/files/{file.Text("id")}");
+        back.Content.Headers.ContentDisposition!.FileNameStar.ShouldBe(stored);
+    }
+
     [Fact]
     public async Task Another_person_does_not_find_a_file_that_is_only_staged()
     {

@@ -78,7 +78,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
             if ((FileTypes.Of(buffer.AsSpan(0, read)) ?? (anyType ? FileTypes.Any : null)) is not { } type)
                 return new FileSaving.WrongType();
             var id = Guid.CreateVersion7().ToString("N");
-            name = FileTypes.CleanName(name);
+            name = anyType ? FileTypes.CleanName(name) : FileTypes.WithEnding(name, type);
             await database.WriteAsync(
                 [Begin.With(id, Concealed.Text(name), type, by, Instant.From(time.GetUtcNow()))],
                 cancel
@@ -216,6 +216,27 @@ public static class FileTypes
     /// <summary>Scanners write a few bytes before the mark of a PDF; readers look for it this far.</summary>
     private const int BeforePdf = 1024;
     private const int LongestName = 150;
+
+    private static readonly Dictionary<string, string[]> Endings = new()
+    {
+        ["application/pdf"] = [".pdf"],
+        ["image/png"] = [".png"],
+        ["image/jpeg"] = [".jpg", ".jpeg"],
+        [Docx] = [".docx"],
+        [Xlsx] = [".xlsx"],
+        [Odt] = [".odt"],
+    };
+
+    /// <summary>
+    /// Appends the ending of the file's real type, unless the name has it. A computer opens a download by its ending, and a script can
+    /// begin like a PDF.
+    /// </summary>
+    public static string WithEnding(string name, string type)
+    {
+        var clean = CleanName(name);
+        var hasEnding = Endings[type].Any(ending => clean.EndsWith(ending, StringComparison.OrdinalIgnoreCase));
+        return hasEnding ? clean : CleanName(clean + Endings[type][0]);
+    }
 
     public static string? Of(ReadOnlySpan<byte> start)
     {
