@@ -10,6 +10,10 @@ public sealed class PasswordTests
     [InlineData("matkhau123456", "từ hay dùng")]
     [InlineData("Mật khẩu 2026!", "từ hay dùng")]
     [InlineData("passwordpassword", "từ hay dùng")]
+    [InlineData("Đảng viên 2026!", "từ hay dùng")]
+    [InlineData("1qaz2wsx3edc", "từ hay dùng")]
+    [InlineData("q1w2e3r4t5y6", "từ hay dùng")]
+    [InlineData("Mật khẩu Chi bộ 1", "từ hay dùng")]
     [InlineData("123456789012", "dãy số")]
     [InlineData("987654321098", "dãy số")]
     [InlineData("Nguyễn Văn An 99", "tên của đồng chí")]
@@ -21,6 +25,7 @@ public sealed class PasswordTests
     [InlineData("Mưa rào tháng sáu")]
     [InlineData("con trâu đi trước")]
     [InlineData("xk7-pq2w-mm4t-9")]
+    [InlineData("mua rao thang sau")]
     public void A_short_sentence_is_good(string password) =>
         Passwords.FaultOf(password, "bithu.thon1", "Nguyễn Văn An").ShouldBeNull();
 

@@ -28,11 +28,8 @@ internal static class Passwords
                 "The password repeats a few characters and is easy to guess."
             );
         var core = string.Concat(Folded.Of(password).Where(char.IsAsciiLetter));
-        // Refuse a common word, even if it is repeated or has digits and symbols around it.
-        if (
-            Known.Contains(core)
-            || Known.Any(word => core.Length > 0 && core.Replace(word, "", StringComparison.Ordinal).Length == 0)
-        )
+        // digits and symbols around common words do not help
+        if (core.Length > 0 && HasOnlyKnownWords(core))
             return new(
                 "Mật khẩu là một từ hay dùng, thêm số hoặc ký hiệu vẫn dễ đoán.",
                 "The password is a common word; figures and signs around it do not help."
@@ -54,6 +51,16 @@ internal static class Passwords
         )
             ? new("Mật khẩu không được là tên của đồng chí.", "The password must not be your name.")
             : null;
+    }
+
+    private static bool HasOnlyKnownWords(string letters)
+    {
+        // the lengths of the beginnings that consist of known words
+        HashSet<int> reached = [0];
+        for (var end = 1; end <= letters.Length; end++)
+            if (reached.Any(start => Known.Contains(letters[start..end])))
+                reached.Add(end);
+        return reached.Contains(letters.Length);
     }
 
     /// <summary>Whether the digits form a sequence, such as 123456789012 or 987654321098.</summary>
