@@ -7,6 +7,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Documents;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Own;
 using Procedures.Papers;
 using static Procedures.Api.Tests.Records.TheRecords;
 
@@ -37,8 +38,16 @@ public sealed class FrozenPaperTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_extract_keeps_the_head_of_its_paper_when_the_issuer_is_moved_backwards()
+    public async Task An_extract_keeps_the_head_and_the_addressee_of_its_paper_when_the_issuer_is_moved_backwards()
     {
+        const string Template = "template/meeting-resolution";
+        var administrator = await host.AsAsync("quantri");
+        var entry = await administrator.AskedAsync(
+            Template,
+            "2025-01-01",
+            ("html", "{{> _head}}<p>Gửi {{case.grassroots}}</p>")
+        );
+        await administrator.PostAsJsonAsync($"/api/rules/{Template}", entry).DoneAsync(host);
         var (meeting, _) = await IssuedAsync();
         var (views, printer) = (host.Get<Views>(), host.Get<PaperPrinter>());
         var reader = views.ProvinceReader();
@@ -58,6 +67,7 @@ public sealed class FrozenPaperTests : IAsyncLifetime
             }
         );
 
+        stored.Html.ShouldContain("Gửi Đảng ủy");
         (await printer.PrintAsync(paper, found, reader)).Html.ShouldNotBe(stored.Html);
         (await printer.PrintAsync(paper, found, reader, stored)).Html.ShouldBe(stored.Html);
     }

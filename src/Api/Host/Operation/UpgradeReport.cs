@@ -24,6 +24,13 @@ internal static class UpgradeReport
                 "Tell the clerks: drafts that wait for a signer's approval must be submitted again."
             )
         ),
+        (
+            18,
+            new(
+                "Báo bí thư, chủ nhiệm ủy ban kiểm tra: mật khẩu cấp từ nay chỉ mở nội dung hạn chế sau khi một người nữa xác nhận (docs/operators/sign-in.md).",
+                "Tell the approvers: a new password opens restricted content only after a further person has confirmed it (docs/operators/sign-in.md)."
+            )
+        ),
     ];
 
     private static readonly Text ReviewRules = new(

@@ -103,8 +103,7 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailAddresse
     {
         var status = (int)response.StatusCode;
         var words = $"HTTP {status}";
-        var retryAfter = response.Headers.RetryAfter;
-        var asked = retryAfter?.Delta ?? (retryAfter?.Date - time.GetUtcNow()) ?? TimeSpan.Zero;
+        var asked = WebhookTarget.PauseAskedBy(response, time.GetUtcNow());
         var pause = TimeSpan.FromTicks(Math.Clamp(asked.Ticks, SendingRound.Pause.Ticks, LongestPause.Ticks));
         return status switch
         {
