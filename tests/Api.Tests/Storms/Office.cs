@@ -15,6 +15,7 @@ using Procedures.Api.Storage;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Designer;
@@ -86,10 +87,17 @@ internal sealed class Office : IAsyncDisposable
 
     public DateOnly Today => Now.Day;
 
-    public static async Task<Office> OpenAsync(string? postgres = null)
+    /// <param name="isEncrypted">it has a Database:Key, as the installer gives one</param>
+    public static async Task<Office> OpenAsync(string? postgres = null, bool isEncrypted = false)
     {
         var office = new Office(postgres);
         await PreparedDatabases.FillAsync(office.settings);
+        if (isEncrypted)
+        {
+            office.settings["Database:Key"] = "a key that only the storm uses for its database";
+            await using var storage = office.NewStorage();
+            await storage.GetRequiredService<DatabaseEncryption>().ChangeKeyAsync();
+        }
         await office.BeginAsync(Instant.StartOf(FirstDay) + TimeSpan.FromHours(9));
         return office;
     }
@@ -98,8 +106,7 @@ internal sealed class Office : IAsyncDisposable
     public static async Task<Office> RestoreAsync(string backup, Instant now, string? postgres = null)
     {
         var office = new Office(postgres);
-        var configuration = new ConfigurationBuilder().AddInMemoryCollection(office.settings).Build();
-        await using (var storage = new ServiceCollection().AddStorage(configuration).BuildServiceProvider())
+        await using (var storage = office.NewStorage())
             await storage.GetRequiredService<Backups>().RestoreAsync(backup);
         await office.BeginAsync(now);
         return office;
@@ -194,6 +201,13 @@ internal sealed class Office : IAsyncDisposable
         if (account.OneTime || account.PasswordHash is null)
             await Get<AccountStore>().SaveAsync(account with { PasswordHash = Password, OneTime = false });
         return account.UserName;
+    }
+
+    /// <summary>The storage alone, as a command at the server has it.</summary>
+    private ServiceProvider NewStorage()
+    {
+        var configuration = new ConfigurationBuilder().AddInMemoryCollection(settings).Build();
+        return new ServiceCollection().AddStorage(configuration).BuildServiceProvider();
     }
 
     private async Task BeginAsync(Instant now)

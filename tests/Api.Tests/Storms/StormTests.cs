@@ -18,7 +18,7 @@ public sealed class StormTests(PostgresServer postgres)
     [Fact]
     public async Task A_short_storm_sends_every_writing_route_and_finds_nothing()
     {
-        await using var office = await Office.OpenAsync();
+        await using var office = await OpenAsync(seed: 1, onPostgres: false);
         var desk = await Desk.OfAsync(office);
 
         var failure = await BlowAsync(desk, seed: 1, ShortStorm);
@@ -90,7 +90,7 @@ public sealed class StormTests(PostgresServer postgres)
 
         await Parallel.ForEachAsync(Enumerable.Range(first, count), async (seed, _) =>
         {
-            await using var office = await OpenAsync(onPostgres: seed < first + onPostgres);
+            await using var office = await OpenAsync(seed, onPostgres: seed < first + onPostgres);
             if (await BlowAsync(await Desk.OfAsync(office), seed, Setting("ACTS", 6_250)) is { } failure)
                 failures.Add(failure);
         });
@@ -101,8 +101,11 @@ public sealed class StormTests(PostgresServer postgres)
     private static int Setting(string name, int usual) =>
         int.TryParse(Environment.GetEnvironmentVariable(name), out var given) ? given : usual;
 
-    private async Task<Office> OpenAsync(bool onPostgres) =>
-        await Office.OpenAsync(onPostgres ? await postgres.NewDatabaseAsync() : null);
+    private async Task<Office> OpenAsync(int seed, bool onPostgres) =>
+        await Office.OpenAsync(
+            onPostgres ? await postgres.NewDatabaseAsync() : null,
+            isEncrypted: int.IsOddInteger(seed)
+        );
 
     /// <returns>what it has found, in words; null when nothing was wrong</returns>
     private async Task<string?> BlowAsync(Desk desk, int seed, int acts)
@@ -117,7 +120,7 @@ public sealed class StormTests(PostgresServer postgres)
             return null;
 
         var shrinker = new Shrinker(
-            moves => FindsAsync(moves, first.Kind, desk.Office.Line is not null),
+            moves => FindsAsync(seed, moves, first.Kind, desk.Office.Line is not null),
             Setting("REPLAYS", 40)
         );
         var shortest = await shrinker.ShrinkAsync([.. storm.Script.Take(first.Move)]);
@@ -125,9 +128,9 @@ public sealed class StormTests(PostgresServer postgres)
         return $"Seed {seed}:\n{string.Join('\n', findings.AsEnumerable())}\nThe {shortest.Length} moves in {file} lead to the first finding.";
     }
 
-    private async Task<bool> FindsAsync(Move[] script, string kind, bool onPostgres)
+    private async Task<bool> FindsAsync(int seed, Move[] script, string kind, bool onPostgres)
     {
-        await using var office = await OpenAsync(onPostgres);
+        await using var office = await OpenAsync(seed, onPostgres);
         await new Storm(await Desk.OfAsync(office)).ReplayAsync(script);
         return office.Findings.All.Any(finding => finding.Kind == kind);
     }
