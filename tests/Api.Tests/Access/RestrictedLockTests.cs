@@ -93,16 +93,23 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
         (await ConfirmAsync(Head, page.TextOf("#confirmation-code"))).StatusCode.ShouldBe(HttpStatusCode.NoContent);
     }
 
-    [Fact]
-    public async Task A_slip_that_is_used_to_link_an_office_account_keeps_the_lock()
+    [Theory, InlineData("slip"), InlineData("own password")]
+    public async Task A_link_to_an_office_account_keeps_the_lock_and_ends_with_the_next_password(string next)
     {
-        await GiveSlipAsync();
+        await GetInAsync("slip");
         var owner = new ActingUser(before.Person, before.Name, Administrator: false);
 
         var linked = await host.Get<UserCommands>()
             .DoAsync(owner, new LinkAtSignIn(before.Person, "https://sign-in.example", "ban"));
 
         linked.Account!.Unconfirmed.ShouldNotBeNull();
+        if (next == "slip")
+            await GiveSlipAsync();
+        else
+            await host.Get<UserCommands>()
+                .DoAsync(owner, new ChangePassword(before.Person, Chosen, "câu này chỉ mình tôi biết"));
+
+        (await host.AccountAsync(Keeper)).Sub.ShouldBeNull();
     }
 
     [Fact]

@@ -14,6 +14,7 @@ internal sealed class LossyLine : IAsyncDisposable
     private readonly CancellationTokenSource closing = new();
     private readonly int serverPort;
     private readonly Task accepting;
+    private readonly List<Task> connections = [];
     private int isArmed;
 
     public LossyLine(string database)
@@ -42,11 +43,13 @@ internal sealed class LossyLine : IAsyncDisposable
         HasLost = false;
     }
 
+    /// <summary>Also cuts the connections that are open.</summary>
     public async ValueTask DisposeAsync()
     {
         await closing.CancelAsync();
         await accepting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         listener.Dispose();
+        await Task.WhenAll(connections).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         closing.Dispose();
     }
 
@@ -57,7 +60,7 @@ internal sealed class LossyLine : IAsyncDisposable
     private async Task AcceptAsync()
     {
         while (true)
-            _ = ConnectAsync(await listener.AcceptTcpClientAsync(closing.Token));
+            connections.Add(ConnectAsync(await listener.AcceptTcpClientAsync(closing.Token)));
     }
 
     private async Task ConnectAsync(TcpClient program)
@@ -68,7 +71,7 @@ internal sealed class LossyLine : IAsyncDisposable
             program.NoDelay = true;
             await server.ConnectAsync(IPAddress.Loopback, serverPort);
             await Task.WhenAny(
-                program.GetStream().CopyToAsync(server.GetStream()),
+                program.GetStream().CopyToAsync(server.GetStream(), closing.Token),
                 PassAnswersAsync(server.GetStream(), program.GetStream())
             );
         }

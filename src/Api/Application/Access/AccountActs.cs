@@ -152,6 +152,8 @@ public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAc
             Sub = Sub.Trim(),
             OneTime = account is { OneTime: true, PasswordHash: not null },
         };
+        if (IsOwn && account is { Sub: null, Unconfirmed: { } locked })
+            linked = linked with { Unconfirmed = locked with { HasNewLink = true } };
         // The user has proved his identity with the one-time password, so it is used up.
         return desk.Put(IsOwn && linked.OneTime ? linked with { PasswordHash = null, OneTime = false } : linked);
     }

@@ -56,8 +56,20 @@ public sealed class CodeSender(
     protected override async Task WorkAsync(CancellationToken stopping)
     {
         await foreach (var message in waiting.Reader.ReadAllAsync(stopping))
-            if (!await TrySendAsync(message, stopping))
-                log.LogWarning("A code was not sent. Check the mail server and the gateway.");
+        {
+            try
+            {
+                if (!await TrySendAsync(message, stopping))
+                    log.LogWarning("A code was not sent. Check the mail server and the gateway.");
+            }
+#pragma warning disable CA1031 // a stranger can ask for a code, so one that fails must not stop the host
+            catch (Exception fault) when (fault is not OperationCanceledException)
+#pragma warning restore CA1031
+            {
+                // its message may name the address
+                log.LogError("A code could not be written: {Fault}", fault.GetType().Name);
+            }
+        }
     }
 
     private async Task<bool> TrySendAsync(CodeMessage message, CancellationToken cancel)

@@ -66,16 +66,19 @@ internal sealed class UserDesk(
     }
 
     /// <summary>Stores the password that the owner has chosen. This ends every session.</summary>
-    public Refusal? PutChosen(Account of) =>
-        Put(
-            of with
+    public Refusal? PutChosen(Account of)
+    {
+        var own = of.WithoutDoubtfulLink();
+        return Put(
+            own with
             {
                 PasswordHash = hash,
                 OneTime = false,
                 Stamp = Credentials.NewStamp(),
-                Unconfirmed = of.Unconfirmed is { } locked ? locked with { ChosenAt = RealNow } : null,
+                Unconfirmed = own.Unconfirmed is { } locked ? locked with { ChosenAt = RealNow } : null,
             }
         );
+    }
 
     public Refusal? PutOneTime(Account of)
     {

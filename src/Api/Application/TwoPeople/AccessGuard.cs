@@ -59,10 +59,8 @@ internal sealed class AccessGuard(
     {
         var reader = by.Approval is { } approval ? approval.By : by.Person;
         var locks = isInForce && reader != account.Person;
-        return account.WithOneTime(hash, until) with
-        {
-            Unconfirmed = locks ? new(isShown ? reader : null) : account.Unconfirmed,
-        };
+        var given = account.WithOneTime(hash, until);
+        return locks ? given with { Unconfirmed = new(isShown ? reader : null) } : given;
     }
 
     /// <summary>Returns the warning that a preview shows for an act that would need approval.</summary>

@@ -32,9 +32,20 @@ public sealed record Account(
     /// <summary>While this is set, the account opens no restricted content.</summary>
     public Unconfirmed? Unconfirmed { get; init; }
 
+    /// <summary>A new password also ends a link that somebody else may have made with the earlier one.</summary>
+    public Account WithoutDoubtfulLink() =>
+        Unconfirmed is { HasNewLink: true }
+            ? this with
+            {
+                Issuer = null,
+                Sub = null,
+                Unconfirmed = Unconfirmed with { HasNewLink = false },
+            }
+            : this;
+
     /// <summary>Sets a password that somebody else gives out. This ends every session and every other way in with a password.</summary>
     public Account WithOneTime(string? hash, Instant until) =>
-        this with
+        WithoutDoubtfulLink() with
         {
             PasswordHash = hash,
             OneTime = true,
