@@ -15,6 +15,7 @@ import { fileURLToPath } from 'node:url';
 const accepted = ['MIT', 'ISC', 'Apache-2.0', 'BSD-3-Clause', 'PostgreSQL', 'blessing', 'EPL-2.0'];
 /** Packages that state their licence only as a file. */
 const licenceOf = new Map([
+  ['fastenshtein', 'MIT'],
   ['otp.net', 'MIT'],
   ['sqlite', 'blessing'],
   ['standardwebhooks', 'MIT'],
