@@ -1,11 +1,14 @@
 using System.Text.Json;
 using Ical.Net.CalendarComponents;
 using Procedures.Api.Application.Meetings;
+using Procedures.Api.Application.Occasions;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Storms;
 using Procedures.Figures;
+using Procedures.Running;
 
 namespace Procedures.Api.Tests.Disturbances;
 
@@ -273,6 +276,37 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
     }
 
     [Fact]
+    public async Task A_suggestion_goes_as_soon_as_the_register_takes_its_ground_away()
+    {
+        var (id, person, officer) = await SuggestedCommendationAsync();
+        (await SuggestionsOfAsync(officer)).ShouldContain(id);
+
+        (await shared.NoteAsync($"/api/members/{person}/end", new { state = "deceased" })).ShouldBeDone();
+
+        (await SuggestionsOfAsync(officer)).ShouldNotContain(id);
+    }
+
+    [Fact]
+    public async Task An_unconfirmed_account_gets_no_suggestion_of_a_restricted_case()
+    {
+        var (id, _, officer) = await SuggestedCommendationAsync();
+        var store = shared.Office.Get<SuggestionStore>();
+        var like = (await store.FindAsync(id, default))!;
+        var removal = new Suggestion(like.Occasion, new("Bỏ sinh hoạt"), like.Role, like.Organisation, like.Data);
+        var ordinary = await SuggestionsOfAsync(officer);
+        await store.PutAsync("removal", [new([1], like.Person, like.Place, removal)], Today, default);
+        var restricted = (await SuggestionsOfAsync(officer)).Except(ordinary).ShouldHaveSingleItem();
+        var work = shared.Office.Get<SuggestedWork>();
+        var unconfirmed = shared.Turn.Staff.ViewerOf(officer) with { IsUnconfirmed = true };
+
+        var shown = await work.WaitingAsync(unconfirmed, null, Language.Vietnamese);
+
+        shown.Items.Select(suggestion => suggestion.Id).ShouldBe(ordinary);
+        (await work.CountAsync(unconfirmed)).ShouldBe(ordinary.Length);
+        (await work.OpenAsync(unconfirmed, restricted)).Refusal.ShouldNotBeNull().Code.ShouldBe("already-done");
+    }
+
+    [Fact]
     public async Task A_launch_of_a_retired_procedure_ends_and_says_why_nobody_got_a_case()
     {
         var campaign = await shared.OpenAsync("chuyenvien.tinh", "screening-campaign", organisation: 1);
@@ -289,6 +323,26 @@ public sealed class FeaturePairTests(SharedOffice shared) : IClassFixture<Shared
         );
         rows.ShouldBe([("excluded", "Quy trình của hồ sơ này đã ngừng sử dụng.")]);
     }
+
+    /// <summary>It is about a member without a post, whom no other test needs.</summary>
+    private async Task<(long Id, PersonId Person, PersonId Officer)> SuggestedCommendationAsync()
+    {
+        var suggested = await shared.Office.ReadAsync(
+            """
+            select id, person, organisation from suggestions where procedure = 'commendation'
+            and person not in (select person from positions union select person from body_members) order by id desc
+            """,
+            row => (row.Long(0), row.Person(1), shared.Turn.Staff.OfficerOf(row.Organisation(2)))
+        );
+        return suggested[0];
+    }
+
+    private async Task<long[]> SuggestionsOfAsync(PersonId holder) =>
+        [
+            .. (await shared.Turn.GetAsync(holder, "/api/suggestions"))
+                .Rows()
+                .Select(row => row.GetProperty("id").GetInt64()),
+        ];
 
     private async Task<Turn> AdmissionAsync(string name, string until)
     {

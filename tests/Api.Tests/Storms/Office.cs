@@ -77,6 +77,9 @@ internal sealed class Office : IAsyncDisposable
     /// <summary>Who can sign in, as of the last call of <see cref="ReadAccountsAsync"/>.</summary>
     public HashSet<PersonId> Users { get; private set; } = [];
 
+    /// <summary>The users who may open nothing restricted, as of the same call.</summary>
+    public HashSet<PersonId> Unconfirmed { get; private set; } = [];
+
     public ServedRoute[] Routes => field ??= ServedRoute.Of(factory.Services);
 
     public ReferenceData Reference => Get<ReferenceDataCache>().Current;
@@ -148,8 +151,14 @@ internal sealed class Office : IAsyncDisposable
         await Get<FrozenPapers>().FreezeWaitingAsync();
     }
 
-    public async Task ReadAccountsAsync() =>
-        Users = [.. await ReadAsync("select person from accounts where enabled", row => row.Person(0))];
+    public async Task ReadAccountsAsync()
+    {
+        var accounts = await ReadAsync("select person, unconfirmed from accounts where enabled", row =>
+            (Person: row.Person(0), IsUnconfirmed: row.TextOrNull(1) is not null)
+        );
+        Users = [.. accounts.Select(account => account.Person)];
+        Unconfirmed = [.. accounts.Where(account => account.IsUnconfirmed).Select(account => account.Person)];
+    }
 
     public async Task<List<T>> ReadAsync<T>(string sql, Func<Row, T> read)
     {

@@ -47,6 +47,9 @@ internal sealed class Turn(Desk desk, Dice dice, CaseId? about = null)
         dice.Pick(Case.WorkItems.Values.Where(item => fits?.Invoke(item) != false))
         ?? Case.WorkItems.Values.FirstOrDefault();
 
+    public bool IsRestricted(WorkItem item) =>
+        Case.Class.IsNeedToKnow() || Drawing.Step(item.Step).Class.IsNeedToKnow();
+
     /// <summary>Without an item it is the key of one that was done long ago.</summary>
     public string KeyOf(WorkItem? item) => new WorkItemKey(Case.Id, item?.Id ?? 2).ToString();
 

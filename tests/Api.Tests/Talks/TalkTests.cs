@@ -3,6 +3,7 @@ using System.Text.Json;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Endpoints;
@@ -243,6 +244,13 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
 
         (await InboxAsync(second, id)).ShouldBe(["waiting"]);
         (await MailsAsync()).To(second)[^1].Subject.ShouldBe("Đồng chí có 1 việc cần xử lý");
+
+        var accounts = host.Get<AccountStore>();
+        var confirmed = (await accounts.FindAsync(second))!;
+        await accounts.SaveAsync(confirmed with { Unconfirmed = new(SeenBy: null) });
+        (await InboxAsync(second, id)).ShouldBeEmpty("an unconfirmed account learns of no secret step");
+        (await ColleaguesAsync(head, id)).ShouldBeEmpty();
+        await accounts.SaveAsync(confirmed);
 
         var posts = (await host.GetAsync(Administrator, account)).Items("posts");
         var ending = $"{account}/posts/{posts.Max(held => held.Id())}/end";

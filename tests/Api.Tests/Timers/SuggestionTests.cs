@@ -184,7 +184,14 @@ public abstract class SuggestionTests
             );
 
     internal static SuggestedWork SuggestedBy(TimersHost host) =>
-        new(host.Get<SuggestionStore>(), host.Runner, host.Get<ReferenceDataCache>(), host.Clock, host.Get<Views>());
+        new(
+            host.Get<SuggestionStore>(),
+            host.Get<Suggesting>(),
+            host.Runner,
+            host.Get<ReferenceDataCache>(),
+            host.Clock,
+            host.Get<Views>()
+        );
 
     private static Viewer As(TimersHost host, string role, OrganisationId organisation)
     {

@@ -6,6 +6,7 @@ using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Occasions;
@@ -26,6 +27,7 @@ public sealed record SuggestionView(
 /// </summary>
 public sealed class SuggestedWork(
     SuggestionStore suggestions,
+    Suggesting suggesting,
     CaseRunner runner,
     ReferenceDataCache referenceData,
     CaseClock clock,
@@ -57,7 +59,10 @@ public sealed class SuggestedWork(
             Cursor.Read(cursor, 1) is [var last] && long.TryParse(last, CultureInfo.InvariantCulture, out var id)
                 ? id
                 : 0;
-        var found = await suggestions.OfAsync(viewer.Person, PostsOf(viewer), after, size + 1, cancel);
+        var reader = ReaderOf(viewer);
+        var found = await suggestions.OfAsync(reader, after, size + 1, cancel);
+        while (await suggesting.DropOutdatedAsync(found, clock.Now))
+            found = await suggestions.OfAsync(reader, after, size + 1, cancel);
         var definitions = referenceData.Current.Definitions;
         return new(
             [
@@ -78,7 +83,7 @@ public sealed class SuggestedWork(
     }
 
     public Task<int> CountAsync(Viewer viewer, CancellationToken cancel = default) =>
-        viewer.Posts.IsEmpty ? Task.FromResult(0) : suggestions.CountAsync(viewer.Person, PostsOf(viewer), cancel);
+        viewer.Posts.IsEmpty ? Task.FromResult(0) : suggestions.CountAsync(ReaderOf(viewer), cancel);
 
     /// <summary>Opens the suggested case.</summary>
     public async Task<ActResult> OpenAsync(
@@ -118,13 +123,28 @@ public sealed class SuggestedWork(
     }
 
     /// <summary>Finds a suggestion. Returns null if the viewer does not hold its post or is the person concerned.</summary>
-    private async Task<StoredSuggestion?> FindAsync(Viewer viewer, long id, CancellationToken cancel) =>
-        await suggestions.FindAsync(id, cancel) is { } found
-        && viewer.Holds(found.Role, found.Organisation)
-        && found.Person != viewer.Person
-            ? found
-            : null;
+    private async Task<StoredSuggestion?> FindAsync(Viewer viewer, long id, CancellationToken cancel)
+    {
+        if (await suggestions.FindAsync(id, cancel) is not { } found || found.Person == viewer.Person)
+            return null;
+        var reader = ReaderOf(viewer);
+        var isShown =
+            reader.Posts.Contains((found.Organisation, found.Role)) && !reader.Hidden.Contains(found.Procedure);
+        return isShown ? found : null;
+    }
 
-    private static IEnumerable<(OrganisationId, string)> PostsOf(Viewer viewer) =>
-        viewer.Posts.Select(post => (post.Organisation, post.Role));
+    /// <summary>An unconfirmed account gets no suggestion of a restricted case. Nor does it get an inspection post's, which may name a sanction.</summary>
+    private SuggestionReader ReaderOf(Viewer viewer)
+    {
+        var posts = viewer.Posts.Select(post => (post.Organisation, post.Role)).Distinct();
+        if (!viewer.IsUnconfirmed)
+            return new(viewer.Person, [.. posts], Hidden: []);
+        var current = referenceData.Current;
+        var restricted = current.Definitions.Drawn.Where(drawing => drawing.Class.IsNeedToKnow());
+        return new(
+            viewer.Person,
+            [.. posts.Where(post => !current.Directory.Roles.IsInspection(post.Role))],
+            [.. restricted.Select(drawing => drawing.Id)]
+        );
+    }
 }

@@ -65,20 +65,36 @@ public sealed class Suggesting(
     /// <summary>Returns the suggestions that would no longer apply if these effects annulled their records. Nothing is stored.</summary>
     public Task<List<StoredSuggestion>> GroundlessAsync(ImmutableArray<RegisterEffect> effects, Instant now) =>
         GroundlessAsync(
-            effects,
+            PeopleOf(effects),
             [.. effects.OfType<RecordEffect>().Select(effect => effect.Replaced).OfType<long>()],
             now
         );
 
     /// <summary>Removes the suggestions that a correction has made wrong, without waiting for the next morning.</summary>
-    public async Task DropGroundlessAsync(ImmutableArray<RegisterEffect> effects, Instant now)
+    public Task DropGroundlessAsync(ImmutableArray<RegisterEffect> effects, Instant now) =>
+        DropGroundlessAsync(PeopleOf(effects), now);
+
+    /// <summary>Checks again the suggestions about people whose entries have changed today. Returns whether it has removed any.</summary>
+    public async Task<bool> DropOutdatedAsync(IEnumerable<StoredSuggestion> shown, Instant now)
     {
-        if (await GroundlessAsync(effects, annulled: [], now) is { Count: > 0 } groundless)
-            await suggestions.DropAsync(groundless);
+        PersonId[] people = [.. shown.Select(suggestion => suggestion.Person).OfType<PersonId>().Distinct()];
+        var changed = await suggestions.ChangedAsync(people, Instant.StartOf(now.Day));
+        return changed.Count > 0 && await DropGroundlessAsync(changed, now);
     }
 
+    private async Task<bool> DropGroundlessAsync(IEnumerable<PersonId> people, Instant now)
+    {
+        var groundless = await GroundlessAsync(people, annulled: [], now);
+        if (groundless.Count > 0)
+            await suggestions.DropAsync(groundless);
+        return groundless.Count > 0;
+    }
+
+    private static IEnumerable<PersonId> PeopleOf(ImmutableArray<RegisterEffect> effects) =>
+        effects.Select(effect => effect.Of).OfType<PersonId>().Distinct();
+
     private async Task<List<StoredSuggestion>> GroundlessAsync(
-        ImmutableArray<RegisterEffect> effects,
+        IEnumerable<PersonId> people,
         HashSet<long> annulled,
         Instant now
     )
@@ -89,7 +105,7 @@ public sealed class Suggesting(
             definition.Start.Openings.Any(opening => opening.Suggest is not null)
         );
         var groundless = new List<StoredSuggestion>();
-        foreach (var person in effects.Select(effect => effect.Of).OfType<PersonId>().Distinct())
+        foreach (var person in people)
         foreach (var definition in suggesting)
         {
             var standing = await suggestions.AboutAsync(definition.Id, person);
@@ -105,7 +121,9 @@ public sealed class Suggesting(
             var found = await FoundAsync(definition, current, Subjects([member]), noted, now, default);
             groundless.AddRange(
                 standing
-                    .Where(old => !found.Any(still => still.Key.SequenceEqual(old.Key)))
+                    .Where(old =>
+                        !found.Any(still => still.Key.SequenceEqual(old.Key) && still.Place == old.Suggestion.Place)
+                    )
                     .Select(old => old.Suggestion)
             );
         }

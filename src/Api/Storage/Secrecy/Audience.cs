@@ -40,8 +40,11 @@ public sealed class Audience
         (state.Circle?.Values ?? []).Select(row => row.Person).OfType<PersonId>().Union(withSecretWork.Order());
 
     /// <summary>Whether the person may see the case, and the step if one is named.</summary>
-    public bool Includes(PersonId person, string? step)
+    /// <param name="isUnconfirmed">such an account sees nothing restricted</param>
+    public bool Includes(PersonId person, string? step, bool isUnconfirmed)
     {
+        if (isUnconfirmed && (state.Circle is not null || state.Class.IsNeedToKnow()))
+            return false;
         var scope = ReadScope.Of(person, reference.Directory, now.Day) with { Now = now };
         if (state.Circle is not null)
         {
@@ -50,7 +53,7 @@ public sealed class Audience
         }
         var secrets = Secrets.Of(state, Redaction.VersionsOf(state, reference.Definitions));
         if (secrets?.HasStep(step) == true)
-            return withSecretWork.Contains(person);
+            return !isUnconfirmed && withSecretWork.Contains(person);
         return withWork.Contains(person) || (!state.Class.IsNeedToKnow() && scope.Covers(unitPath));
     }
 }

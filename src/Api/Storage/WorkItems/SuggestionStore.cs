@@ -25,6 +25,17 @@ public sealed record FoundSuggestion(byte[] Key, PersonId? Person, OrganisationI
 /// <summary>An organisation for which a procedure has waiting suggestions.</summary>
 public sealed record SuggestionPlace(string Procedure, OrganisationId Organisation);
 
+/// <summary>Somebody who asks for the suggestions of his posts.</summary>
+/// <param name="Hidden">the procedures whose suggestions he may not see</param>
+public sealed record SuggestionReader(
+    PersonId Person,
+    (OrganisationId Organisation, string Role)[] Posts,
+    string[] Hidden
+)
+{
+    internal string HiddenAsText => $" {string.Join(' ', Hidden)} ";
+}
+
 /// <summary>The table of suggestions. A case for the same occasion settles a suggestion, whoever opened it.</summary>
 public sealed class SuggestionStore(IDatabase database, SettingStore settings)
 {
@@ -52,6 +63,17 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         and exists (select 1 from definitions d where d.procedure = s.procedure and d.published)
         """;
 
+    // follows a list of hidden procedures, each between spaces
+    private const string IsShown = "not like '% ' || s.procedure || ' %'";
+
+    private static readonly ManyStatement ReadChanged = new(
+        """
+        select p.id from persons p where p.id in ($keys:int) and (
+            exists (select 1 from records r where r.person = p.id and r.recorded_at >= $1:long)
+            or exists (select 1 from member_rows m where m.person = p.id and m.recorded_at >= $1))
+        """
+    );
+
     // a dismissed suggestion is not made again
     private static readonly Statement Put = new(
         """
@@ -69,10 +91,10 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         "delete from suggestions where procedure = $1:text and seen < $2:day and dismissed_at is null"
     );
     private static readonly Statement Read = new(
-        $"select {Columns} from suggestions s where s.organisation = $1:int and s.role = $2:text and s.id > $3:long and coalesce(s.person, 0) <> $5:int and {Waits} order by s.id limit $4:int"
+        $"select {Columns} from suggestions s where s.organisation = $1:int and s.role = $2:text and s.id > $3:long and coalesce(s.person, 0) <> $5:int and $6:text {IsShown} and {Waits} order by s.id limit $4:int"
     );
     private static readonly Statement Count = new(
-        $"select count(*) from suggestions s where s.organisation = $1:int and s.role = $2:text and coalesce(s.person, 0) <> $3:int and {Waits}"
+        $"select count(*) from suggestions s where s.organisation = $1:int and s.role = $2:text and coalesce(s.person, 0) <> $3:int and $4:text {IsShown} and {Waits}"
     );
     private static readonly Statement One = new(
         $"select {Columns} from suggestions s where s.id = $1:long and {Waits}"
@@ -133,6 +155,15 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     public Task<List<(StoredSuggestion Suggestion, byte[] Key)>> AboutAsync(string procedure, PersonId person) =>
         database.ListAsync(About.With(procedure, person), row => (Of(row), row.Bytes(11)));
 
+    /// <summary>Returns those of the people about whom the register has recorded something since an instant.</summary>
+    public async Task<List<PersonId>> ChangedAsync(PersonId[] people, Instant since)
+    {
+        var changed = new List<PersonId>();
+        if (people.Length > 0)
+            await database.ReadAsync(default, [.. ReadChanged.Of(people, row => changed.Add(row.Person(0)), since)]);
+        return changed;
+    }
+
     public Task DropAsync(IEnumerable<StoredSuggestion> groundless) =>
         database.WriteAsync([.. groundless.Select(suggestion => DropOne.With(suggestion.Id))]);
 
@@ -149,8 +180,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     /// Returns the suggestions that wait for a holder of these posts, the oldest first. Nobody decides on a suggestion about themselves.
     /// </summary>
     public async Task<ImmutableArray<StoredSuggestion>> OfAsync(
-        PersonId holder,
-        IEnumerable<(OrganisationId Organisation, string Role)> posts,
+        SuggestionReader reader,
         long after,
         int count,
         CancellationToken cancel
@@ -160,31 +190,25 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         await database.ReadAsync(
             cancel,
             [
-                .. posts
-                    .Distinct()
-                    .Select(post => new Query(Read.With(post.Organisation, post.Role, after, count, holder), row =>
-                        found.Add(Of(row))
-                    )),
+                .. reader.Posts.Select(post => new Query(
+                    Read.With(post.Organisation, post.Role, after, count, reader.Person, reader.HiddenAsText),
+                    row => found.Add(Of(row))
+                )),
             ]
         );
         return [.. found.OrderBy(suggestion => suggestion.Id).Take(count)];
     }
 
-    public async Task<int> CountAsync(
-        PersonId holder,
-        IEnumerable<(OrganisationId Organisation, string Role)> posts,
-        CancellationToken cancel
-    )
+    public async Task<int> CountAsync(SuggestionReader reader, CancellationToken cancel)
     {
         var count = 0;
         await database.ReadAsync(
             cancel,
             [
-                .. posts
-                    .Distinct()
-                    .Select(post => new Query(Count.With(post.Organisation, post.Role, holder), row =>
-                        count += (int)row.Long(0)
-                    )),
+                .. reader.Posts.Select(post => new Query(
+                    Count.With(post.Organisation, post.Role, reader.Person, reader.HiddenAsText),
+                    row => count += (int)row.Long(0)
+                )),
             ]
         );
         return count;

@@ -66,7 +66,11 @@ internal sealed class StepForm(Turn turn, WorkItem item, PersonId holder, JsonEl
     public static async Task<StepForm?> OpenAsync(Turn turn, WorkItem item, PersonId holder)
     {
         var reply = await turn.GetAsync(holder, turn.PathOf(item));
-        if (turn.Staff.HoldersOf(item).Contains(holder))
+        if (turn.Office.Unconfirmed.Contains(holder) && turn.IsRestricted(item))
+            turn.Office.Findings.AddUnless(!reply.IsDone, "an unconfirmed account opens restricted work", () =>
+                item.Step
+            );
+        else if (turn.Staff.HoldersOf(item).Contains(holder))
             turn.ShouldAccept(reply, "opening one's work");
         if (!reply.IsDone)
             return null;

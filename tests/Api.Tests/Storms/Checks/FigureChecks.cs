@@ -43,7 +43,9 @@ internal sealed class FigureChecks(Turn turn)
         {
             var everybody = turn.Office.Get<DueWorkStore>().MembersAsync(state: null, turn.Today);
             var members = await everybody.Where(record => record.IsMember).ToDictionaryAsync(record => record.Id);
-            Compare(Figure.Members, figures[Figure.Members], members.Count, "the register");
+            // a guest counts in the province from which he came
+            var counted = members.Values.Count(record => !record.TemporaryHere);
+            Compare(Figure.Members, figures[Figure.Members], counted, "the register");
             await CompareDecidedAdmissionsAsync(query, members);
         }
     }

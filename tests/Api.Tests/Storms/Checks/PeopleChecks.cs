@@ -71,8 +71,7 @@ internal sealed class PeopleChecks(Turn turn)
         foreach (var (@case, item) in stranded)
         {
             // restricted work is in no list of the administrator's, but its post stands among those without an account
-            var isRestricted =
-                @case.Class.IsNeedToKnow() || turn.About(@case.Id).Drawing.Step(item.Step).Class.IsNeedToKnow();
+            var isRestricted = turn.About(@case.Id).IsRestricted(item);
             var isListed =
                 item.Assignees.Any(assignee => list.Find($"a[href$='/{assignee.Person}']") is not null)
                 || isRestricted && await IsAmongPostsAsync(item.Assignees[0]);

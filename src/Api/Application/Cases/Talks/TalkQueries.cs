@@ -57,7 +57,11 @@ public sealed class TalkQueries(CaseStore cases, WaitingQuestionStore waiting, A
                 continue;
             var readers = new Readers(await cases.AudienceAsync(@case.Id), people);
             var reference = CaseViews.Reference(@case, views.Definition(@case), context);
-            foreach (var question in ofCase.Where(question => readers.Audience.Includes(viewer.Person, question.Step)))
+            foreach (
+                var question in ofCase.Where(question =>
+                    readers.Audience.Includes(viewer.Person, question.Step, viewer.IsUnconfirmed)
+                )
+            )
             {
                 var isMine = question.Asker == viewer.Person;
                 var partner = PartnerIn(question);
@@ -130,6 +134,7 @@ public sealed class TalkQueries(CaseStore cases, WaitingQuestionStore waiting, A
     private sealed record Readers(Audience Audience, IReadOnlyDictionary<PersonId, Account> Accounts)
     {
         public bool Include(PersonId person, string? step) =>
-            Accounts.GetValueOrDefault(person) is { Enabled: true } && Audience.Includes(person, step);
+            Accounts.GetValueOrDefault(person) is { Enabled: true } account
+            && Audience.Includes(person, step, account.Unconfirmed is not null);
     }
 }
