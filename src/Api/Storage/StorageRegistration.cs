@@ -66,6 +66,7 @@ public static class StorageRegistration
         services.AddSingleton<PublicationStore>();
         services.AddSingleton<DefinitionLockStore>();
         services.AddSingleton<StepTimeStore>();
+        services.AddSingleton<StepTotalStore>();
         services.AddSingleton<MeetingStore>();
         services.AddSingleton<WaitingVoteStore>();
         services.AddSingleton<SubjectCaseStore>();

@@ -20,9 +20,13 @@ export type Imported = Refined<'BundleImported', { awaitsApproval?: boolean }>;
 
 export const bundleOf = (definition: Workflow): Promise<Json> => post(`${root}/export`, { definition });
 
-export async function previewBundle(definitionId: string, bundle: Json): Promise<Bundled> {
+export async function previewBundle(definition: Workflow, bundle: Json): Promise<Bundled> {
   try {
-    const { items } = await post<Pick<Bundled, 'items'>>(`${root}/preview`, { definitionId, bundle });
+    const { items } = await post<Pick<Bundled, 'items'>>(`${root}/preview`, {
+      definitionId: definition.definitionId,
+      definition,
+      bundle,
+    });
     return { bundle, items };
   } catch (reason) {
     if (reason instanceof ApiFailure && reason.code === 'unreadable-bundle')
@@ -38,5 +42,5 @@ export function importBundle(
   overwrite: boolean,
 ): Promise<Imported> {
   const chosen = Object.fromEntries(items.map((item) => [item.id, item.revision]));
-  return post(`${root}/import`, { definition, bundle, chosen, overwrite });
+  return post(`${root}/import`, { definition, bundle, chosen, overwrite, withPublication: true });
 }

@@ -37,6 +37,16 @@ export const reckonDeadline = (asked: string): Promise<Reckoned> => post('/api/d
 export const paperFields = (definition: Workflow, step: string): Promise<readonly PaperField[]> =>
   post('/api/designer/paper-fields', { definition, step });
 
+export type PaperPreview = Schema<'DraftPaperView'>;
+/** A paper is issued by a step, or stands at a place in the procedure's list of printed papers. */
+export type PaperPlace = { readonly step: string } | { readonly index: number };
+export const previewPaper = (definition: Workflow, place: PaperPlace): Promise<PaperPreview> =>
+  post('/api/designer/paper-preview', { definition, ...place });
+
+export type StepTotal = Schema<'StepTotalView'>;
+export const stepTotals = (procedure: string): Promise<readonly StepTotal[]> =>
+  get(`/api/statistics/step-totals?${of({ procedure })}`);
+
 export const serverChecks = async (definition: Workflow): Promise<readonly Problem[]> =>
   (await post<{ problems: readonly Problem[] }>('/api/designer/checks', { definition })).problems;
 

@@ -50,6 +50,8 @@ interface BuiltInNames {
 interface RuleValue {
   readonly words: Text;
   readonly short?: Text | null;
+  /** Only a length of time has it. */
+  readonly length?: { readonly amount: number; readonly unit: string } | null;
   readonly from: string;
   readonly to: string | null;
   readonly state: 'confirmed' | 'reported' | 'assumed';

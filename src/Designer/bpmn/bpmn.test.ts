@@ -13,8 +13,7 @@ import { toBpmn } from './toBpmn';
 import { Namespaces } from './xml';
 
 const exported = (workflow: Workflow) => toBpmn(workflow, { ...surroundings, kinds });
-const read = (xml: string) =>
-  fromBpmn(xml, { fileName: 'tệp.bpmn', kinds, now: '2026-01-05T08:00:00Z', mostSteps: 1000 });
+const read = (xml: string) => fromBpmn(xml, { fileName: 'tệp.bpmn', kinds, now: '2026-01-05T08:00:00Z' });
 function imported(xml: string) {
   const made = read(xml);
   if (typeof made === 'string') throw new Error(made);
@@ -40,6 +39,19 @@ describe('our own export', () => {
     // the whole import, as the page runs it: it may also convert steps and choose another id
     const importing = await readImport(new File([xml], `${id}.bpmn`), emptyHouse);
     expect(importing).toHaveProperty('workflow', shipped(id));
+  });
+
+  it('has the default return of an approval, and the ways of interrupts', () => {
+    const { workflow } = imported(
+      process('<task id="a" name="Lập"/><task id="b" name="Duyệt"/><sequenceFlow sourceRef="a" targetRef="b"/>'),
+    );
+    const approval = withProperty(
+      'duyet',
+      ['type'],
+      'Procedures.Approval',
+    )(withProperty('duyet', ['outcomes'], undefined)(workflow));
+    expect(exported(approval)).toContain('name="Trả lại" sourceRef="Step_1" targetRef="Step_0"');
+    expect(exported(shipped('admission'))).toMatch(/sourceRef="(Step_\d+)_interrupt_0" targetRef="\1"/);
   });
 
   it('keeps any name as text', () => {
@@ -108,11 +120,25 @@ describe('a file with pools and boundary events, and without layout', () => {
 it.each([
   ['a DTD', `<!DOCTYPE definitions [<!ENTITY a "b">]>${process('<task name="&a;"/>')}`, 'DOCTYPE'],
   ['5,000 nodes', process('<task/>'.repeat(5000)), '5000 bước'],
+  ['45,000 flows', process('<sequenceFlow/>'.repeat(45000)), '45000 đường nối'],
   ['half a file', room.slice(0, 900), 'bị hỏng'],
   ['other XML', '<svg/>', 'không theo chuẩn'],
   ['no steps', process(''), 'không có bước'],
   ['a damaged extension', exported(shipped('card')).replace('<procedures:step>{', '<procedures:step>'), 'bị hỏng'],
 ])('refuses %s, and says why', (_, xml, cause) => expect(read(xml)).toContain(cause));
+
+it('names each approximation, and never by an id', () => {
+  const { became, also } = imported(
+    process(`<task id="id_1" name="Xét"><standardLoopCharacteristics/></task><endEvent id="id_2"/>
+      <boundaryEvent id="id_3" name="Hỏi thêm" attachedToRef="id_1" cancelActivity="false"/>
+      <boundaryEvent id="id_4" name="Hoàn lại" attachedToRef="id_1"/>
+      <sequenceFlow sourceRef="id_3" targetRef="id_2"/></process><process id="id_5">`),
+  );
+  const report = [...became.flatMap((step) => [step.name, step.open?.vi]), ...also.map((line) => line.vi)].join(' ');
+  for (const words of ['“Hỏi thêm” không dừng bước', 'Kết thúc: Hỏi thêm', 'lặp lại: “Xét”', '“Hoàn lại”'])
+    expect(report).toContain(words);
+  expect(report).not.toContain('id_');
+});
 
 it('makes a whole drawing of any graph', () => {
   let seed = 36;

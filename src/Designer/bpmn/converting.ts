@@ -19,7 +19,7 @@ import { attributeOf, childOf, extensionOf, oneLine } from './xml';
 
 /** Turns a process into a drawing. A file that we exported comes back complete, with the names and flows that it has now. */
 export function converted(process: Element, name: string, kinds: Kinds, now: string): FromElsa {
-  const { nodes, flows, loose } = graphOf(process);
+  const { nodes, flows, dropped: also } = graphOf(process);
   const drawing = new Conversion(kinds, now);
   // our own steps come first, so that they keep their ids
   const foreign: ForeignNode[] = [];
@@ -34,10 +34,6 @@ export function converted(process: Element, name: string, kinds: Kinds, now: str
   const id = idFor(name);
   const frame = (extensionOf(process, 'definition') as Workflow | undefined) ?? emptyWorkflow(id, name, initialsOf(id));
   const workflow = { ...frame, root: { ...frame.root, activities: drawing.steps, connections: drawing.lines } };
-  const also =
-    loose === 0
-      ? []
-      : [text(`Không nhập ${loose} đường nối thiếu một đầu.`, `Dropped: ${loose} flows with a loose end.`)];
   if (drawing.steps.length === nodes.length - foreign.length) return { workflow, became: drawing.became, also };
   return {
     workflow: resultsFollow(() => workflow)(frame),
@@ -122,7 +118,7 @@ class Conversion {
 
   private add(nearest: Nearest, exits: readonly Exit[], node?: Element): string {
     const { type, own, did, open } = nearest;
-    const name = attributeOf(node, 'name') || words(this.kinds.get(type)?.name ?? text(type));
+    const name = attributeOf(node, 'name') || words(nearest.called ?? this.kinds.get(type)?.name ?? text(type));
     const id = this.freeId(idFor(name));
     const ports = Object.fromEntries(exits.map((exit) => [nearest.port(exit.id), { vi: exit.name }]));
     const metadata = type === 'Elsa.FlowFork' ? { displayText: name, ports } : { displayText: name };

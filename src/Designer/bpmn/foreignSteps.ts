@@ -13,6 +13,9 @@ export interface Exit {
   readonly boundary: Element | undefined;
 }
 
+/** What else may run when a case comes to a node: nothing, branches that wait for this one, or branches with ends of their own. */
+export type Company = 'none' | 'awaited' | 'independent';
+
 /** A node that another tool has drawn. */
 export interface ForeignNode {
   readonly element: Element;
@@ -20,32 +23,58 @@ export interface ForeignNode {
   readonly entries: number;
   readonly exits: readonly Exit[];
   readonly isFirstStart: boolean;
-  /** True if the process has parallel branches anywhere. */
-  readonly mayRunBeside: boolean;
+  readonly company: Company;
+  readonly closesFork: boolean;
+  /** The name of what comes before it. It names an end that has no name. */
+  readonly after: string;
 }
 
 const plain = (type: string, own: Nearest['own'] = {}, port = 'Done'): Nearest => ({ type, own, port: () => port });
 
 export const timerOf = (event: Element | undefined): Element | undefined => childOf(event, 'timerEventDefinition');
 
+const interrupts = (event: Element): boolean => attributeOf(event, 'cancelActivity') !== 'false';
+
+const eventsOf = (exits: readonly Exit[]): readonly Element[] => [
+  ...new Set(exits.flatMap((exit) => exit.boundary ?? [])),
+];
+
+/** The timer that opens a side path while its task stays open. A step has one such path here. */
+export const sideTimerOf = (exits: readonly Exit[]): Element | undefined =>
+  eventsOf(exits).find((event) => timerOf(event) !== undefined && !interrupts(event));
+
+export const isJoin = (node: Element, entries: number, exits: number): boolean =>
+  node.localName === 'parallelGateway' ? entries > 1 : node.localName.endsWith('Gateway') && exits < 2;
+
+/** True if a case takes only one of the node's own flows. */
+export const chooses = (node: Element, exits: readonly Exit[]): boolean =>
+  node.localName.endsWith('Gateway')
+    ? node.localName !== 'parallelGateway'
+    : exits.some((exit) => exit.isConditional && exit.boundary === undefined);
+
+const together = (remarks: readonly Text[]): Text =>
+  text(remarks.map((remark) => remark.vi).join(' '), remarks.map((remark) => remark.en).join(' '));
+
+const definitionsOf = (event: Element): readonly string[] =>
+  childrenOf(event)
+    .map((child) => child.localName)
+    .filter((tag) => tag.endsWith('EventDefinition'));
+
 /** The step that is most like a node. Its `port` takes the id of a flow. */
 export function nearestStep(node: ForeignNode): Nearest {
   const { element, exits } = node;
   const tag = element.localName;
   if (node.isFirstStart) return start(element);
-  if (tag === 'endEvent') {
-    const endsAll = !node.mayRunBeside || childOf(element, 'terminateEventDefinition') !== undefined;
-    return plain(endsAll ? 'Elsa.Finish' : 'Elsa.End');
-  }
-  if (tag === 'parallelGateway' && node.entries < 2) return fork(exits);
-  if (tag === 'parallelGateway' || (tag.endsWith('Gateway') && exits.length < 2)) return join(tag);
+  if (tag === 'endEvent') return end(node);
+  if (isJoin(element, node.entries, exits.length)) return join(node);
+  if (tag === 'parallelGateway') return fork(exits);
   if (tag === 'intermediateCatchEvent' && timerOf(element) !== undefined) return wait(element);
   if (tag === 'sendTask' && exits.length < 2) return notice(element);
   return task(node);
 }
 
 function start(event: Element): Nearest {
-  const hasTrigger = childrenOf(event).some((child) => child.localName.endsWith('EventDefinition'));
+  const hasTrigger = definitionsOf(event).length > 0;
   const did = text(
     'Trong tệp: bắt đầu theo một sự kiện. Ở đây có người mở hồ sơ.',
     'In the file an event starts it. Here somebody opens a case.',
@@ -53,10 +82,41 @@ function start(event: Element): Nearest {
   return hasTrigger ? { ...plain('Elsa.Start'), did } : plain('Elsa.Start');
 }
 
-function join(tag: string): Nearest {
+const Differences: Readonly<Record<Company, readonly Text[]>> = {
+  none: [],
+  awaited: [
+    text(
+      'Ở đây hồ sơ kết thúc ngay với kết quả này, và các nhánh đang chạy đóng lại.',
+      'Here the case ends at once with this result, and running branches are closed.',
+    ),
+  ],
+  independent: [
+    text(
+      'Nhánh khác có thể còn chạy, nên chỉ nhánh này kết thúc và tên này không thành kết quả của hồ sơ.',
+      'Another branch may still run, so only this one ends, and its name is no result of the case.',
+    ),
+  ],
+};
+const SendsNothing = text(
+  'Trong tệp bước này còn phát đi một tin hoặc tín hiệu; ở đây thì không.',
+  'In the file it also sends a message or signal; here it does not.',
+);
+
+/** An end becomes a result of the case, unless that would cut off a branch that has its own end. */
+function end({ element, company, after }: ForeignNode): Nearest {
+  const called = after === '' ? {} : { called: text(`Kết thúc: ${after}`, `End: ${after}`) };
+  const definitions = definitionsOf(element);
+  if (definitions.includes('terminateEventDefinition')) return { ...plain('Elsa.Finish'), ...called };
+  const step = { ...plain(company === 'independent' ? 'Elsa.End' : 'Elsa.Finish'), ...called };
+  const remarks = [...Differences[company], ...(definitions.length > 0 ? [SendsNothing] : [])];
+  return remarks.length === 0 ? step : { ...step, did: together(remarks) };
+}
+
+function join({ element, closesFork }: ForeignNode): Nearest {
+  const tag = element.localName;
   const step = plain('Elsa.FlowJoin', joining('WaitAllActive'));
   const did = text('Ở đây bước này chờ mọi nhánh còn đang chạy.', 'Here it waits for all branches that still run.');
-  return tag === 'parallelGateway' || tag === 'inclusiveGateway' ? step : { ...step, did };
+  return (tag === 'parallelGateway' && closesFork) || tag === 'inclusiveGateway' ? step : { ...step, did };
 }
 
 export function fork(exits: readonly Exit[]): Nearest {
@@ -81,45 +141,69 @@ const notice = (element: Element): Nearest => ({
 
 /** Makes a task for a person. A timer on the node's edge becomes the deadline. Choices and other events become outcomes. */
 function task({ element, lane, exits }: ForeignNode): Nearest {
-  const timer = exits.find((exit) => timerOf(exit.boundary) !== undefined)?.boundary;
-  const overdue = exits.filter((exit) => timer !== undefined && exit.boundary === timer);
-  const others = exits.filter((exit) => !overdue.includes(exit));
-  const chooses = element.localName.endsWith('Gateway') || others.some((exit) => exit.isConditional);
-  const choices = others.filter((exit) => chooses || exit.boundary !== undefined);
+  const sideTimer = sideTimerOf(exits);
+  const isChoice = chooses(element, exits);
+  // all flows of one event share one outcome
+  const firstOf = (exit: Exit): Exit =>
+    (exit.boundary && exits.find((other) => other.boundary === exit.boundary)) ?? exit;
+  const isOverdue = (exit: Exit): boolean => sideTimer !== undefined && exit.boundary === sideTimer;
+  const choices = exits.filter(
+    (exit) => (isChoice || exit.boundary !== undefined) && !isOverdue(exit) && firstOf(exit) === exit,
+  );
   const ports = portsFor(choices);
   const outcomes = [
-    ...(chooses ? [] : [{ id: 'done', vi: 'Xong', en: 'Done' }]),
+    ...(isChoice ? [] : [{ id: 'done', vi: 'Xong', en: 'Done' }]),
     ...choices.map((exit) => ({ id: ports.get(exit.id) ?? '', vi: exit.name })),
   ];
-  for (const exit of overdue) ports.set(exit.id, Overdue);
-  const days = daysOf(timer);
+  for (const exit of exits) ports.set(exit.id, isOverdue(exit) ? Overdue : (ports.get(firstOf(exit).id) ?? 'done'));
+  const days = daysOf(sideTimer ?? eventsOf(exits).find(timerOf));
+  const events = exits.filter((exit) => exit.boundary !== undefined && firstOf(exit) === exit);
   const remarks = [
     lane === ''
       ? text('Cần chọn ai làm bước này.', 'Choose who does it.')
       : text(`Cần chọn chức danh ứng với “${lane}”.`, `Choose the post for “${lane}”.`),
-    chooses
+    isChoice
       ? text(
           'Người làm chọn đúng một lối đi; điều kiện trong tệp không được dùng.',
           'That person chooses exactly one way; conditions in the file are not used.',
         )
       : differenceOf(element.localName),
-    timer &&
-      text(
-        'Cần xem lại thời hạn: khi quá hạn, bước này vẫn mở.',
-        'Check the deadline: the step stays open when it is overdue.',
-      ),
+    ...events.map((exit) => eventRemark(exit, isOverdue(exit))),
   ].filter((remark) => remark !== undefined);
   return {
     type: 'Procedures.Task',
     own: { who: [], outcomes, ...(days === undefined ? {} : { deadline: { lasts: { amount: days, unit: 'days' } } }) },
     port: (flow) => ports.get(flow) ?? 'done',
-    open: text(remarks.map((remark) => remark.vi).join(' '), remarks.map((remark) => remark.en).join(' ')),
+    open: together(remarks),
   };
+}
+
+function eventRemark({ boundary, name: way }: Exit, isOverdue: boolean): Text {
+  const name = attributeOf(boundary, 'name') || way;
+  if (isOverdue)
+    return text(
+      `Cần xem lại thời hạn của “${name}”: nhánh quá hạn đóng lại khi bước này xong.`,
+      `Check the deadline of “${name}”: its path closes when this step is done.`,
+    );
+  if (boundary !== undefined && !interrupts(boundary))
+    return text(
+      `Trong tệp, sự kiện “${name}” không dừng bước này; ở đây nó là một kết quả và kết thúc bước.`,
+      `In the file the event “${name}” does not interrupt the step; here it is an outcome, and ends it.`,
+    );
+  return text(
+    `Sự kiện “${name}” thành một kết quả do người làm chọn.`,
+    `The event “${name}” is an outcome that the handler chooses.`,
+  );
 }
 
 function differenceOf(tag: string): Text | undefined {
   if (['task', 'userTask', 'manualTask'].includes(tag)) return undefined;
   if (tag.endsWith('Task')) return text('Trong tệp việc này do máy làm.', 'In the file a machine does it.');
+  if (tag === 'startEvent')
+    return text(
+      'Trong tệp đây là một điểm bắt đầu khác; cần nối đến bước này.',
+      'In the file it is a second start; connect a step to it.',
+    );
   if (tag.endsWith('Event')) return text('Trong tệp đây là một sự kiện.', 'In the file it is an event.');
   return text('Các bước bên trong không được nhập.', 'The steps inside it were dropped.');
 }

@@ -2,27 +2,30 @@ import type { FromElsa } from '../elsa/fromElsa';
 import type { Kinds } from '../model/kinds';
 import type { Text } from '../model/text';
 import { text } from '../model/text';
+import { MostLines, MostSteps, tooManyLines, tooManySteps } from '../words/limits';
 import { t } from '../words/say';
 import { converted } from './converting';
-import { nodesIn } from './process';
-import { attributeOf, childrenOf, descendantsOf, extensionOf, Namespaces } from './xml';
+import { nameOf, nodesIn } from './process';
+import { attributeOf, childOf, childrenOf, descendantsOf, extensionOf, Namespaces, oneLine } from './xml';
 
 interface BpmnImport {
   /** Names a process that has no name of its own. */
   readonly fileName: string;
   readonly kinds: Kinds;
   readonly now: string;
-  readonly mostSteps: number;
 }
 
 /** Reads BPMN 2.0 as a draft, with a report. A string says why the file is refused. See docs/administrators/bpmn.md. */
-export function fromBpmn(xml: string, { fileName, kinds, now, mostSteps }: BpmnImport): FromElsa | string {
+export function fromBpmn(xml: string, { fileName, kinds, now }: BpmnImport): FromElsa | string {
   // entities of a DTD can unfold to any size, so the parser never sees one
   if (xml.includes('<!DOCTYPE'))
     return t(
       'Tệp có khai báo DOCTYPE mà BPMN không dùng. Đề nghị xuất lại tệp theo chuẩn BPMN 2.0.',
       'The file has a DOCTYPE, which BPMN does not use. Export it again as BPMN 2.0.',
     );
+  // counted before the file is parsed, so that the refusal comes at once
+  const lines = xml.match(/<([\w.-]+:)?sequenceFlow\b/g)?.length ?? 0;
+  if (lines > MostLines) return tooManyLines(lines);
   const file = new DOMParser().parseFromString(xml.trim(), 'application/xml');
   if (file.querySelector('parsererror') !== null) return damaged();
   const root = file.documentElement;
@@ -36,11 +39,7 @@ export function fromBpmn(xml: string, { fileName, kinds, now, mostSteps }: BpmnI
     const steps = process === undefined ? 0 : nodesIn(process).length;
     if (process === undefined || steps === 0)
       return t('Tệp BPMN này không có bước nào.', 'This BPMN file has no steps.');
-    if (steps > mostSteps)
-      return t(
-        `Tệp có ${steps} bước; một quy trình không quá ${mostSteps} bước.`,
-        `The file has ${steps} steps; a procedure has at most ${mostSteps}.`,
-      );
+    if (steps > MostSteps) return tooManySteps(steps);
     const pools = descendantsOf(root, 'participant');
     const poolOf = (of: Element): Element =>
       pools.find((pool) => attributeOf(pool, 'processRef') === attributeOf(of, 'id')) ?? of;
@@ -61,7 +60,7 @@ const damaged = (): string =>
   );
 
 function droppedPool(pool: Element): Text {
-  const name = attributeOf(pool, 'name') || attributeOf(pool, 'id');
+  const name = nameOf([pool, ...nodesIn(pool)].find((named) => attributeOf(named, 'name') !== ''));
   return text(
     `Không nhập phần của “${name}”: mỗi tệp chỉ nhập một quy trình.`,
     `The pool “${name}” was dropped: one file gives one procedure.`,
@@ -79,6 +78,16 @@ const Dropped: Readonly<Record<string, Text>> = {
 
 const droppedElements = (root: Element): readonly Text[] =>
   Object.entries(Dropped).flatMap(([tag, name]) => {
-    const count = descendantsOf(root, tag).length;
-    return count === 0 ? [] : text(`Không nhập ${count} ${name.vi}.`, `Dropped: ${count} ${name.en}.`);
+    const found = descendantsOf(root, tag);
+    const names = [...new Set(found.map(labelOf).filter(Boolean))].map((label) => `“${label}”`);
+    const listed = names.length === 0 ? '' : `: ${names.join(', ')}`;
+    return found.length === 0
+      ? []
+      : text(`Không nhập ${found.length} ${name.vi}${listed}.`, `Dropped ${found.length} ${name.en}${listed}.`);
   });
+
+/** A marker is called after its step, and an annotation by its text. */
+function labelOf(element: Element): string {
+  if (element.localName.endsWith('Characteristics')) return attributeOf(element.parentElement ?? undefined, 'name');
+  return attributeOf(element, 'name') || oneLine(childOf(element, 'text')?.textContent ?? '');
+}

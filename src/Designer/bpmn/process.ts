@@ -1,5 +1,8 @@
-import type { Exit, ForeignNode } from './foreignSteps';
+import type { Text } from '../model/text';
+import { text } from '../model/text';
 import { t } from '../words/say';
+import { branchesOf } from './branches';
+import type { Exit, ForeignNode } from './foreignSteps';
 import { attributeOf, childOf, childrenOf, descendantsOf, extensionOf } from './xml';
 
 /** A sequence flow. One that leaves an event on the edge of a node counts as leaving that node. */
@@ -9,65 +12,115 @@ export interface Flow extends Exit {
   readonly to: Element;
 }
 
-const NodeTag = /(task|gateway|event|subProcess|callActivity|transaction)$/i;
-
-export const nodesIn = (process: Element): readonly Element[] =>
-  childrenOf(process).filter((child) => NodeTag.test(child.localName) && child.localName !== 'boundaryEvent');
-
-/** The nodes and flows of one BPMN process. `loose`: how many flows lack one of their ends. */
-export function graphOf(process: Element): {
+interface Graph {
   readonly nodes: readonly ForeignNode[];
   readonly flows: readonly Flow[];
-  readonly loose: number;
-} {
-  const elements = nodesIn(process);
-  const byId = new Map(childrenOf(process).map((child) => [attributeOf(child, 'id'), child]));
-  const nodeAt = (id: string): Element | undefined => elements.find((element) => element === byId.get(id));
-  // our returns are stored in the outcomes of their steps, so they need no line
-  const drawn = childrenOf(process).filter(
-    (child) => child.localName === 'sequenceFlow' && extensionOf(child, 'return') === undefined,
-  );
-  const flows = drawn.flatMap((element, index): Flow[] => {
-    const source = byId.get(attributeOf(element, 'sourceRef'));
-    const boundary = source?.localName === 'boundaryEvent' ? source : undefined;
-    const from = nodeAt(attributeOf(boundary, 'attachedToRef') || attributeOf(element, 'sourceRef'));
-    const to = nodeAt(attributeOf(element, 'targetRef'));
-    if (from === undefined || to === undefined) return [];
-    const name =
-      [element, boundary, to].map((named) => attributeOf(named, 'name')).find(Boolean) ?? t('Đi tiếp', 'Go on');
-    return [
-      {
-        id: `${index}`,
-        name,
-        element,
-        from,
-        to,
-        boundary,
-        isConditional: childOf(element, 'conditionExpression') !== undefined,
-      },
-    ];
-  });
+  /** Names what leads nowhere, and is left out. */
+  readonly dropped: readonly Text[];
+}
+
+const NodeTag = /(task|gateway|event|subProcess|callActivity|transaction)$/i;
+
+/** Our returns and interrupts are stored in the steps and in the procedure, so their shapes are not imported. */
+const drawnIn = (process: Element): readonly Element[] =>
+  childrenOf(process).filter((child) => extensionOf(child, 'return') === undefined);
+
+export const nodesIn = (process: Element): readonly Element[] =>
+  drawnIn(process).filter((child) => NodeTag.test(child.localName) && child.localName !== 'boundaryEvent');
+
+/** What the report calls an element. An id means nothing to the reader. */
+export const nameOf = (element: Element | undefined): string =>
+  attributeOf(element, 'name') || t('không có tên', 'no name');
+
+/** The nodes and flows of one BPMN process. */
+export function graphOf(process: Element): Graph {
+  const drawn = flowsIn(process);
+  const { elements, flows } = withLinksJoined(nodesIn(process), drawn.flows);
   const lanes = new Map(
     descendantsOf(process, 'flowNodeRef').map((member) => [
       member.textContent.trim(),
       attributeOf(member.parentElement ?? undefined, 'name'),
     ]),
   );
-  const exitsOf = (element: Element): readonly Flow[] => flows.filter((flow) => flow.from === element);
-  const mayRunBeside = elements.some((element) => opensBranches(element, exitsOf(element)));
+  const branches = branchesOf(elements, flows);
   const start = elements.find((element) => element.localName === 'startEvent');
   const nodes = elements.map((element) => ({
     element,
     lane: lanes.get(attributeOf(element, 'id')) ?? '',
     entries: flows.filter((flow) => flow.to === element).length,
-    exits: exitsOf(element),
+    exits: flows.filter((flow) => flow.from === element),
     isFirstStart: element === start,
-    mayRunBeside,
+    company: branches.companyOf(element),
+    closesFork: branches.closesFork(element),
+    after: wayInto(element, flows),
   }));
-  return { nodes, flows, loose: drawn.length - flows.length };
+  const idle = childrenOf(process)
+    .filter((child) => child.localName === 'boundaryEvent' && !flows.some((flow) => flow.boundary === child))
+    .map(nameOf)
+    .map((name) =>
+      text(
+        `Không nhập sự kiện “${name}”, vì nó không dẫn đến bước nào.`,
+        `The event “${name}” leads nowhere, and was dropped.`,
+      ),
+    );
+  return { nodes, flows, dropped: [...drawn.dropped, ...idle] };
 }
 
-function opensBranches(node: Element, exits: readonly Flow[]): boolean {
-  if (node.localName.endsWith('Gateway')) return node.localName === 'parallelGateway';
-  return exits.filter((exit) => !exit.isConditional).length > 1;
+function flowsIn(process: Element): Omit<Graph, 'nodes'> {
+  const nodes = new Set<Element | undefined>(nodesIn(process));
+  const byId = new Map(childrenOf(process).map((child) => [attributeOf(child, 'id'), child]));
+  const nodeAt = (id: string): Element | undefined => (nodes.has(byId.get(id)) ? byId.get(id) : undefined);
+  const flows: Flow[] = [];
+  const dropped: Text[] = [];
+  for (const element of drawnIn(process).filter((child) => child.localName === 'sequenceFlow')) {
+    const source = byId.get(attributeOf(element, 'sourceRef'));
+    const boundary = source?.localName === 'boundaryEvent' ? source : undefined;
+    const from = nodeAt(attributeOf(boundary, 'attachedToRef') || attributeOf(element, 'sourceRef'));
+    const to = nodeAt(attributeOf(element, 'targetRef'));
+    if (from === undefined || to === undefined) {
+      const at = nameOf(from ?? to);
+      dropped.push(
+        text(`Không nhập đường nối thiếu một đầu ở “${at}”.`, `A flow at “${at}” has a loose end, and was dropped.`),
+      );
+      continue;
+    }
+    const name =
+      [element, boundary, to].map((named) => attributeOf(named, 'name')).find(Boolean) ?? t('Đi tiếp', 'Go on');
+    const isConditional = childOf(element, 'conditionExpression') !== undefined;
+    flows.push({ id: `${flows.length}`, name, element, from, to, boundary, isConditional });
+  }
+  return { flows, dropped };
+}
+
+function linkOf(event: Element, tag: string): string | undefined {
+  const link = event.localName === tag ? childOf(event, 'linkEventDefinition') : undefined;
+  return link && (attributeOf(link, 'name') || attributeOf(event, 'name'));
+}
+
+/** Two link events of one name stand for a flow that was too long to draw. */
+function withLinksJoined(
+  nodes: readonly Element[],
+  drawn: readonly Flow[],
+): { readonly elements: readonly Element[]; readonly flows: readonly Flow[] } {
+  let flows = drawn;
+  const joined = new Set<Element>();
+  const replace = (event: Element, by: Element): void => {
+    joined.add(event);
+    flows = flows.filter((flow) => flow.from !== event).map((flow) => (flow.to === event ? { ...flow, to: by } : flow));
+  };
+  const sources = new Map(nodes.map((node) => [node, linkOf(node, 'intermediateThrowEvent')]));
+  for (const target of nodes) {
+    const link = linkOf(target, 'intermediateCatchEvent');
+    if (link === undefined) continue;
+    for (const [source, name] of sources) if (name === link) replace(source, target);
+    const [only, second] = flows.filter((flow) => flow.from === target);
+    if (only !== undefined && second === undefined && only.to !== target) replace(target, only.to);
+  }
+  return { elements: nodes.filter((node) => !joined.has(node)), flows };
+}
+
+/** The name of the flow, event or step by which a case comes to a node. */
+function wayInto(node: Element, flows: readonly Flow[]): string {
+  const way = flows.find((flow) => flow.to === node);
+  return [way?.element, way?.boundary, way?.from].map((named) => attributeOf(named, 'name')).find(Boolean) ?? '';
 }

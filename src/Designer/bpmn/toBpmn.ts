@@ -1,10 +1,20 @@
 import type { Surroundings } from '../api/vocabulary';
-import type { JsonObject } from '../model/json';
-import { objectsOf, stringOf, stringsOf } from '../model/json';
+import { objectsOf, stringOf } from '../model/json';
 import type { Kinds } from '../model/kinds';
-import { Overdue, portsOf } from '../model/kinds';
+import { outcomesOf, Overdue, portsOf, returnsToItself } from '../model/kinds';
+import { returnsOf } from '../model/returns';
+import { textOf } from '../model/text';
 import type { Activity, Connection, Workflow } from '../model/workflow';
-import { activitiesOf, connectionsOf, labelOf, portOf, positionOf, unwrapped } from '../model/workflow';
+import {
+  activitiesOf,
+  connectionsOf,
+  DefaultPort,
+  labelOf,
+  portOf,
+  positionOf,
+  procedureOf,
+  unwrapped,
+} from '../model/workflow';
 import { labelFor } from '../words/describe';
 import { t } from '../words/say';
 import type { Box, LaneFlow, LaneNode } from './lanes';
@@ -14,6 +24,8 @@ import { element, extension, Namespaces, oneLine, serialized } from './xml';
 interface FlowNode extends LaneNode {
   readonly tag: string;
   readonly step: Activity;
+  /** An interrupt is drawn as a further start. It has this target, and a step that exists only in the picture. */
+  readonly goTo?: string;
 }
 interface Flow extends LaneFlow {
   readonly name: string;
@@ -41,7 +53,7 @@ export function toBpmn(workflow: Workflow, surroundings: Surroundings): string {
       { id: 'Lanes' },
       ...lanes.map(({ id, name }) => element('bpmn:lane', { id, name }, ...membersOf(name))),
     ),
-    ...inFileOrder.map((node) => nodeElement(node, flows)),
+    ...[...inFileOrder, ...nodes.filter((node) => node.goTo !== undefined)].map((node) => nodeElement(node, flows)),
     ...timed.map((id) => timerElement(id, flows)),
     ...flows.map(flowElement),
   );
@@ -77,10 +89,20 @@ function nodesOf(workflow: Workflow, { kinds, vocabulary }: Surroundings): reado
     );
   };
   let lane = steps.map(postOf).find(Boolean) ?? '';
-  return steps.map((step, index) => {
+  return steps.flatMap((step, index) => {
     lane = postOf(step) || lane;
     const tag = tagOf(step, kinds);
-    return { id: `Step_${index}`, lane, tag, shape: shapeOf(tag), step };
+    const node = { id: `Step_${index}`, lane, tag, shape: shapeOf(tag), step };
+    return [...interruptsTo(node, workflow), node];
+  });
+}
+
+function interruptsTo(target: FlowNode, workflow: Workflow): readonly FlowNode[] {
+  const interrupts = objectsOf(procedureOf(workflow)['interrupts']).filter((each) => each['goTo'] === target.step.id);
+  return interrupts.map((interrupt, index) => {
+    const id = `${target.id}_interrupt_${index}`;
+    const step = { id, type: 'Elsa.Start', name: textOf(interrupt).vi };
+    return { id, lane: target.lane, tag: 'startEvent', shape: 'event', step, goTo: target.step.id };
   });
 }
 
@@ -115,11 +137,11 @@ function shapeOf(tag: string): LaneNode['shape'] {
   return tag.endsWith('Gateway') ? 'gateway' : 'event';
 }
 
-/** The lines of the drawing, and its returns, which have no line there. */
+/** The lines of the drawing, and the ways that have no line there. */
 function flowsOf(workflow: Workflow, nodes: readonly FlowNode[], kinds: Kinds): readonly Flow[] {
   const lines = connectionsOf(workflow).map((line) => ({ line, content: extension('line', line) }));
-  const returns = activitiesOf(workflow)
-    .flatMap((step) => objectsOf(unwrapped(step['outcomes'])).flatMap((outcome) => returnsOf(step, outcome)))
+  const returns = nodes
+    .flatMap((node) => unlinedWaysOf(node, workflow, kinds))
     .map((line) => ({ line, content: extension('return', {}) }));
   const byStep = new Map(nodes.map((node) => [node.step.id, node]));
   return [...lines, ...returns].flatMap(({ line, content }, index) => {
@@ -128,8 +150,8 @@ function flowsOf(workflow: Workflow, nodes: readonly FlowNode[], kinds: Kinds): 
     if (from === undefined || to === undefined) return [];
     const ports = portsOf(from.step, kinds.get(from.step.type));
     const isOverdue = portOf(line) === Overdue;
-    const hasSeveralWays = ports.filter((port) => port.id !== Overdue).length > 1;
-    const label = ports.find((port) => port.id === portOf(line))?.label.vi ?? '';
+    const hasSeveralWays = ports.filter((port) => port.id !== Overdue).length > 1 || from.step['reroute'] !== undefined;
+    const label = ports.find((port) => port.id === portOf(line))?.label.vi ?? 'Thẩm quyền thay đổi';
     const isChoice = hasSeveralWays && !isOverdue && from.tag !== 'parallelGateway';
     return {
       id: `Flow_${index}`,
@@ -143,11 +165,21 @@ function flowsOf(workflow: Workflow, nodes: readonly FlowNode[], kinds: Kinds): 
   });
 }
 
-const returnsOf = (step: Activity, outcome: JsonObject): readonly Connection[] =>
-  stringsOf(outcome['returnsTo']).map((activity) => ({
-    source: { activity: step.id, port: stringOf(outcome['id']) },
-    target: { activity },
+/** Returns, rerouted votes, interrupts, and outcomes after which the case waits at the same step. */
+function unlinedWaysOf({ step, goTo }: FlowNode, workflow: Workflow, kinds: Kinds): readonly Connection[] {
+  const kind = kinds.get(step.type);
+  const returns = goTo === undefined ? returnsOf(workflow, step, kinds) : [{ port: DefaultPort, to: goTo }];
+  const lines = connectionsOf(workflow).filter((line) => line.source.activity === step.id);
+  const taken = new Set([...lines.map(portOf), ...returns.map((way) => way.port)]);
+  const loops = (kind?.isHuman === true ? outcomesOf(step, kind) : [])
+    .filter((outcome) => returnsToItself(kind, stringOf(outcome['id'])) || outcome['suspendsUntil'] !== undefined)
+    .map((outcome) => ({ port: stringOf(outcome['id']), to: step.id }))
+    .filter((way) => !taken.has(way.port));
+  return [...returns, ...loops].map(({ port, to }) => ({
+    source: { activity: step.id, port },
+    target: { activity: to },
   }));
+}
 
 const timerId = (task: string): string => `${task}_overdue`;
 const sourceOf = (flow: Flow): string => (flow.isOverdue ? timerId(flow.from) : flow.from);
@@ -157,8 +189,10 @@ const flowsAt = (id: string, flows: readonly Flow[]): readonly Element[] => [
   ...flows.filter((flow) => sourceOf(flow) === id).map((flow) => element('bpmn:outgoing', {}, flow.id)),
 ];
 
-function nodeElement({ id, tag, step }: FlowNode, flows: readonly Flow[]): Element {
-  const node = element(`bpmn:${tag}`, { id, name: labelOf(step).vi }, extension('step', step), ...flowsAt(id, flows));
+function nodeElement({ id, tag, step, goTo }: FlowNode, flows: readonly Flow[]): Element {
+  const content = goTo === undefined ? extension('step', step) : extension('return', {});
+  const node = element(`bpmn:${tag}`, { id, name: labelOf(step).vi }, content, ...flowsAt(id, flows));
+  if (goTo !== undefined) node.append(element('bpmn:signalEventDefinition'));
   if (step.type === 'Elsa.Finish') node.append(element('bpmn:terminateEventDefinition'));
   if (step.type === 'Procedures.Wait') node.append(element('bpmn:timerEventDefinition'));
   return node;

@@ -11,12 +11,16 @@ import { activitiesOf } from '../model/workflow';
 import { phasesOf } from '../phases/order';
 import { t, words } from '../words/say';
 import { Base, topOf } from './card';
+import { LeastZoom } from './detail';
 import { facesOf, linesOf, returnLinesOf } from './faces';
 import type { LineType } from './Line';
 import { Line } from './Line';
+import { Overview } from './Overview';
 import { PhaseFrames } from './PhaseFrames';
 import type { StepNodeType } from './StepNode';
 import { StepNode } from './StepNode';
+import type { Times } from './StepTimes';
+import { TimesContext, TimesSwitch } from './StepTimes';
 
 const nodeTypes = { step: StepNode };
 const edgeTypes = { line: Line };
@@ -29,6 +33,8 @@ interface CanvasProps {
   readonly found: Found;
   /** The element that holds the small map. It is beside the canvas, so the map covers no step. */
   readonly map: HTMLElement | null;
+  readonly inspect: (step: string) => void;
+  readonly showWhole: () => void;
   readonly ready: (flow: Flow) => void;
   /** The user wants to insert a step in this line. */
   readonly insert: (line: string) => void;
@@ -37,7 +43,7 @@ interface CanvasProps {
   readonly addAt: (at: Point, from: { readonly step: string; readonly port: string }) => void;
 }
 
-export function Canvas({ found, map, ready, insert, dropKind, addAt }: CanvasProps) {
+export function Canvas({ found, map, ready, insert, dropKind, addAt, showWhole, inspect }: CanvasProps) {
   const session = useSession();
   const { kinds, vocabulary } = useSurroundings();
   const workflow = useWorkflow();
@@ -45,6 +51,7 @@ export function Canvas({ found, map, ready, insert, dropKind, addAt }: CanvasPro
   const line = useSessionState((state) => state.line);
   const held = useSessionState((state) => state.heldBy) !== undefined;
   const [dragged, setDragged] = useState(noDrag);
+  const [times, setTimes] = useState<Times>();
   const flow = useRef<Flow>(undefined);
   const frame = useRef<HTMLDivElement>(null);
 
@@ -198,70 +205,84 @@ export function Canvas({ found, map, ready, insert, dropKind, addAt }: CanvasPro
         if (type !== '' && at !== undefined) dropKind(type, { x: at.x - Base / 2, y: at.y - 40 });
       }}
     >
-      <ReactFlow<StepNodeType, LineType>
-        nodes={nodes}
-        edges={edges}
-        nodeTypes={nodeTypes}
-        edgeTypes={edgeTypes}
-        onNodesChange={nodesChanged}
-        onEdgesChange={edgesChanged}
-        onInit={(instance) => {
-          flow.current = instance;
-          ready(instance);
-          fromTheTop(instance);
-        }}
-        onConnect={joined}
-        onConnectEnd={joinEnds}
-        nodesDraggable={!held}
-        nodesConnectable={!held}
-        nodesFocusable={false}
-        edgesFocusable={false}
-        deleteKeyCode={null}
-        selectionKeyCode="Shift"
-        multiSelectionKeyCode={['Shift', 'Control', 'Meta']}
-        panOnScroll={false}
-        minZoom={0.08}
-        maxZoom={1.6}
-        connectionRadius={48}
-        nodeDragThreshold={3}
-        elevateNodesOnSelect={false}
-        disableKeyboardA11y
-        proOptions={{ hideAttribution: true }}
-        onPaneClick={() => {
-          session.choose([]);
-          session.chooseLine(undefined);
-        }}
-        aria-label={t('Sơ đồ', 'Flowchart')}
-      >
-        <svg className="defs" aria-hidden>
-          <defs>
-            <marker
-              id="arrow"
-              viewBox="0 0 10 10"
-              refX="8.5"
-              refY="5"
-              markerWidth="7"
-              markerHeight="7"
-              orient="auto-start-reverse"
-            >
-              <path d="M0,0.8 L9,5 L0,9.2 z" className="arrow" />
-            </marker>
-          </defs>
-        </svg>
-        <Background variant={BackgroundVariant.Dots} gap={24} size={1.2} />
-        {hasPhases(workflow) && <PhaseFrames phases={phases} nodes={nodes} />}
-        <Controls showInteractive={false} position="bottom-left" aria-label={t('Thu phóng', 'Zoom')} />
-        {map !== null &&
-          createPortal(
-            <MiniMap
-              pannable
-              zoomable
-              nodeClassName={(node) => (node.selected ? 'chosen' : '')}
-              ariaLabel={t('Bản đồ nhỏ', 'Minimap')}
-            />,
-            map,
-          )}
-      </ReactFlow>
+      <TimesContext value={times}>
+        <ReactFlow<StepNodeType, LineType>
+          nodes={nodes}
+          edges={edges}
+          nodeTypes={nodeTypes}
+          edgeTypes={edgeTypes}
+          onNodesChange={nodesChanged}
+          onEdgesChange={edgesChanged}
+          onInit={(instance) => {
+            flow.current = instance;
+            ready(instance);
+            fromTheTop(instance);
+          }}
+          onConnect={joined}
+          onConnectEnd={joinEnds}
+          nodesDraggable={!held}
+          nodesConnectable={!held}
+          nodesFocusable={false}
+          edgesFocusable={false}
+          deleteKeyCode={null}
+          selectionKeyCode="Shift"
+          multiSelectionKeyCode={['Shift', 'Control', 'Meta']}
+          panOnScroll={false}
+          minZoom={LeastZoom}
+          maxZoom={1.6}
+          connectionRadius={48}
+          nodeDragThreshold={3}
+          elevateNodesOnSelect={false}
+          disableKeyboardA11y
+          proOptions={{ hideAttribution: true }}
+          onPaneClick={() => {
+            session.choose([]);
+            session.chooseLine(undefined);
+          }}
+          aria-label={t('Sơ đồ', 'Flowchart')}
+        >
+          <svg className="defs" aria-hidden>
+            <defs>
+              <marker
+                id="arrow"
+                viewBox="0 0 10 10"
+                refX="8.5"
+                refY="5"
+                markerWidth="7"
+                markerHeight="7"
+                orient="auto-start-reverse"
+              >
+                <path d="M0,0.8 L9,5 L0,9.2 z" className="arrow" />
+              </marker>
+            </defs>
+          </svg>
+          <Background variant={BackgroundVariant.Dots} gap={24} size={1.2} />
+          {hasPhases(workflow) && <PhaseFrames phases={phases} nodes={nodes} />}
+          <Overview phases={phases} found={found} inspect={inspect} />
+          <div className="canvas-tools">
+            <button type="button" className="button small" onClick={showWhole}>
+              {t('Xem toàn bộ', 'See the whole')}
+            </button>
+            <TimesSwitch procedure={workflow.definitionId} show={setTimes} />
+          </div>
+          <Controls
+            showInteractive={false}
+            showFitView={false}
+            position="bottom-left"
+            aria-label={t('Thu phóng', 'Zoom')}
+          />
+          {map !== null &&
+            createPortal(
+              <MiniMap
+                pannable
+                zoomable
+                nodeClassName={(node) => (node.selected ? 'chosen' : '')}
+                ariaLabel={t('Bản đồ nhỏ', 'Minimap')}
+              />,
+              map,
+            )}
+        </ReactFlow>
+      </TimesContext>
     </div>
   );
 }

@@ -1,5 +1,5 @@
 import type { Node, NodeProps } from '@xyflow/react';
-import { Handle, Position } from '@xyflow/react';
+import { Handle, Position, useStore } from '@xyflow/react';
 import type { CSSProperties } from 'react';
 import { memo } from 'react';
 import type { IconName } from '../icons/Icon';
@@ -8,6 +8,8 @@ import { isControl } from '../icons/kinds';
 import { t, words } from '../words/say';
 import type { Card } from './card';
 import { isPlain } from './card';
+import { detailOf } from './detail';
+import { StepTimes } from './StepTimes';
 
 /** What a card shows. The object stays the same while its content does, so React skips cards that have not changed. */
 interface StepFace {
@@ -29,12 +31,13 @@ interface StepFace {
 }
 export type StepNodeType = Node<StepFace, 'step'>;
 
-export const StepNode = memo(function StepNode({ data, selected }: NodeProps<StepNodeType>) {
+export const StepNode = memo(function StepNode({ id, data, selected }: NodeProps<StepNodeType>) {
   const { card, wired } = data;
+  const isFar = useStore(detailOf) !== 'cards';
   const control = isControl(data.type);
   return (
     <div
-      className={`card ${control ? 'control' : ''} ${selected ? 'chosen' : ''} ${data.worst === 'error' ? 'broken' : ''} ${data.faulty ? 'faulty' : ''}`}
+      className={`card ${isFar ? 'far' : ''} ${control ? 'control' : ''} ${selected ? 'chosen' : ''} ${data.worst === 'error' ? 'broken' : ''} ${data.faulty ? 'faulty' : ''}`}
       style={
         {
           '--w': `${card.width}px`,
@@ -45,6 +48,7 @@ export const StepNode = memo(function StepNode({ data, selected }: NodeProps<Ste
       data-kind={data.type}
     >
       <Handle type="target" position={Position.Top} id="In" className="arrives" isConnectableStart={false} />
+      <StepTimes step={id} />
       <div className="card-face">
         <div className="card-kind">
           {data.number !== '' && <b>{data.number}</b>}

@@ -36,6 +36,8 @@ export function Dialog({
       aria-labelledby={id}
       onCancel={(event) => {
         event.preventDefault();
+        // React passes the event on to a dialog that holds this one
+        event.stopPropagation();
         close?.();
       }}
       onClick={(event) => {

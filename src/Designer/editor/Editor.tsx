@@ -28,6 +28,7 @@ import { Drafts } from './Conflicts';
 import { useSession, useSessionState, useSurroundings, useWorkflow } from './context';
 import type { Asking } from './editorCommands';
 import { commandsOf } from './editorCommands';
+import { FirstStep } from './FirstStep';
 import { Help } from './Help';
 import { Palette, kindChoices } from './Palette';
 import { leaveProperties, properties, standOn } from './panes';
@@ -62,13 +63,14 @@ export function Editor({
   const heldBy = useSessionState((state) => state.heldBy);
   const canUndo = useSessionState((state) => state.history.past.length > 0);
   const canRedo = useSessionState((state) => state.history.future.length > 0);
-  const { found, known } = useChecks(id);
+  const { found, known } = useChecks();
   const { takeOver } = useLock(id);
   const [kept, setKept] = useState(keptAtFirst);
   const forget = useCallback(() => setKept(undefined), []);
   const [view, setView] = useView(workflow);
   const [asking, setAsking] = useState<Asking>();
   const [panel, setPanel] = useState(() => !matchMedia('(max-width: 1000px)').matches);
+  const [shelf, setShelf] = useState(true);
   const [problems, setProblems] = useState(false);
   const [flow, setFlow] = useState<Flow>();
   const [map, setMap] = useState<HTMLElement | null>(null);
@@ -129,6 +131,15 @@ export function Editor({
     [session],
   );
 
+  const showWhole = useCallback(() => {
+    flushSync(() => {
+      setShelf(false);
+      setPanel(false);
+    });
+    // the canvas learns its new size in the next frame
+    requestAnimationFrame(() => requestAnimationFrame(() => void flow?.fitView({ maxZoom: 1 })));
+  }, [flow]);
+
   const chosenStep = chosen.length === 1 ? chosen[0] : undefined;
   const commands = useMemo(
     () =>
@@ -151,6 +162,7 @@ export function Editor({
         see,
         openInspector,
         askPlace,
+        showWhole,
         askPort,
         chosenCount: chosen.length,
       }),
@@ -170,6 +182,7 @@ export function Editor({
       saving,
       see,
       session,
+      showWhole,
       stand,
       surroundings,
     ],
@@ -256,6 +269,11 @@ export function Editor({
     else stand();
   };
 
+  const addNext = (type: string): void => {
+    const added = acts.addAfterChosen(type);
+    if (added !== undefined && panel) session.choose([added], ['name']);
+  };
+
   const insert = useCallback((on: string) => setAsking({ kind: 'add', line: on }), []);
   const addAt = useCallback(
     (at: Point, from: { readonly step: string; readonly port: string }) => setAsking({ kind: 'add', at, from }),
@@ -271,7 +289,7 @@ export function Editor({
   const connectFrom = useCallback((from: string, port: string) => setAsking({ kind: 'target', step: from, port }), []);
 
   return (
-    <div className={`designer view-${view} ${panel ? 'with-panel' : ''}`}>
+    <div className={`designer view-${view} ${panel ? 'with-panel' : ''} ${shelf ? '' : 'without-shelf'}`}>
       <header className="bar-top">
         <a className="back" href="/designer" aria-label={t('Về danh sách quy trình', 'To the list of procedures')}>
           <Icon name="arrowLeft" />
@@ -354,14 +372,17 @@ export function Editor({
       <Drafts id={id} saving={saving} kept={kept} done={forget} />
       <div className="desk">
         <div className="shelf">
-          <Palette
-            kinds={kinds}
-            disabled={locked}
-            add={(type) => {
-              const added = acts.addAfterChosen(type);
-              if (added !== undefined && panel) session.choose([added], ['name']);
-            }}
-          />
+          <button
+            type="button"
+            className="quiet fold-shelf"
+            aria-expanded={shelf}
+            aria-label={t('Bảng các loại bước', 'The kinds of steps')}
+            title={t('Bảng các loại bước', 'The kinds of steps')}
+            onClick={() => setShelf(!shelf)}
+          >
+            <Icon name="chevronRight" />
+          </button>
+          <Palette kinds={kinds} disabled={locked} add={addNext} />
           <div className="map" ref={setMap} />
         </div>
         <main className="stage" id="content">
@@ -381,12 +402,22 @@ export function Editor({
                 )}
                 onKeyDown={arrows}
               />
-              <Canvas found={found} map={map} ready={setFlow} insert={insert} dropKind={dropKind} addAt={addAt} />
+              <Canvas
+                found={found}
+                map={map}
+                ready={setFlow}
+                insert={insert}
+                dropKind={dropKind}
+                addAt={addAt}
+                showWhole={showWhole}
+                inspect={openInspector}
+              />
             </div>
           )}
           {(view === 'outline' || view === 'both') && (
             <Outline found={found} open={openInspector} connect={connectFrom} />
           )}
+          {activitiesOf(workflow).length === 1 && !locked && <FirstStep add={addNext} />}
           <button type="button" className="add-step" disabled={locked} onClick={() => setAsking({ kind: 'add' })}>
             <Icon name="plus" />
             {t('Thêm bước', 'Add a step')}

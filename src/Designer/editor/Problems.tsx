@@ -51,29 +51,15 @@ export function Problems({ found, show }: { readonly found: Found; readonly show
       </Fragment>
     );
   };
-  const { inherited, assumed } = found;
   return (
     <>
       {found.all.length === 0 && (
         <p className="problems-none">
           <Icon name="circleCheck" />
-          {t('Không có điểm nào mới cần xem.', 'Nothing new to look at.')}
+          {t('Không có điểm nào cần xem.', 'Nothing to look at.')}
         </p>
       )}
-      <ul className="problems-list">
-        {[...byCheck(found.all)].map(group)}
-        {folded(
-          t(
-            `${inherited.length} lưu ý đã có ở bản đang dùng`,
-            `${inherited.length} warnings that the version in use has too`,
-          ),
-          inherited,
-        )}
-        {folded(
-          t(`${assumed.length} chỗ dùng giá trị giả định, chờ xác nhận`, `${assumed.length} uses of assumed values`),
-          assumed,
-        )}
-      </ul>
+      <ul className="problems-list">{[...byCheck(found.all)].map(group)}</ul>
       {found.untranslated > 0 && <Untranslated count={found.untranslated} />}
     </>
   );

@@ -55,6 +55,7 @@ interface EditorState {
   readonly see: (view: View) => void;
   readonly openInspector: (step: string) => void;
   readonly askPlace: () => void;
+  readonly showWhole: () => void;
   readonly askPort: (step: string) => void;
 }
 
@@ -62,7 +63,7 @@ interface EditorState {
 export function commandsOf(editor: EditorState): readonly Command[] {
   const { id, session, surroundings, acts, saving, flow, chosenStep, chosenCount, line, locked, canUndo, canRedo } =
     editor;
-  const { setAsking, setPanel, setProblems, stand, see, openInspector, askPlace, askPort } = editor;
+  const { setAsking, setPanel, setProblems, stand, see, openInspector, askPlace, askPort, showWhole } = editor;
   const any = chosenCount > 0 || line !== undefined;
   return [
     {
@@ -152,7 +153,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       icon: 'maximize',
       group: groupWords.view,
       keys: 'Ctrl+0',
-      run: () => void flow?.fitView({ maxZoom: 1, duration: 200 }),
+      run: showWhole,
     },
     {
       id: 'canvas',

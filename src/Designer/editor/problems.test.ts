@@ -29,16 +29,3 @@ it('counts words without English beside the findings, until English is asked for
   ]);
   expect([asked.warnings, asked.untranslated]).toEqual([3, 2]);
 });
-
-it('counts what the draft has caused, and never hides an error', () => {
-  const inUse = [
-    problem('deadline-missing', 'warning'),
-    problem('assumed-rule', 'warning'),
-    problem('unknown-rule', 'error'),
-  ];
-  const added = problem('deadline-missing', 'warning', 'new');
-  const found = foundOf([...inUse, added], false, inUse);
-  expect(found.all).toEqual([inUse[2], added]);
-  expect(found.inherited).toEqual([inUse[0]]);
-  expect(found.assumed).toEqual([inUse[1]]);
-});

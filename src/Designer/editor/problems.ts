@@ -8,39 +8,20 @@ export interface Found {
   readonly warnings: number;
   /** The number of texts without English. They are many and harmless, so they are listed only while English is shown. */
   readonly untranslated: number;
-  /** Uses of rule values that nobody has confirmed. No edit of the drawing settles them. */
-  readonly assumed: readonly Problem[];
-  /** Warnings that the version in use has too. */
-  readonly inherited: readonly Problem[];
 }
 
 const isUntranslated = (problem: Problem): boolean => problem.check === 'missing-english';
 const rankOf = (problem: Problem): number => (problem.severity === 'error' ? 0 : isUntranslated(problem) ? 2 : 1);
 
-const isAssumed = (problem: Problem): boolean => problem.check === 'assumed-rule';
-const keyOf = ({ check, node, text }: Problem): string => `${check} ${node} ${text.vi}`;
-
-/** Sorts out the problems that the draft itself has caused, errors first. `inUse` holds the problems of the version in use. */
-export function foundOf(problems: readonly Problem[], english = false, inUse: readonly Problem[] = []): Found {
-  const known = new Set(inUse.map(keyOf));
-  const isInherited = (problem: Problem): boolean =>
-    problem.severity === 'warning' && !isUntranslated(problem) && !isAssumed(problem) && known.has(keyOf(problem));
+/** Sorts the problems, errors first. */
+export function foundOf(problems: readonly Problem[], english = false): Found {
   const all = problems
-    .filter((problem) => !isAssumed(problem) && !isInherited(problem))
     .filter((problem) => english || !isUntranslated(problem))
     .toSorted((a, b) => rankOf(a) - rankOf(b));
   const of = new Map<string | null, Problem[]>();
   for (const problem of all) of.set(problem.node, [...(of.get(problem.node) ?? []), problem]);
   const errors = all.filter((problem) => problem.severity === 'error').length;
-  return {
-    all,
-    of,
-    errors,
-    warnings: all.length - errors,
-    untranslated: problems.filter(isUntranslated).length,
-    assumed: problems.filter(isAssumed),
-    inherited: problems.filter(isInherited),
-  };
+  return { all, of, errors, warnings: all.length - errors, untranslated: problems.filter(isUntranslated).length };
 }
 
 export const nothingFound: Found = foundOf([]);

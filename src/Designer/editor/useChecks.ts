@@ -1,7 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
-import { openVersion } from '../api/definitions';
 import type { Problem } from '../api/designer';
-import { serverChecks, versions } from '../api/designer';
+import { serverChecks } from '../api/designer';
 import { isLocal, problemsOf } from '../checks/all';
 import { useSurroundings, useWorkflow } from './context';
 import { useEnglish } from './english';
@@ -10,7 +9,7 @@ import { foundOf } from './problems';
 import { whenStill } from './still';
 
 /** Runs the local checks when typing or dragging pauses, and asks the host for the rest. The host's problems stay until its next answer. */
-export function useChecks(id: string): { readonly found: Found; readonly known: boolean } {
+export function useChecks(): { readonly found: Found; readonly known: boolean } {
   const workflow = useWorkflow();
   const { kinds } = useSurroundings();
   const [answer, setAnswer] = useState<{ readonly of: unknown; readonly problems: readonly Problem[] }>({
@@ -50,24 +49,9 @@ export function useChecks(id: string): { readonly found: Found; readonly known: 
   }, [workflow]);
   const local = useMemo(() => problemsOf(settled, kinds), [settled, kinds]);
   const english = useEnglish();
-  const inUse = useProblemsInUse(id);
   const found = useMemo(() => {
-    const fromHost = inUse === undefined ? [] : answer.problems.filter((problem) => !isLocal(problem.check));
-    return foundOf([...local, ...fromHost], english, inUse);
-  }, [local, answer.problems, english, inUse]);
-  return { found, known: answer.of !== undefined && inUse !== undefined };
-}
-
-/** The problems of the version in use; undefined until the host has answered. */
-function useProblemsInUse(id: string): readonly Problem[] | undefined {
-  const [problems, setProblems] = useState<readonly Problem[]>();
-  useEffect(() => {
-    const load = async (): Promise<readonly Problem[]> => {
-      const published = (await versions(id)).find((version) => version.state === 'published');
-      return published === undefined ? [] : serverChecks(await openVersion(published.id));
-    };
-    // without an answer, every warning is shown as new
-    load().then(setProblems, () => setProblems([]));
-  }, [id]);
-  return problems;
+    const fromHost = answer.problems.filter((problem) => !isLocal(problem.check));
+    return foundOf([...local, ...fromHost], english);
+  }, [local, answer.problems, english]);
+  return { found, known: answer.of !== undefined };
 }

@@ -4,7 +4,7 @@ import type { Kinds } from '../model/kinds';
 import type { Text } from '../model/text';
 import { kebab, text } from '../model/text';
 import { Day, daysOf, span } from './durations';
-import { said, saidEach, shortType, withoutScripts } from './reading';
+import { said, saidEach, saidItems, shortType, withoutScripts } from './reading';
 
 /** What a step of Elsa becomes here. */
 export interface Nearest {
@@ -59,6 +59,7 @@ function task(
     'Cần chọn ai làm bước này, hoặc xóa bước nếu không cần.',
     'Choose who does it, or remove the step if it is not needed.',
   ),
+  labelOf: (port: string) => string = same,
 ): Nearest {
   const several = ports.some((port) => port !== 'Done');
   const id = (port: string): string => kebab(port) || 'khac';
@@ -70,7 +71,12 @@ function task(
     own: {
       who: [],
       ...(several
-        ? { outcomes: [...new Set(ports)].map((port) => ({ id: id(port), vi: port === 'Done' ? 'Xong' : port })) }
+        ? {
+            outcomes: [...new Set(ports)].map((port) => ({
+              id: id(port),
+              vi: port === 'Done' ? 'Xong' : labelOf(port),
+            })),
+          }
         : {}),
     },
   };
@@ -154,6 +160,24 @@ function wait(activity: JsonObject): Nearest {
       );
 }
 
+/** Each action becomes an outcome. An action is a name, or an object with a key and a label. */
+function userTask(activity: JsonObject, ports: readonly string[]): Nearest {
+  const actions = saidItems(activity, 'actions').map((action) =>
+    isObject(action)
+      ? { key: stringOf(action['key']), label: stringOf(action['label']) }
+      : { key: stringOf(action), label: '' },
+  );
+  const keys = actions.map((action) => action.key).filter(Boolean);
+  const did = text('Trong tệp: một người chọn hành động.', 'In the file: a user chooses an action.');
+  const open = text('Cần chọn ai làm bước này.', 'Choose who does it.');
+  const labelOf = (port: string): string => actions.find((action) => action.key === port)?.label || port;
+  const title = said(activity, 'title');
+  const called = title === undefined || title.isScript ? {} : { called: text(title.words) };
+  // a single line leaves after any action, so the actions decide nothing
+  const outcomes = ports.every((port) => port === 'Done') ? ports : [...keys, ...ports];
+  return { ...task(did, outcomes, open, labelOf), ...called };
+}
+
 type Made = (activity: JsonObject, ports: readonly string[]) => Nearest;
 const script = (words: string): Text =>
   text(
@@ -229,6 +253,7 @@ const table: Readonly<Record<string, Made>> = {
       true,
     );
   },
+  UserTask: userTask,
   Delay: wait,
   StartAt: wait,
   Timer: wait,

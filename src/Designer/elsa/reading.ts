@@ -89,17 +89,18 @@ export function said(activity: JsonObject, ...names: readonly string[]): Said | 
 }
 
 /** Reads the values of an input that holds a list, or a single text. */
-export function saidEach(activity: JsonObject, name: string): readonly string[] {
+export function saidItems(activity: JsonObject, name: string): readonly Json[] {
   const value = said(activity, name);
   if (value === undefined || value.isScript) return [];
   try {
-    return listOf(JSON.parse(value.words) as Json).map((each) =>
-      typeof each === 'string' ? each : JSON.stringify(each),
-    );
+    return listOf(JSON.parse(value.words) as Json);
   } catch {
     return [value.words];
   }
 }
+
+export const saidEach = (activity: JsonObject, name: string): readonly string[] =>
+  saidItems(activity, name).map((each) => (typeof each === 'string' ? each : JSON.stringify(each)));
 
 /** Removes the scripts from a step of ours. The properties that held them stay empty. */
 export function withoutScripts(activity: JsonObject): {

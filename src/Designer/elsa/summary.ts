@@ -6,6 +6,7 @@ import type { Became } from './steps';
 interface Lot {
   readonly names: readonly string[];
   readonly now: string;
+  /** What is left to decide, or else what differs from the file. */
   readonly open: string;
 }
 interface Part {
@@ -35,7 +36,8 @@ export const summaryOf = (became: readonly Became[], kinds: Kinds): readonly Par
     const lots = new Map<string, Lot>();
     for (const each of own) {
       const now = how === 'same' || how === 'idle' ? '' : words(kinds.get(each.type)?.name ?? { vi: each.type });
-      const open = each.open === undefined ? '' : words(each.open);
+      const remark = how === 'nearest' ? each.did : each.open;
+      const open = remark === undefined ? '' : words(remark);
       const lot = lots.get(`${now}|${open}`);
       lots.set(`${now}|${open}`, { now, open, names: [...(lot?.names ?? []), each.name] });
     }

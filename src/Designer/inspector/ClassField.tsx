@@ -8,7 +8,7 @@ import type { Edits } from './frame';
 import { useFrame } from './frame';
 import { StepField } from './picks';
 
-/** Edits how secret a step is: like its case, always stricter, or stricter until another step is done (`{is, until, then}`). */
+/** Edits how secret a step or a whole procedure is: for good, or until a step is done (`{is, until, then}`). */
 export function ClassField({
   label,
   help,
@@ -20,14 +20,15 @@ export function ClassField({
   readonly edits: Edits;
   readonly options: readonly Option[];
 }) {
-  const { workflow } = useFrame();
+  const { workflow, step } = useFrame();
+  const ofCase = step === undefined ? '' : stringOf(procedureOf(workflow)['class']);
   const changes = isObject(edits.value) ? edits.value : undefined;
   const is = changes === undefined ? edits.value : changes['is'];
   const put = (next: Json | undefined, until: Json | undefined) => {
     edits.change(
       next === undefined || until === undefined
         ? next
-        : { is: next, until, then: changes?.['then'] ?? procedureOf(workflow)['class'] ?? 'B' },
+        : { is: next, until, then: changes?.['then'] ?? (ofCase || 'B') },
     );
   };
   return (
@@ -37,9 +38,9 @@ export function ClassField({
         help={help}
         edits={{ ...edits, value: is, change: (next) => put(next, changes?.['until']) }}
         options={options}
-        empty={t('Như hồ sơ', 'As the case')}
+        empty={step === undefined ? undefined : t('Như hồ sơ', 'As the case')}
       />
-      {stringOf(is) !== '' && (
+      {(step === undefined ? is === 'C' || changes !== undefined : stringOf(is) !== '') && (
         <StepField
           label={t('Chỉ giữ kín đến khi xong bước', 'Only until this step is done')}
           help={t('Để trống: giữ kín mãi', 'Empty: for good')}

@@ -1,6 +1,8 @@
+import type { Vocabulary } from '../api/vocabulary';
+import { inForce } from '../api/vocabulary';
 import { Icon } from '../icons/Icon';
 import { isLongText, isShortText } from '../model/fieldTypes';
-import type { JsonObject } from '../model/json';
+import type { Json, JsonObject } from '../model/json';
 import { isObject, objectsOf } from '../model/json';
 import { conditionWords } from '../words/sentences';
 import { t } from '../words/say';
@@ -27,11 +29,11 @@ const wayOf = (deadline: JsonObject): Way =>
 /** The defaults of every new deadline. */
 const usual: JsonObject = { statutory: false, ladder: 'ladder.internal' };
 
-/** The first values for each way of setting a deadline. */
-const begun = (way: Way): JsonObject => {
+/** The first values for each way of setting a deadline. A typed length starts from the one that it replaces. */
+const begun = (way: Way, replaced?: JsonObject): JsonObject => {
   switch (way) {
     case 'lasts':
-      return { lasts: { amount: 5, unit: 'working-days' } };
+      return { lasts: replaced ?? { amount: 5, unit: 'working-days' } };
     case 'rule':
       return { rule: '', from: null };
     case 'due':
@@ -40,6 +42,12 @@ const begun = (way: Way): JsonObject => {
       return way satisfies never;
   }
 };
+
+function lengthOf(id: Json | undefined, { rules, today }: Vocabulary): JsonObject | undefined {
+  const rule = rules.find((each) => each.id === id);
+  const length = rule && inForce(rule, today)?.length;
+  return length ? { amount: length.amount, unit: length.unit } : undefined;
+}
 
 /** Edits how long a step may take, from when it is counted, and who is reminded. It shows real dates as an example. */
 export function DeadlineEditor({ edits }: { readonly edits: Edits }) {
@@ -80,7 +88,7 @@ export function DeadlineEditor({ edits }: { readonly edits: Edits }) {
 
 /** Edits an existing deadline: how it is set, and everything except its length. */
 function Drawn({ edits, value }: { readonly edits: Edits; readonly value: JsonObject }) {
-  const { locked, fields } = useFrame();
+  const { locked, fields, vocabulary } = useFrame();
   const own: Edits<JsonObject> = { value, path: edits.path, change: edits.change };
   const way = wayOf(value);
   return (
@@ -95,11 +103,14 @@ function Drawn({ edits, value }: { readonly edits: Edits; readonly value: JsonOb
             onChange={(event) => {
               const next = (Object.keys(ways) as Way[]).find((each) => each === event.target.value);
               const { rule, from, due, lasts, ...others } = value;
-              void rule;
               void due;
               void lasts;
               if (next !== undefined)
-                edits.change({ ...begun(next), ...(next === 'due' || from === undefined ? {} : { from }), ...others });
+                edits.change({
+                  ...begun(next, lengthOf(rule, vocabulary)),
+                  ...(next === 'due' || from === undefined ? {} : { from }),
+                  ...others,
+                });
             }}
           >
             {Object.entries(ways).map(([each, name]) => (

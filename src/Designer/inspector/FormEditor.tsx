@@ -14,8 +14,9 @@ import { isFixedRows } from '../words/sentences';
 import { ConditionField } from './ConditionEditor';
 import { AreaField, CheckField, NumberField, SelectField, TextField, TextObject, TextPair } from './fields';
 import type { Edits } from './frame';
-import { at, useFrame } from './frame';
+import { at, useFrame, withProperty } from './frame';
 import { ListEditor } from './ListEditor';
+import { PartField } from './PartField';
 import { OfferedKinds } from './OfferedKinds';
 import { addAbove } from './reach';
 import { ScoresEditor } from './ScoresEditor';
@@ -183,11 +184,14 @@ function One({
   const [lower, upper] = isNumber(type)
     ? [t('Không nhỏ hơn', 'Not less than'), t('Không lớn hơn', 'Not more than')]
     : [t('Không trước', 'Not before'), t('Không sau', 'Not after')];
+  // most new dates are plans, so they accept the future until somebody unticks it
+  const retype = (next: Json | undefined): void =>
+    edits.change(withProperty({ ...field, type: next }, 'future', isDate(stringOf(next)) ? true : undefined));
   const firstBound = isDate(type) ? 'today' : '';
   return (
     <>
       <TextPair label={t('Tên trường', 'Label')} edits={named} />
-      <SelectField label={t('Kiểu', 'Type')} edits={at(edits, 'type')} options={types} />
+      <SelectField label={t('Kiểu', 'Type')} edits={{ ...at(edits, 'type'), change: retype }} options={types} />
       <CheckField label={t('Bắt buộc', 'Required')} edits={at(edits, 'required')} />
       {columns.length === 0 && <NamesCase field={field} path={edits.path} />}
       <CheckField
@@ -293,6 +297,7 @@ function One({
             rows={columns}
           />
         )}
+        <PartField edits={at(edits, 'part')} empty={t('Phần cuối', 'The last part')} />
         <TextField
           label={t('Mã trường', 'Id of the field')}
           help={t('Điều kiện và thư gọi trường bằng mã này.', 'Conditions and mails name the field by it.')}

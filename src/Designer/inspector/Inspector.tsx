@@ -19,6 +19,7 @@ import { pathsFor } from '../words/drawingPaths';
 import { mergedWords, withPaths } from '../words/paths';
 import { conditionWords, termWords } from '../words/sentences';
 import { t, words } from '../words/say';
+import { PaperButtons } from '../papers/PaperButtons';
 import { PhaseSection } from '../phases/PhaseSection';
 import { AreaField, TextField } from './fields';
 import type { Edits, Frame } from './frame';
@@ -138,9 +139,9 @@ export function Inspector({
             </p>
           </div>
         ) : activity === undefined ? (
-          <ProcedureInspector />
+          <ProcedureInspector found={found} />
         ) : (
-          <StepInspector key={choice} activity={activity} kind={kinds.get(activity.type)} />
+          <StepInspector key={choice} activity={activity} kind={kinds.get(activity.type)} found={found} />
         )}
       </aside>
     </FrameContext>
@@ -199,7 +200,15 @@ const plainEditors: ReadonlySet<Input['editor']> = new Set([
 const isPlain = (input: Input): boolean =>
   input.known !== 'connections' && (plainEditors.has(input.editor) || isWords(input));
 
-function StepInspector({ activity, kind }: { readonly activity: Activity; readonly kind: StepKind | undefined }) {
+function StepInspector({
+  activity,
+  kind,
+  found,
+}: {
+  readonly found: Found;
+  readonly activity: Activity;
+  readonly kind: StepKind | undefined;
+}) {
   const session = useSession();
   const frame = useFrame();
   const { workflow, english, problems, locked } = frame;
@@ -256,6 +265,7 @@ function StepInspector({ activity, kind }: { readonly activity: Activity; readon
           ))}
         </ul>
       )}
+      <PaperButtons found={found} />
       {kind?.isTerminal === true && <OpenWays id={id} />}
       {inputs
         .filter((input) => !isPlain(input))

@@ -1,15 +1,18 @@
 import { useSession } from '../editor/context';
+import type { Found } from '../editor/problems';
 import { Icon } from '../icons/Icon';
 import { fitsInSentence } from '../model/fieldTypes';
 import { withSubject } from '../model/follow';
 import type { Json, JsonObject } from '../model/json';
 import { isObject, objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import { free, textOf } from '../model/text';
-import { matterOf, procedureOf, withProcedure } from '../model/workflow';
+import { matterOf, procedureOf, withoutOverrides, withProcedure } from '../model/workflow';
+import { PaperButtons } from '../papers/PaperButtons';
 import { deadlineWords, whoWords } from '../words/describe';
 import { t, words } from '../words/say';
 import { conditionWords } from '../words/sentences';
 import { CircleEditor } from './CircleEditor';
+import { ClassField } from './ClassField';
 import { ConditionField } from './ConditionEditor';
 import { FeedEditor } from './FeedEditor';
 import { AreaField, CheckField, ManyField, SelectField, TextField, TextObject, TextPair } from './fields';
@@ -25,6 +28,7 @@ import { PathField, RuleField, StepField } from './picks';
 import { Daily, Interrupt, Terms } from './procedureParts';
 import { RealDates } from './RealDates';
 import { RelatedEditor } from './RelatedEditor';
+import { RulesOnEditor } from './RulesOnEditor';
 import { Section } from './Section';
 import { SequelsEditor } from './SequelsEditor';
 import { SituationsEditor } from './SituationsEditor';
@@ -38,7 +42,7 @@ const subjects = [
   { id: 'organisation', label: { vi: 'Tổ chức đảng', en: 'An organisation' } },
 ];
 
-export function ProcedureInspector() {
+export function ProcedureInspector({ found }: { readonly found: Found }) {
   const session = useSession();
   const frame = useFrame();
   const { workflow, vocabulary, paths, english, problems } = frame;
@@ -115,7 +119,7 @@ export function ProcedureInspector() {
         edits={at(own, 'title')}
         wants={fitsInSentence}
       />
-      <SelectField label={t('Mức bảo mật', 'Class')} edits={at(own, 'class')} options={vocabulary.classes} />
+      <ClassField label={t('Mức bảo mật', 'Class')} edits={at(own, 'class')} options={vocabulary.classes} />
       <SelectField
         label={t('Việc theo bảng thẩm quyền', 'Matter of the competence table')}
         help={t(
@@ -174,6 +178,17 @@ export function ProcedureInspector() {
           edits={at(starting, 'every')}
           options={periods}
           empty={t('Không đặt', 'Not set')}
+        />
+        {procedure['subject'] === 'applicant' && (
+          <TextObject
+            label={t('Câu hỏi họ tên người mới', "How a new person's name is asked for")}
+            help={t('Để trống: “Họ và tên người xin vào Đảng”.', 'Empty: as for an applicant.')}
+            edits={at(starting, 'asks')}
+          />
+        )}
+        <CheckField
+          label={t('Được hủy hồ sơ lập nhầm', 'A case that was opened by mistake may be discarded')}
+          edits={discardingOf(own)}
         />
         <Daily edits={at(starting, 'daily')} />
         <div className="f">
@@ -288,6 +303,7 @@ export function ProcedureInspector() {
             </>
           )}
         />
+        <PaperButtons found={found} />
       </Section>
       <Section
         title={t('Thời hạn nhiều bước', 'Deadlines over several steps')}
@@ -452,6 +468,14 @@ export function ProcedureInspector() {
                 )}
                 edits={at(item, 'suspendsUntil')}
               />
+              <CheckField
+                label={t('Tự ghi khi danh sách đảng viên thay đổi', 'Raised by a change of the register')}
+                help={t(
+                  'Với hồ sơ của một đợt: khi đảng viên được miễn, bị đình chỉ hoặc không còn sinh hoạt.',
+                  "In a campaign's case: when the member is excused, suspended or gone.",
+                )}
+                edits={at(item, 'byRegister')}
+              />
               <SequelsEditor edits={at(item, 'opens')} />
               <div className="f">
                 <span className="label">{t('Biểu mẫu (ngoài lý do và ngày)', 'Form (beside reason and date)')}</span>
@@ -478,6 +502,25 @@ export function ProcedureInspector() {
         <Terms procedure={own} />
       </Section>
       <RelatedEditor edits={at(own, 'related')} />
+      <RulesOnEditor edits={at(own, 'rulesOn')} />
+      {procedure['overrides'] !== undefined && (
+        <Section title={t('Quy định nhập kèm', 'Rules that came with the import')} path="overrides">
+          <p className="hint">
+            {t(
+              'Trang “Công bố” nêu những quy định còn chờ thay.',
+              'The page “Publish” lists the rules that still wait.',
+            )}
+          </p>
+          <button
+            type="button"
+            className="pick small"
+            disabled={frame.locked}
+            onClick={() => session.edit(withoutOverrides)}
+          >
+            {t('Không thay các quy định còn chờ', 'Drop the rules that wait')}
+          </button>
+        </Section>
+      )}
       <Section title={t('Bản ghi JSON', 'As JSON')} whileOpen>
         <JsonEditor
           label={t('Thuộc tính của quy trình', 'Properties of the procedure')}
@@ -492,6 +535,18 @@ export function ProcedureInspector() {
       </Section>
     </div>
   );
+}
+
+/** The file holds `discard` only where it differs from the default of the procedure's class. */
+function discardingOf(procedure: Edits<JsonObject>): Edits {
+  const secrecy = procedure.value?.['class'];
+  const byDefault = (objectOf(secrecy)['is'] ?? secrecy) !== 'C';
+  const discard = at(procedure, 'discard');
+  return {
+    ...discard,
+    value: discard.value ?? byDefault,
+    change: (next) => discard.change((next === true) === byDefault ? undefined : !byDefault),
+  };
 }
 
 /** A span that ends on a fixed day is not counted by a rule. */

@@ -14,6 +14,7 @@ import { CheckField, SelectField } from './fields';
 import type { Edits } from './frame';
 import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
+import { PartField } from './PartField';
 import { PathField } from './picks';
 import { organisationOptions } from './suggestions';
 
@@ -176,6 +177,7 @@ function One({
         label={t('Kể cả khi hồ sơ về chính người đó', 'Even if the case is about that person')}
         edits={at(edits, 'own')}
       />
+      <PartField edits={at(edits, 'part')} empty={t('Mọi phần', 'Every part')} />
       <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(edits, 'when')} />
     </>
   );

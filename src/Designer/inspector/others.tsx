@@ -457,6 +457,14 @@ export function Printed({ edits }: { readonly edits: Edits<JsonObject> }) {
       {edits.value?.['wording'] === undefined && (
         <SelectField
           label={t('Mẫu trình bày', 'Template')}
+          help={
+            edits.value?.['html'] === undefined
+              ? undefined
+              : t(
+                  'Văn bản này in theo lời văn đã sửa trong quy trình.',
+                  'This paper prints as it is reworded in the procedure.',
+                )
+          }
           edits={at(edits, 'template')}
           options={vocabulary.templates ?? []}
           empty={t('Mẫu chung', 'The plain template')}

@@ -1,7 +1,7 @@
 import type { JsonObject } from './json';
 import { objectOf, stringOf, withValueAt } from './json';
 import type { Workflow } from './workflow';
-import { activitiesOf, matterOf, procedureOf } from './workflow';
+import { activitiesOf, matterOf, procedureOf, withoutOverrides } from './workflow';
 
 /** The properties that the original installation put on a version. */
 const stamps = new Set(['id', 'createdAt', 'publishedAt', 'isReadonly', 'isSystem', 'description']);
@@ -17,7 +17,7 @@ export function copyOf(
   prefix: string,
   matters: ReadonlySet<string>,
 ): Workflow {
-  const { en: _, ...procedure } = procedureOf(from);
+  const { en: _, ...procedure } = procedureOf(withoutOverrides(from));
   const matter = matterOf(from);
   const asked: JsonObject =
     procedure['matter'] === undefined && matters.has(matter)

@@ -111,6 +111,8 @@ export interface StepKind {
   readonly drawsOutcomes: boolean;
   readonly outcomes: readonly KindOutcome[];
   readonly ports: readonly Option[];
+  /** The parts in which such a step can be done. */
+  readonly parts: readonly Option[];
   readonly inputs: readonly Input[];
   /** The values that terms may read from every such step, in addition to its drawn fields. */
   readonly paths: readonly Found[];
@@ -157,6 +159,7 @@ function kindOf(descriptor: JsonObject): StepKind {
           : {},
     })),
     ports,
+    parts: objectsOf(ours['parts']).map(optionOf),
     inputs: objectsOf(descriptor['inputs'])
       .filter((input) => input['isBrowsable'] !== false)
       .map(inputOf),

@@ -62,6 +62,12 @@ export const withProcedure = (workflow: Workflow, procedure: JsonObject): Workfl
   customProperties: { ...objectOf(workflow.customProperties), procedure },
 });
 
+/** Drops the rules and templates of a bundle that wait for the publication of this drawing. */
+export function withoutOverrides(workflow: Workflow): Workflow {
+  const { overrides, ...procedure } = procedureOf(workflow);
+  return overrides === undefined ? workflow : withProcedure(workflow, procedure);
+}
+
 /** The matter to look up in the competence table. A drawing that names no matter uses its own id. */
 export const matterOf = (workflow: Workflow): string =>
   stringOf(procedureOf(workflow)['matter']) || workflow.definitionId;

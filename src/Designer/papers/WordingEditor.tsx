@@ -14,7 +14,7 @@ import { patterns } from './wording';
 import { WordingText } from './WordingText';
 
 /** Milliseconds without an edit. */
-const Pause = 400;
+export const Pause = 400;
 
 const wordingOf = ({ id, about, lines, to }: Pattern): JsonObject => ({
   pattern: id,
@@ -39,7 +39,7 @@ function withPattern(paper: JsonObject, next: Pattern, symbol: string): JsonObje
     paper[property] === preset ? undefined : paper[property];
   return {
     issuer: 'handler',
-    ...withProperty(paper, 'template', undefined),
+    ...withProperty(withProperty(paper, 'html', undefined), 'template', undefined),
     vi: typed('vi', before?.name.vi) ?? next.name.vi,
     series: typed('series', `${before?.letters}/${symbol}`) ?? `${next.letters}/${symbol}`,
     wording: isUntouched ? wordingOf(next) : { ...wording, pattern: next.id },
@@ -61,19 +61,19 @@ export function WordingEditor({ paper }: { readonly paper: Edits<JsonObject> }) 
       <SelectField
         label={t('Soạn văn bản tại đây', 'Write the paper here')}
         help={t(
-          'Phần đầu và chỗ ký được điền sẵn. Xem bản in ở “Chạy thử”.',
-          'The head and the signature are filled in. “Try it” shows the paper.',
+          'Phần đầu và chỗ ký được điền sẵn. Xem bản in ở “Xem, sửa lời văn”.',
+          'The head and the signature are filled in. “See and reword” shows the paper.',
         )}
         edits={{ ...pattern, change: choose }}
         options={patterns.map(({ id, name }) => ({ id, label: name }))}
         empty={t('Không, dùng mẫu có sẵn', 'No, use a template')}
       />
-      {pattern.value !== undefined && <Parts wording={wording} />}
+      {pattern.value !== undefined && <WordingParts wording={wording} />}
     </>
   );
 }
 
-function Parts({ wording }: { readonly wording: Edits<JsonObject> }) {
+export function WordingParts({ wording }: { readonly wording: Edits<JsonObject> }) {
   const fields = usePaperFields();
   return (
     <>

@@ -26,8 +26,8 @@ export function BundleChoice({ bundled: { items, fault }, ...choosing }: Choosin
     {
       title: t('Khác với bản đang dùng ở đây', 'Differs from what is used here'),
       hint: t(
-        'Chỉ đánh dấu mục muốn thay. Mẫu và quy định đã thay áp dụng cho mọi quy trình, kể cả hồ sơ đang chạy, không chờ công bố.',
-        'Tick only what you want to replace. Templates and rules then apply to all procedures and running cases, without a publication.',
+        'Chỉ đánh dấu mục muốn thay. Mẫu và quy định được thay khi công bố quy trình này, và áp dụng cho mọi quy trình, kể cả hồ sơ đang chạy.',
+        'Tick only what you want to replace. Templates and rules change when you publish this procedure, for all procedures and running cases.',
       ),
       items: items.filter((item) => item.exists && !item.same),
     },

@@ -13,11 +13,11 @@ import { differences } from '../model/compare';
 import type { Kinds } from '../model/kinds';
 import { free, kebab } from '../model/text';
 import type { Workflow } from '../model/workflow';
-import { activitiesOf } from '../model/workflow';
+import { activitiesOf, withoutOverrides } from '../model/workflow';
+import { MostLines, MostSteps, tooManyLines, tooManySteps } from '../words/limits';
 import { t } from '../words/say';
 
 const MostBytes = 5 * 1024 * 1024;
-const MostSteps = 1_000;
 
 /** Reads a procedure file. A string says why the file is refused. The server checks it again. */
 export async function readImport(file: File, house: House): Promise<Importing | string> {
@@ -33,7 +33,7 @@ export async function readImport(file: File, house: House): Promise<Importing | 
   const { procedureBundle, ...drawing } = workflow as Workflow & { readonly procedureBundle?: Json };
   const importing = await lookedAt(drawing, file.name, house);
   if (procedureBundle === undefined) return importing;
-  return { ...importing, bundled: await previewBundle(importing.workflow.definitionId, procedureBundle) };
+  return { ...importing, bundled: await previewBundle(importing.workflow, procedureBundle) };
 }
 
 /** Windows saves "Unicode" as UTF-16, with a mark at the beginning. */
@@ -44,7 +44,7 @@ function decoded(bytes: Uint8Array): string {
 
 async function readBpmn(xml: string, fileName: string, house: House): Promise<Importing | string> {
   const { fromBpmn } = await import('../bpmn/fromBpmn');
-  const made = fromBpmn(xml, { fileName, kinds: house.kinds, now: house.now, mostSteps: MostSteps });
+  const made = fromBpmn(xml, { fileName, kinds: house.kinds, now: house.now });
   if (typeof made === 'string') return made;
   // our extension elements are checked like any file of ours
   const workflow = workflowIn(JSON.stringify(made.workflow));
@@ -94,12 +94,9 @@ export function workflowIn(content: string): Workflow | string {
       'Có bước trong tệp không đọc được (thiếu mã hoặc loại).',
       'Some step of the file cannot be read (its id or type is missing).',
     );
-  if (isList(activities) && activities.length > MostSteps)
-    return t(
-      `Tệp có ${activities.length} bước; một quy trình không quá ${MostSteps} bước.`,
-      `The file has ${activities.length} steps; a procedure has at most ${MostSteps}.`,
-    );
+  if (isList(activities) && activities.length > MostSteps) return tooManySteps(activities.length);
   const lines = root['connections'];
+  if (isList(lines) && lines.length > MostLines) return tooManyLines(lines.length);
   if (lines !== undefined && (!isList(lines) || waysOf(root).length !== lines.length))
     return t('Có đường nối trong tệp không đọc được.', 'Some line of the file cannot be read.');
   return file as unknown as Workflow;
@@ -123,7 +120,8 @@ export interface House {
 
 /** Converts a drawing and chooses its id. A drawing that was imported before is recognised, whatever id Elsa gave it. */
 export async function lookedAt(file: Workflow, name: string, { ids, kinds, open, now }: House): Promise<Importing> {
-  const made = taken(file, kinds, now);
+  // another office's rules come only through the bundle, where the administrator chooses them
+  const made = taken(withoutOverrides(file), kinds, now);
   const over = await found(file, ids, open);
   const { definitionId } = file;
   const id =

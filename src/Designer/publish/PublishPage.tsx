@@ -168,9 +168,7 @@ function Publishing({
     <>
       <section className="sheet" aria-labelledby={`${field}-changes`}>
         <h2 id={`${field}-changes`}>{t('Thay đổi so với bản đang dùng', 'What changes')}</h2>
-        {before === undefined ? (
-          <p>{t('Quy trình này chưa được công bố lần nào.', 'This procedure has not been published before.')}</p>
-        ) : preview.changes.length === 0 ? (
+        {preview.changes.length === 0 ? (
           <p>{t('Bản nháp không khác bản đang dùng.', 'The draft is as the version in use.')}</p>
         ) : (
           <ul className="changes">
@@ -226,6 +224,15 @@ function Publishing({
                 `${number(preview.running)} cases keep their version, but for the groups that you let move.`,
               )}
             </p>
+            <div className="choice">
+              <input
+                type="checkbox"
+                id={`${field}-all`}
+                checked={move.moves.length === preview.cases.length}
+                onChange={(event) => setMoving(new Set(event.target.checked ? preview.cases.map(groupKey) : []))}
+              />
+              <label htmlFor={`${field}-all`}>{t('Chuyển tất cả', 'Move all')}</label>
+            </div>
             <table className="cards">
               <thead>
                 <tr>
@@ -400,6 +407,14 @@ function GroupRow({
             {t(`${number(group.becomeOverdue)} hồ sơ thành quá hạn`, `${number(group.becomeOverdue)} become overdue`)}
           </strong>
         )}
+        {Object.entries(group.passed ?? {}).map(([step, count]) => (
+          <p key={step} className="soon-ink">
+            {t(
+              `${number(count)} hồ sơ đã qua chỗ của bước mới “${step}” và sẽ không làm bước này.`,
+              `${number(count)} have passed the new step “${step}”, and will skip it.`,
+            )}
+          </p>
+        ))}
       </td>
     </tr>
   );

@@ -20,6 +20,7 @@ import type { Mark } from '../picture/svg';
 import { day, t, words } from '../words/say';
 import { Beside } from './Beside';
 import { Interrupt } from './Interrupt';
+import { RunTo } from './RunTo';
 import { Stories } from './Stories';
 import { beginning, branchesOf, rewound, withStep, wordsOf } from './story';
 import { Work } from './Work';
@@ -323,6 +324,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
                   </button>
                 </form>
               </div>
+              <RunTo workflow={workflow} kinds={surroundings.kinds} simulation={simulation} busy={busy} act={act} />
             </section>
             {simulation.case !== null && simulation.case.state !== 'running' && (
               <div className="note">

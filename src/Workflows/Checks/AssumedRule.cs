@@ -10,6 +10,8 @@ internal sealed class AssumedRule : DefinitionCheck
 
     internal override bool OnlyWarns => true;
 
+    internal override bool IsAboutOffice => true;
+
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
         UnknownRule
             .Named(drawing)

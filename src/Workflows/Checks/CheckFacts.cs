@@ -20,6 +20,9 @@ public sealed record CheckFacts(
     /// <summary>The texts of printed papers by name.</summary>
     public IReadOnlyDictionary<string, PaperTemplate>? Templates { get; init; }
 
+    /// <summary>The same templates as text. With them, the limits of a paper that is reworded in its drawing are checked.</summary>
+    public TemplateTexts? TemplateTexts { get; init; }
+
     /// <summary>Returns the display name of a template, or null if it has none.</summary>
     public Func<string, Text?> TemplateName { get; init; } = _ => null;
 

@@ -1,4 +1,5 @@
 using Procedures.Definitions;
+using Procedures.Steps;
 
 namespace Procedures.Checks;
 
@@ -13,6 +14,7 @@ internal sealed class DeadlineMissing : DefinitionCheck
         drawing
             .Steps.Where(step =>
                 step is { Deadline: null, Campaign.Until: null } or { Deadline: null, Campaign: null }
+                && !OpensCase(drawing.Definition, step)
                 && drawing.Reachable.Contains(step.Id)
                 && !drawing.Definition.Spans.Any(span => !span.Watch && Covers(drawing, span, step.Id))
             )
@@ -24,6 +26,14 @@ internal sealed class DeadlineMissing : DefinitionCheck
                     $"{At(step).En} has no deadline; nobody is reminded when it waits for long."
                 )
             );
+
+    /// <summary>Nobody waits for the form with which somebody opens a case.</summary>
+    private static bool OpensCase(Definition definition, HumanStep step) =>
+        step is Intake
+        && (
+            definition.First == step.Id
+            || definition.Lines.Any(line => line.From == definition.First && line.To == step.Id)
+        );
 
     private static bool Covers(Drawing drawing, Span span, string step) =>
         (span.StartsAt is null || drawing.CanReach(span.StartsAt, step))

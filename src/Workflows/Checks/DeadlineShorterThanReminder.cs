@@ -5,7 +5,10 @@ using Procedures.Steps;
 
 namespace Procedures.Checks;
 
-/// <summary>Finds a deadline so short that a reminder would be due before the deadline starts.</summary>
+/// <summary>
+/// Finds a reminder that is typed at a step and would be due before the deadline starts.
+/// A ladder serves deadlines of all lengths, so its early reminders are no defect of a drawing.
+/// </summary>
 internal sealed class DeadlineShorterThanReminder : DefinitionCheck
 {
     public override string Id => "deadline-shorter-than-reminder";
@@ -14,67 +17,29 @@ internal sealed class DeadlineShorterThanReminder : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
-        IEnumerable<(string? Node, string Path, Duration? Allowed, IEnumerable<LadderRung> Rungs)> deadlines =
-        [
-            .. drawing
-                .Steps.Where(step => step.Deadline is not null)
-                .SelectMany(step => Of(drawing, step, step.Deadline!)),
-            .. drawing
-                .Definition.Spans.Index()
-                .Select(span =>
-                    (
-                        (string?)null,
-                        $"spans[#{span.Index}].rule",
-                        LengthOf(drawing, span.Item.Rule),
-                        RungsOf(drawing, span.Item.Ladder)
-                    )
-                ),
-        ];
-        foreach (var (node, path, length, rungs) in deadlines)
+        foreach (var step in drawing.Steps)
         {
-            if (length is not { } allowed)
+            if (step.Deadline is not { Remind: { } days } deadline || ShortestOf(drawing, deadline) is not { } allowed)
                 continue;
-            if (
-                rungs
-                    .Where(rung => rung.Offset < 0)
-                    .Select(rung => new Duration(-rung.Offset, rung.Unit))
-                    .Where(before => WorkingDays.Of(before) >= WorkingDays.Of(allowed))
-                    .MinBy(WorkingDays.Of)
-                is not { } early
-            )
+            var early = Ladder
+                .Of(days)
+                .Rungs.Where(rung => rung.Offset < 0)
+                .Select(rung => new Duration(-rung.Offset, rung.Unit))
+                .Where(before => WorkingDays.Of(before) >= WorkingDays.Of(allowed))
+                .MinBy(WorkingDays.Of);
+            if (early is null)
                 continue;
             yield return Warning(
-                node,
-                path,
-                $"{At(drawing, node).Vi}: thời hạn {allowed.Vi} không dài hơn mốc nhắc trước {early.Vi}, nên lần nhắc đó không đến.",
-                $"{At(drawing, node).En}: the deadline of {allowed.En} is no longer than the reminder {early.En} before it, which will not go out."
+                step.Id,
+                deadline.Lasts.IsEmpty ? "deadline.rule" : "deadline.lasts",
+                $"{At(step).Vi}: thời hạn {allowed.Vi} không dài hơn mốc nhắc trước {early.Vi}, nên lần nhắc đó không đến.",
+                $"{At(step).En}: the deadline of {allowed.En} is no longer than the reminder {early.En} before it, which will not go out."
             );
         }
     }
 
-    private static IEnumerable<(string?, string, Duration?, IEnumerable<LadderRung>)> Of(
-        Drawing drawing,
-        HumanStep step,
-        StepDeadline deadline
-    )
-    {
-        var rungs = deadline.Remind is { } days ? Ladder.Of(days).Rungs : RungsOf(drawing, deadline.Ladder);
-        return deadline.Lasts.IsEmpty
-            ? [(step.Id, "deadline.rule", LengthOf(drawing, deadline.Rule), rungs)]
-            :
-            [
-                (
-                    step.Id,
-                    "deadline.lasts",
-                    deadline.Lasts.Select(length => length.Length).MinBy(WorkingDays.Of),
-                    rungs
-                ),
-            ];
-    }
-
-    private static Duration? LengthOf(Drawing drawing, string? rule) =>
-        (drawing.Facts.Rule(rule)?.Content as DurationRule)?.Duration;
-
-    private static ImmutableArray<LadderRung> RungsOf(Drawing drawing, string? ladder) =>
-        drawing.Facts.Rule(ladder)?.Content is LadderRule { Ladder.Rungs: var rungs } ? rungs : [];
+    private static Duration? ShortestOf(Drawing drawing, StepDeadline deadline) =>
+        deadline.Lasts.IsEmpty
+            ? (drawing.Facts.Rule(deadline.Rule)?.Content as DurationRule)?.Duration
+            : deadline.Lasts.Select(length => length.Length).MinBy(WorkingDays.Of);
 }

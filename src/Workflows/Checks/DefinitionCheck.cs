@@ -17,6 +17,9 @@ public abstract class DefinitionCheck
     /// <summary>True if the check reports only warnings, never errors.</summary>
     internal virtual bool OnlyWarns => false;
 
+    /// <summary>True if the check finds a state of the office, which no edit of the drawing mends.</summary>
+    internal virtual bool IsAboutOffice => false;
+
     /// <summary>Returns all problems of this kind. Never throws for a definition that could be read, however broken it is.</summary>
     public abstract IEnumerable<DefinitionProblem> Find(Drawing drawing);
 

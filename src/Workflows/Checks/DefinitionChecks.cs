@@ -40,6 +40,7 @@ public static class DefinitionChecks
         new UnknownFeed(),
         new UnknownPaper(),
         new UnknownTemplate(),
+        new UnknownBracket(),
         new EmptyPaper(),
         new UnfitGrades(),
         new UnknownSheetField(),
@@ -65,6 +66,14 @@ public static class DefinitionChecks
     /// <summary>Returns the problems, errors first. Their paths point into the step's JSON or into the procedure's own properties.</summary>
     public static ImmutableArray<DefinitionProblem> Run(WorkflowDocument document, CheckFacts facts) =>
         Run(document, facts, All);
+
+    /// <summary>Only what an edit of the drawing can mend. Vacant posts and assumed rule values belong to the office.</summary>
+    public static ImmutableArray<DefinitionProblem> Defects(WorkflowDocument document, CheckFacts facts) =>
+        Run(document, facts, All.Where(check => !check.IsAboutOffice));
+
+    /// <summary>Only the papers whose templates do not fit the drawing.</summary>
+    public static ImmutableArray<DefinitionProblem> TemplateErrors(WorkflowDocument document, CheckFacts facts) =>
+        Run(document, facts, All.OfType<UnknownTemplate>());
 
     /// <summary>Only what blocks publishing. Checks that only warn do not run.</summary>
     public static ImmutableArray<DefinitionProblem> Errors(WorkflowDocument document, CheckFacts facts) =>

@@ -26,7 +26,7 @@ internal sealed class EmptyPaper : DefinitionCheck
     private static bool IssuesEmptyPaper(HumanStep step) =>
         step.Issues is { Wording: { } wording }
             ? string.IsNullOrWhiteSpace(wording.Body)
-            : step.Issues is { Template: null or TemplateTexts.Plain } paper
+            : step.Issues is { Html: null, Template: null or TemplateTexts.Plain } paper
                 && step.Fields.All(field =>
                     field.Id == paper.NumberField || field.Id == paper.DateField || field.Type == FieldType.File
                 );

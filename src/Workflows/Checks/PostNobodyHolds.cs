@@ -10,6 +10,8 @@ internal sealed class PostNobodyHolds : DefinitionCheck
 
     internal override bool OnlyWarns => true;
 
+    internal override bool IsAboutOffice => true;
+
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         if (drawing.Facts is not { Organisations: { } directory, Today: { } today })

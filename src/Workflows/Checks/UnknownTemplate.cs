@@ -10,6 +10,11 @@ namespace Procedures.Checks;
 /// </summary>
 internal sealed class UnknownTemplate : DefinitionCheck
 {
+    private static readonly Text Remedy = new(
+        "Đề nghị bỏ trường này khỏi mẫu ở trang Quy định, mục Mẫu văn bản, hoặc sửa lời văn ngay tại bước.",
+        "Remove the field from the template under Rules, Templates of papers, or reword the paper at its step."
+    );
+
     public override string Id => "unknown-template";
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
@@ -34,7 +39,7 @@ internal sealed class UnknownTemplate : DefinitionCheck
                     )
             ),
             .. drawing
-                .Papers.Where(paper => paper.Paper.Template is not null)
+                .Papers.Where(paper => paper.Paper is { Template: not null, Html: null })
                 .SelectMany(paper =>
                     InTemplate(
                         drawing,
@@ -46,6 +51,9 @@ internal sealed class UnknownTemplate : DefinitionCheck
                 ),
             .. drawing.Papers.SelectMany(paper =>
                 InWording(definition, paper.Node, $"{paper.Path}.wording.text", paper.Paper)
+            ),
+            .. drawing.Papers.SelectMany(paper =>
+                InHtml(drawing, (paper.Node, $"{paper.Path}.html", paper.Paper), templates)
             ),
             .. Sent(definition)
                 .Where(sent =>
@@ -113,6 +121,36 @@ internal sealed class UnknownTemplate : DefinitionCheck
         );
     }
 
+    private IEnumerable<DefinitionProblem> InHtml(
+        Drawing drawing,
+        (string? Node, string Path, PrintedPaper Paper) of,
+        IReadOnlyDictionary<string, PaperTemplate> templates
+    )
+    {
+        var (node, path, paper) = of;
+        if (paper.Html is not { } html)
+            return [];
+        var name = paper.Template ?? TemplateTexts.Plain;
+        if (drawing.Facts.TemplateTexts?.With(name, html).Fault(name) is { } unprintable)
+            return [ErrorOf(unprintable)];
+        var template = PaperTemplate.Read(html);
+        var unknown = template
+            .Places.Where(place => !PaperWords.Knows(drawing.Definition, paper, place))
+            .Select(place => new TemplateFault(
+                place.Line,
+                $"quy trình không có trường [{place.Path}]. Đề nghị xóa đi hoặc chèn trường khác.",
+                $"the procedure has no field [{place.Path}]. Remove it, or insert another."
+            ));
+        return
+        [
+            .. template.Faults.Concat(TemplateHtml.Faults(html)).Concat(unknown).Select(ErrorOf),
+            .. template.Parts.SelectMany(part => InTemplate(drawing, of, part.Name, templates, [])),
+        ];
+
+        DefinitionProblem ErrorOf(TemplateFault fault) =>
+            Error(node, path, $"Văn bản “{paper.Name.Vi}”: {fault.Vi}", $"The paper “{paper.Name.En}”: {fault.En}");
+    }
+
     private IEnumerable<DefinitionProblem> InTemplate(
         Drawing drawing,
         (string? Node, string Path, PrintedPaper Paper) of,
@@ -150,8 +188,8 @@ internal sealed class UnknownTemplate : DefinitionCheck
             yield return Error(
                 node,
                 path,
-                $"Mẫu “{called.Vi}” của văn bản “{paper.Name.Vi}”, dòng {place.Line}: không có trường {{{{{place.Path}}}}}.",
-                $"Template “{called.En}” of the paper “{paper.Name.En}”, line {place.Line}: there is no field {{{{{place.Path}}}}}."
+                $"Mẫu “{called.Vi}” của văn bản “{paper.Name.Vi}”, dòng {place.Line}: không có trường {{{{{place.Path}}}}}. {Remedy.Vi}",
+                $"Template “{called.En}” of the paper “{paper.Name.En}”, line {place.Line}: there is no field {{{{{place.Path}}}}}. {Remedy.En}"
             );
         foreach (var problem in template.Parts.SelectMany(part => InTemplate(drawing, of, part.Name, templates, seen)))
             yield return problem;

@@ -88,6 +88,9 @@ public sealed record Definition
     /// <summary>The nodes as the file has them.</summary>
     internal DrawnNodes Sources { get; init; }
 
+    /// <summary>A file of rule values, posts and templates that replace the office's when this version is published.</summary>
+    public JsonElement? Overrides { get; init; }
+
     /// <summary>The lines in the order of the file.</summary>
     public required ImmutableArray<Line> Lines { get; init; }
 

@@ -104,6 +104,7 @@ internal sealed class DefinitionReader(Source source)
                     .Select(step => step.Issues!.PrintedAt(step.Id)),
                 .. Procedure["papers"].Items.Select(ReadPaper),
             ],
+            Overrides = Procedure["overrides"].IsNothing ? null : Procedure["overrides"].Json.Clone(),
             Nodes = all,
             Sources = new(
                 root["activities"].Json.ValueKind == JsonValueKind.Array ? root["activities"].Json.Clone() : default
@@ -253,6 +254,7 @@ internal sealed class DefinitionReader(Source source)
             Signs = source["signs"].Text,
             Grounds = source["grounds"].Texts,
             List = source["list"].Flag,
+            Html = source["html"].Text,
         };
     }
 

@@ -20,6 +20,8 @@ internal readonly record struct DrawnNodes(JsonElement Activities)
         "reminders",
     ];
 
+    private static readonly string[] WordsOfPaper = ["html", "wording"];
+
     /// <summary>The ids of the nodes that the next version has dropped, and of the steps whose forms it has changed.</summary>
     public static ImmutableArray<string> Redrawn(Definition version, Definition next)
     {
@@ -33,15 +35,20 @@ internal readonly record struct DrawnNodes(JsonElement Activities)
         bool IsSame(string id) =>
             before.TryGetValue(id, out var was)
             && after.TryGetValue(id, out var now)
-            && Contains(was, now)
-            && Contains(now, was);
+            && Contains(was, now, BesideTheForm)
+            && Contains(now, was, BesideTheForm);
     }
 
-    private static bool Contains(JsonElement node, JsonElement other) =>
+    private static bool Contains(JsonElement node, JsonElement other, string[] ignored) =>
         other
             .EnumerateObject()
-            .Where(part => !BesideTheForm.Contains(part.Name) && part.Value.ValueKind != JsonValueKind.Null)
-            .All(part => node.TryGetProperty(part.Name, out var own) && JsonElement.DeepEquals(own, part.Value));
+            .Where(part => !ignored.Contains(part.Name) && part.Value.ValueKind != JsonValueKind.Null)
+            .All(part => node.TryGetProperty(part.Name, out var own) && HasSame(own, part));
+
+    private static bool HasSame(JsonElement own, JsonProperty part) =>
+        part is { Name: "document", Value.ValueKind: JsonValueKind.Object } && own.ValueKind == JsonValueKind.Object
+            ? Contains(own, part.Value, WordsOfPaper)
+            : JsonElement.DeepEquals(own, part.Value);
 
     private Dictionary<string, JsonElement> ById()
     {

@@ -1,3 +1,5 @@
+using Procedures.Definitions;
+
 namespace Procedures.Papers;
 
 /// <summary>
@@ -40,11 +42,24 @@ public sealed record PrintedPaper(string Code, Text Name, ImmutableArray<string>
     /// <summary>Words that are written in the drawing, in place of a template.</summary>
     public PaperWording? Wording { get; init; }
 
+    /// <summary>The text of its template, as reworded in the drawing. It replaces the text of <see cref="Template"/> for this paper.</summary>
+    public string? Html { get; init; }
+
     /// <summary>Ground: the row of the competence table.</summary>
     public const string ByCompetence = "competence";
 
     /// <summary>Issuer: the organisation whose body voted.</summary>
     public const string Body = "body";
+
+    /// <summary>Returns the template text that the drawing itself holds; null if the paper uses a template of the office.</summary>
+    public string? OwnTextIn(Definition definition) =>
+        Wording?.ToTemplate(PaperWording.FieldsOf(definition, this)) ?? Html;
+
+    /// <summary>Finds the same paper in another version of its procedure.</summary>
+    public PrintedPaper? In(Definition version) =>
+        version.Papers.FirstOrDefault(other =>
+            other.Code == Code && other.Of.SequenceEqual(Of) && other.Outcomes.SequenceEqual(Outcomes)
+        );
 
     public bool IsOf(string step, string outcome) =>
         Of.Contains(step) && (Outcomes.IsEmpty || Outcomes.Contains(outcome));

@@ -160,7 +160,7 @@ public sealed partial class TemplateKind : OwnKind
         var by = new Dictionary<string, bool> { [key] = true };
         return drawn.SelectMany(definition =>
             definition
-                .Papers.Where(paper => paper.Wording is null && Takes(paper.Template ?? TemplateTexts.Plain))
+                .Papers.Where(paper => paper.Wording is null && TemplatesOf(paper).Any(Takes))
                 .Select(paper => (definition, paper))
         );
 
@@ -173,9 +173,18 @@ public sealed partial class TemplateKind : OwnKind
         }
     }
 
+    /// <summary>A paper that is reworded in its drawing uses only the shared parts that its text includes.</summary>
+    private static IEnumerable<string> TemplatesOf(PrintedPaper paper) =>
+        paper.Html is { } html
+            ? PaperTemplate.Read(html).Parts.Select(part => part.Name)
+            : [paper.Template ?? TemplateTexts.Plain];
+
+    /// <summary>Whether a text has only the tags of a paper's layout: no script, picture, link or style.</summary>
+    public static bool IsPlainHtml(string text) => TemplateHtml.Faults(text).IsEmpty;
+
     public override IEnumerable<UsedAt> UsedIn(Drawing drawing, string key) =>
         drawing
-            .Papers.Where(paper => paper.Paper.Template == key)
+            .Papers.Where(paper => paper.Paper.Template == key && paper.Paper.Html is null)
             .Select(paper => new UsedAt(paper.Node, paper.Paper.Name));
 
     public override IReadOnlyDictionary<string, ImmutableArray<Stretch>>? ReadFile(string name, string text) =>

@@ -148,6 +148,7 @@ public static class DefinitionChanges
                     $"Who may open a case: {People(after.Start.Who, english: true)} instead of {People(before.Start.Who, english: true)}."
                 );
             Members("dossier", "code", "giấy tờ", "paper");
+            Members("papers", "code", "văn bản in ra", "printed paper");
             foreach (var span in after.Spans)
             {
                 var was = before.Spans.FirstOrDefault(each => each.Id == span.Id);

@@ -28,6 +28,11 @@ public sealed partial class ScenarioRun
             current = called;
     }
 
+    /// <summary>If the case only waits for a day, moves the clock until there is work again.</summary>
+    private bool PassesWait() =>
+        Current.State.Deadlines.Values.Any(deadline => deadline.IsWait)
+        && Province.AdvanceUntil("task", Province.Today.AddYears(MostYears)) is not null;
+
     /// <summary>After years of waiting in vain, returns the run as it was before the wait, with the failure added.</summary>
     private ScenarioRun BeforeWaiting(ScenarioRun stood)
     {

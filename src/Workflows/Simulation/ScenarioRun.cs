@@ -277,6 +277,8 @@ public sealed partial class ScenarioRun
             {
                 if (Current.WorkItemOf(step.To!) is not null)
                     return;
+                if (step.Until is "task" && PassesWait())
+                    continue;
                 throw new InvalidOperationException(
                     $"waits at {string.Join(", ", Current.State.Tokens.Values.Select(token => token.Node + (token.Fault is { } fault ? $" ({fault})" : "")))} ({Current.State.Status} {Current.State.Outcome})"
                 );

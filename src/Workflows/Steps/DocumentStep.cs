@@ -126,6 +126,7 @@ internal static class DocumentKind
             Grounds = source["grounds"].Texts,
             List = source["list"].Flag,
             Wording = PaperWording.Read(source["wording"]),
+            Html = source["html"].Text,
         };
         return StepReader.Human(
             activity,

@@ -37,6 +37,9 @@ public sealed record IssuedDocument(
     /// <summary>Words that are written in the drawing, in place of a template.</summary>
     public PaperWording? Wording { get; init; }
 
+    /// <summary>The text of its template, as reworded in the drawing. It replaces the text of <see cref="Template"/> for this paper.</summary>
+    public string? Html { get; init; }
+
     internal PrintedPaper PrintedAt(string step) =>
         new(Code, Name, [step], Template)
         {
@@ -49,6 +52,7 @@ public sealed record IssuedDocument(
             Grounds = Grounds,
             List = List,
             Wording = Wording,
+            Html = Html,
         };
 
     /// <summary>The fields for the number and the date, if the form asks for them. For rows, the drawing defines these fields.</summary>

@@ -43,6 +43,9 @@ public sealed record StepKind
     public ImmutableArray<Outcome> Outcomes { get; init; } = [];
     public bool DrawsOutcomes { get; init; }
 
+    /// <summary>The parts in which such a step can be done. A field or an assignee may belong to one of them.</summary>
+    public ImmutableArray<Part> Parts { get; init; } = [];
+
     /// <summary>
     /// The paths that the designer offers for such a step besides its drawn fields: the kind's own fields that other steps read, and its
     /// computed values, including those for each item of a drawn list.

@@ -63,6 +63,67 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
     }
 
     [Fact]
+    public async Task What_a_bundle_replaces_is_tried_published_and_taken_back_with_the_drawing()
+    {
+        await ExportAsync("together");
+        await EnterAsync(target, Rule("sla.together", days: 9), Template("together", "<p>Của xã</p>"));
+        await target.SaveAsync(Editing.SmallDrawing(id, name: id), publish: true).SavedAsync();
+        string[] replaced = ["rule/sla.together", "template/together"];
+        var path = $"/api/designer/procedures/{id}";
+
+        await ImportAsync(await PreviewAsync(), withPublication: true).JsonAsync();
+        (await DifferingAsync()).ShouldBe(replaced, ignoreOrder: true);
+        (await PassesAsync()).ShouldBeTrue("the draft is tried with its own rule");
+        (await DescribedAsync()).ShouldBe(2);
+
+        await PublishAsync().JsonAsync();
+        (await DifferingAsync()).ShouldBeEmpty();
+
+        await target.PostAsJsonAsync($"{path}/publications/undo", new { }).JsonAsync();
+        (await DifferingAsync()).ShouldBe(replaced, ignoreOrder: true);
+        (await PreviewAsync()).Single(item => item.Text("id") == replaced[1]).Text("here").ShouldBe("Của xã");
+
+        await PublishAsync().JsonAsync();
+        await EnterAsync(target, Rule("sla.together", days: 7));
+        (await DescribedAsync()).ShouldBe(0, "a later draft does not enter the bundle again");
+
+        async Task<IEnumerable<string>> DifferingAsync() =>
+            (await PreviewAsync()).Where(item => !Is(item, "same")).Select(item => item.Text("id"));
+
+        async Task<int> DescribedAsync() =>
+            (await target.PostAsJsonAsync($"{path}/publication-preview", new { }).JsonAsync())
+                .Items("changes")
+                .Count(change => change.GetProperty("text").Sentence().Contains("cho mọi quy trình"));
+    }
+
+    [Fact]
+    public async Task A_publication_that_brings_a_rule_about_restricted_cases_waits_for_a_second_person()
+    {
+        await ExportAsync("brought");
+        var content = new { kind = "count", count = 3 };
+        Entries.Add(
+            Entry(
+                "rule",
+                "stats.small-group",
+                new
+                {
+                    content,
+                    vi = "3 người",
+                    en = "3 people",
+                }
+            )
+        );
+        await ImportAsync(await PreviewAsync(), withPublication: true).JsonAsync();
+
+        var answer = await (await PublishAsync()).Content.ReadFromJsonAsync<JsonElement>();
+
+        answer.Text("code").ShouldBe("awaits-approval");
+        (await OverridesAsync()).ShouldNotContain("3 people");
+        await importing.ApproveAsync(await importing.NewestRequestAsync());
+        (await OverridesAsync()).ShouldContain("3 people");
+    }
+
+    [Fact]
     public async Task A_provincial_value_counts_as_replacing_the_shipped_rule()
     {
         await ExportAsync("scoped");
@@ -223,6 +284,13 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
         bundle = JsonObject.Create(await source.PostAsJsonAsync($"{Bundles}/export", new { definition }).JsonAsync())!;
     }
 
+    private async Task<HttpResponseMessage> PublishAsync()
+    {
+        var path = $"/api/designer/procedures/{id}";
+        var revision = (await target.GetAsync($"{path}/versions").JsonAsync()).Items()[0].GetProperty("revision");
+        return await target.PostAsJsonAsync($"{path}/publications", new { revision, reason = "Nhập từ tỉnh" });
+    }
+
     private async Task SaveScenarioAsync(HttpClient office, string story)
     {
         var body = new { scenario = JsonNode.Parse(story) };
@@ -232,7 +300,7 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
     private async Task<JsonElement[]> PreviewAsync() =>
         (await target.PostAsJsonAsync($"{Bundles}/preview", new { definitionId = id, bundle }).JsonAsync()).Items();
 
-    private Task<HttpResponseMessage> ImportAsync(IEnumerable<JsonElement> items)
+    private Task<HttpResponseMessage> ImportAsync(IEnumerable<JsonElement> items, bool withPublication = false)
     {
         var chosen = items.ToDictionary(item => item.Text("id"), item => item.Text("revision"));
         return target.PostAsJsonAsync(
@@ -242,6 +310,7 @@ public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importi
                 definition,
                 bundle,
                 chosen,
+                withPublication,
             }
         );
     }

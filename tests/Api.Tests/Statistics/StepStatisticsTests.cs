@@ -43,6 +43,17 @@ public sealed class StepStatisticsTests(AHost host) : IClassFixture<AHost>
         statistics.Items("steps").Single(each => each.Text("step") == step);
 
     [Fact]
+    public async Task The_totals_count_the_work_of_every_step_that_is_not_restricted()
+    {
+        await CasesAsync("totals", drawing => drawing.Step("decide")["class"] = "C");
+        var administrator = await host.AdministratorAsync();
+
+        var totals = await administrator.GetStringAsync("/api/statistics/step-totals?procedure=totals");
+
+        totals.ShouldBe("""[{"step":"request","done":2,"open":1,"late":0,"medianWorkingDays":0}]""");
+    }
+
+    [Fact]
     public async Task They_tell_how_long_each_step_took_and_how_often_it_was_late()
     {
         await CasesAsync("heat");

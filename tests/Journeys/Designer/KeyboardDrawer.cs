@@ -458,7 +458,10 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         );
         await FillAsync("Nhiều nhất", field["maxItems"]);
         await RowsInsideAsync("Thêm cột", field["fields"], FieldAsync);
-        await TickAsync("Được chọn ngày trong tương lai", field["future"]);
+        await TickAsync(
+            "Được chọn ngày trong tương lai",
+            field["future"] ?? ((string?)field["type"] == "date" ? false : null)
+        );
         var number = field["type"]!.GetValue<string>() == "number";
         await BoundsAsync(number ? "Không nhỏ hơn" : "Không trước", field["notBefore"]);
         await BoundsAsync(number ? "Không lớn hơn" : "Không sau", field["notAfter"]);

@@ -235,6 +235,8 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
             if (Text(field["type"]) != "text")
                 await SelectAsync($"{item}.type", field["type"]);
             await MoreAsync(item);
+            if (Text(field["type"]) == "date" && field["future"] is null)
+                await CheckAsync($"{item}.future", false);
             await TextAsync($"{item}.id", field["id"]);
             await WordsAsync($"{item}.help", field["help"]);
             foreach (var (option, words) in Items($"{item}.options", field["options"]))

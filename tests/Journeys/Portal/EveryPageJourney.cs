@@ -149,6 +149,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             ("/closings", null),
             ("/administration/health", null),
             ("/administration/trouble", null),
+            ("/administration/vacancies", null),
             ("/administration/outbox", null),
             ("/administration/systems", null),
             ("/administration/systems/new", null),

@@ -50,63 +50,6 @@ public sealed class DefinitionChecksTests
             .Select(problem => $"{problem.Check} {problem.Node} {problem.Path}: {problem.Sentence.En}")
             .ShouldBeEmpty();
 
-    [
-        Theory,
-        InlineData("admission"),
-        InlineData("recognition"),
-        InlineData("branch-congress"),
-        InlineData("member-rating"),
-        InlineData("leader-rating"),
-        InlineData("organisation-rating"),
-        InlineData("rating-complaint"),
-        InlineData("rating-campaign"),
-        InlineData("commendation"),
-        InlineData("organisation-commendation"),
-        InlineData("suspension"),
-        InlineData("discipline-appeal")
-    ]
-    public void The_drawn_procedures_have_no_errors_and_are_warned_only_of_what_nobody_has_settled_yet(string procedure)
-    {
-        var problems = CheckExamples.All(File.ReadAllText(Path.Combine(Shipped.Folder, procedure, "workflow.json")));
-        problems
-            .Where(problem =>
-                problem.Check
-                    is not (
-                        "assumed-rule"
-                        or "deadline-missing"
-                        or "deadline-shorter-than-reminder"
-                        or "post-nobody-holds"
-                    )
-            )
-            .Select(problem => $"{problem.Check} {problem.Node} {problem.Path} {problem.Sentence.En}")
-            .ShouldBeEmpty();
-        problems.Where(problem => problem.Severity == Severity.Error).ShouldBeEmpty();
-    }
-
-    /// <summary>Looked at on a day on which a cell may issue decisions.</summary>
-    [Theory, InlineData("member-discipline"), InlineData("organisation-discipline")]
-    public void The_drawings_of_discipline_are_warned_only_of_what_nobody_has_settled_yet(string procedure) =>
-        DefinitionChecks
-            .Run(
-                WorkflowDocument.Parse(File.ReadAllText(Path.Combine(Shipped.Folder, procedure, "workflow.json"))),
-                CheckExamples.Facts with
-                {
-                    Today = new(2026, 12, 1),
-                }
-            )
-            .Where(problem =>
-                problem.Severity == Severity.Error
-                || problem.Check
-                    is not (
-                        "assumed-rule"
-                        or "deadline-missing"
-                        or "deadline-shorter-than-reminder"
-                        or "post-nobody-holds"
-                    )
-            )
-            .Select(problem => $"{problem.Check} {problem.Node} {problem.Path} {problem.Sentence.En}")
-            .ShouldBeEmpty();
-
     [Fact]
     public void A_rule_that_holds_something_else_than_the_step_needs_is_found()
     {

@@ -12,15 +12,6 @@ public sealed partial class DrawnProceduresTests
 {
     private static readonly DateOnly Today = new(2026, 12, 1);
 
-    // what nobody has settled yet
-    private static readonly string[] Open =
-    [
-        "assumed-rule",
-        "deadline-missing",
-        "deadline-shorter-than-reminder",
-        "post-nobody-holds",
-    ];
-
     // days of other bodies, and of reminders that no rule sets
     private static readonly string[] SayNumbers = ["suspension", "thematic-meeting"];
 
@@ -35,10 +26,11 @@ public sealed partial class DrawnProceduresTests
     public static TheoryData<string> Procedures() => [.. Shipped.Definitions.Select(one => one.Id)];
 
     [Theory, MemberData(nameof(Procedures))]
-    public void A_drawing_has_no_error_and_no_warning_but_of_what_nobody_has_settled_yet(string procedure) =>
-        DefinitionChecks
-            .Run(WorkflowDocument.Parse(Text(procedure)), Facts)
-            .Where(problem => problem.Severity == Severity.Error || !Open.Contains(problem.Check))
+    public void A_drawing_has_no_error_and_no_warning(string procedure) =>
+        new[] { new DateOnly(2026, 1, 5), Today }
+            .SelectMany(day =>
+                DefinitionChecks.Defects(WorkflowDocument.Parse(Text(procedure)), Facts with { Today = day })
+            )
             .Select(problem => $"{problem.Check} {problem.Node} {problem.Path}: {problem.Sentence.En}")
             .ShouldBeEmpty();
 

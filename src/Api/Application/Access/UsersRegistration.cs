@@ -37,6 +37,7 @@ internal static class UsersRegistration
             configuration.NamesIdentityProvider()
         ));
         services.AddSingleton<PostQueries>();
+        services.AddSingleton<VacancyQueries>();
         return services;
     }
 }

@@ -2,7 +2,6 @@ using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
-using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Running;
 
@@ -24,6 +23,7 @@ public sealed record DefinitionResult(StoredDefinition? Stored, Refusal? Refusal
 public sealed class DefinitionWork(
     DefinitionVersionStore versions,
     ReferenceDataCache referenceData,
+    DraftChecks checks,
     Retiring retiring,
     VersionInForce inForce
 )
@@ -148,14 +148,7 @@ public sealed class DefinitionWork(
     }
 
     /// <summary>The errors that keep a drawing from being published.</summary>
-    public ImmutableArray<DefinitionProblem> Errors(string json) => Errors(json, referenceData);
-
-    internal static ImmutableArray<DefinitionProblem> Errors(string json, ReferenceDataCache referenceCache) =>
-        [
-            .. DefinitionChecks
-                .Run(WorkflowDocument.Parse(json), referenceCache.CheckFacts())
-                .Where(problem => problem.Severity == Severity.Error),
-        ];
+    public ImmutableArray<DefinitionProblem> Errors(string json) => checks.Errors(WorkflowDocument.Parse(json));
 
     /// <summary>Retires the procedure, so that it starts no new cases. If it is retired already, nothing changes.</summary>
     /// <param name="reason">Studio asks for no reason, so this says where the act was done</param>

@@ -17,6 +17,8 @@ public static class DesigningRegistration
             .AddSingleton<PublishingWork>()
             .AddSingleton<VersionComparison>()
             .AddSingleton<Patterns>()
+            .AddSingleton<DraftChecks>()
+            .AddSingleton<DraftPapers>()
             .AddSingleton<BundleExport>()
             .AddSingleton<BundleImport>()
             .AddSingleton<ScenarioReview>()

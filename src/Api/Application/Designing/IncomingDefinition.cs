@@ -138,6 +138,15 @@ public sealed class IncomingDefinition
         DefinitionId = id;
     }
 
+    /// <summary>Sets a property of the procedure as a whole. Null removes it.</summary>
+    internal void SetInProcedure(string property, JsonNode? value)
+    {
+        var procedure = (Json["customProperties"] as JsonObject)?["procedure"] as JsonObject;
+        procedure?.Remove(property);
+        if (value is not null)
+            procedure?.Add(property, value);
+    }
+
     /// <summary>The drawing as it is stored under a version.</summary>
     public string Write(string definitionId, string versionId, int version)
     {

@@ -1,14 +1,13 @@
 using Procedures.Api.Application.Designing.Simulator;
-using Procedures.Api.Application.Systems;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Publishing;
 using Procedures.Rules;
 using Procedures.Running;
 
@@ -25,7 +24,12 @@ public sealed record GroupView(
     int Count,
     int BecomeOverdue,
     bool Vanished
-);
+)
+{
+    /// <summary>The names of the new steps that these cases have passed, each with the number of cases that would skip it.</summary>
+    public ImmutableSortedDictionary<string, int> Passed { get; init; } =
+        ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal);
+}
 
 /// <param name="Running">all open cases that the viewer may know of and that are on another version</param>
 public sealed record PreviewView(
@@ -61,7 +65,7 @@ public sealed class PublishingWork(
     DefinitionVersionStore versions,
     PublicationStore publications,
     ReferenceDataCache referenceData,
-    Connections connections,
+    DraftChecks checks,
     CaseRunner runner,
     CaseDryRun dryRuns,
     CaseClock clock,
@@ -108,6 +112,7 @@ public sealed class PublishingWork(
         if (next.Id != procedure || current.Definitions.Find(next.VersionId) is not null)
             next = next with { Id = procedure, VersionId = "draft" };
         var groups = new Dictionary<CaseGroup, (GroupView View, int Count, int Overdue)>();
+        var passed = new PassedSteps(next);
         var running = 0;
         await foreach (
             var (state, shown) in OpenStatesAsync(
@@ -123,6 +128,9 @@ public sealed class PublishingWork(
             running++;
             var group = GroupOf(state, from);
             var (view, count, overdue) = groups.GetValueOrDefault(group, (NewGroup(group, from, next, language), 0, 0));
+            string[] places = [.. PlacesOf(state, from).Select(place => mapping.GetValueOrDefault(place, place))];
+            foreach (var name in passed.Of(from, places).Select(step => step.Label.In(language)).Distinct())
+                view = view with { Passed = view.Passed.SetItem(name, view.Passed.GetValueOrDefault(name) + 1) };
             groups[group] = (
                 view,
                 count + 1,
@@ -131,28 +139,11 @@ public sealed class PublishingWork(
         }
         var published = current.Definitions.LatestDrawn(procedure);
         var before = published is null ? null : await versions.JsonAsync(published.VersionId, cancel);
-        var problems = DefinitionChecks.Run(
-            document,
-            referenceData.CheckFacts(clock.Today) with
-            {
-                Connections = connections.Ids,
-            }
-        );
+        var problems = checks.Defects(document);
         var canRun = problems.All(problem => problem.Severity != Severity.Error);
         return (
             new PreviewView(
-                before is null
-                    ?
-                    [
-                        new ChangeView(
-                            null,
-                            new TextView(
-                                "Quy trình mới, chưa có phiên bản nào được công bố.",
-                                "A new procedure; no version of it was published."
-                            )
-                        ),
-                    ]
-                    : comparison.Between(WorkflowDocument.Parse(before), document),
+                comparison.OfDraft(before is null ? null : WorkflowDocument.Parse(before), document),
                 [.. problems.Select(CheckView.Of)],
                 [
                     .. groups
@@ -514,17 +505,18 @@ public sealed class PublishingWork(
     }
 
     /// <summary>Returns the case's group: its first current step that is not secret, or else the last such step that it left.</summary>
-    private static CaseGroup GroupOf(CaseState state, Definition from)
+    private static CaseGroup GroupOf(CaseState state, Definition from) =>
+        new(state.DefinitionVersion, PlacesOf(state, from).FirstOrDefault());
+
+    private static IEnumerable<string> PlacesOf(CaseState state, Definition from)
     {
         var secret = from.SecretSteps();
-        return new CaseGroup(
-            state.DefinitionVersion,
-            state
-                .Tokens.Values.Where(token => token.Host is null)
-                .OrderBy(token => secret.Contains(token.Node))
-                .Select(token => secret.Contains(token.Node) ? token.From : token.Node)
-                .FirstOrDefault(step => step is not null && !secret.Contains(step))
-        );
+        return state
+            .Tokens.Values.Where(token => token.Host is null)
+            .OrderBy(token => secret.Contains(token.Node))
+            .Select(token => secret.Contains(token.Node) ? token.From : token.Node)
+            .OfType<string>()
+            .Where(step => !secret.Contains(step));
     }
 
     private static GroupView NewGroup(CaseGroup group, Definition from, Definition next, Language language) =>

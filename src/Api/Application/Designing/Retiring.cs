@@ -4,6 +4,8 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
+using Procedures.Checks;
+using Procedures.Definitions;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing;
@@ -67,7 +69,10 @@ public sealed class Retiring(
             || await versions.JsonAsync(last.Id) is not { } json
         )
             return NeverUsed;
-        if (DefinitionWork.Errors(json, referenceData) is { IsEmpty: false } errors)
+        if (
+            DefinitionChecks.Errors(WorkflowDocument.Parse(json), referenceData.CheckFacts()) is
+            { IsEmpty: false } errors
+        )
             return DefinitionRefusals.Of(errors);
         await MoveAsync(last, true, by, "procedure-used-again", reason);
         return null;

@@ -39,7 +39,8 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
         return cache[key] = await SimulateAsync(definition, paper, today, cancel);
     }
 
-    private async Task<Dictionary<string, object?>?> SimulateAsync(
+    /// <summary>The same without the cache, for a draft.</summary>
+    internal async Task<Dictionary<string, object?>?> SimulateAsync(
         Definition definition,
         PrintedPaper paper,
         DateOnly today,
@@ -147,7 +148,12 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
                         daily
                             ? new JsonObject { ["at"] = Written(today.AddMonths(1)) }
                             : new JsonObject { ["do"] = "open" },
-                        new JsonObject { ["do"] = "go", ["to"] = step.Id },
+                        new JsonObject
+                        {
+                            ["do"] = "go",
+                            ["to"] = step.Id,
+                            ["until"] = "task",
+                        },
                         done
                     ),
                 }

@@ -183,7 +183,7 @@ public sealed class TemplateTrials(
     }
 
     /// <summary>If no simulation reaches the paper, each field prints its own name.</summary>
-    private static Dictionary<string, object?> Labelled(IEnumerable<PaperField> fields)
+    internal static Dictionary<string, object?> Labelled(IEnumerable<PaperField> fields)
     {
         var words = new Dictionary<string, object?>();
         foreach (var field in fields)
@@ -200,7 +200,7 @@ public sealed class TemplateTrials(
         return words;
     }
 
-    private static TemplateFieldView View(PaperField field, Dictionary<string, object?> words, Language language) =>
+    internal static TemplateFieldView View(PaperField field, Dictionary<string, object?> words, Language language) =>
         new(
             field.Path,
             field.Label.In(language),

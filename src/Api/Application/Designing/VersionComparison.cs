@@ -1,7 +1,9 @@
+using Procedures.Api.Application.Designing.Bundles;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
+using Procedures.Papers;
 using Procedures.Publishing;
 
 namespace Procedures.Api.Application.Designing;
@@ -15,6 +17,11 @@ public sealed class VersionComparison(
     CaseClock clock
 )
 {
+    private static readonly Text NewProcedure = new(
+        "Quy trình mới, chưa có phiên bản nào được công bố.",
+        "A new procedure; no version of it was published."
+    );
+
     /// <returns>null when one of the two is no version of this procedure</returns>
     public async Task<ChangeView[]?> BetweenAsync(string procedure, string from, string to, CancellationToken cancel)
     {
@@ -29,17 +36,24 @@ public sealed class VersionComparison(
             known.Any(version => version.Id == id) ? await versions.JsonAsync(id, cancel) : null;
     }
 
-    public ChangeView[] Between(WorkflowDocument before, WorkflowDocument after)
+    /// <summary>All that a publication changes, also outside the drawing.</summary>
+    /// <param name="inForce">null for a new procedure</param>
+    public ChangeView[] OfDraft(WorkflowDocument? inForce, WorkflowDocument draft)
+    {
+        var pending = new PendingOverrides(draft.ToDefinition(), referenceData.Current, clock.Today);
+        var drawn = inForce is null ? [new(null, TextView.Of(NewProcedure))] : Between(inForce, draft);
+        return [.. drawn, .. pending.Sentences.Select(sentence => new ChangeView(null, TextView.Of(sentence)))];
+    }
+
+    public ChangeView[] Between(WorkflowDocument before, WorkflowDocument after) =>
+        [.. ChangesBetween(before, after).Select(change => new ChangeView(change.Node, TextView.Of(change.Sentence)))];
+
+    internal IEnumerable<DefinitionChange> ChangesBetween(WorkflowDocument before, WorkflowDocument after)
     {
         var current = referenceData.Current;
-        var changes = DefinitionChanges.Between(
-            before,
-            after,
-            current.Rules,
-            clock.Today,
-            current.Province,
-            current.Directory.Roles
-        );
-        return [.. changes.Select(change => new ChangeView(change.Node, TextView.Of(change.Sentence)))];
+        var templates = TemplateTexts.On(current.Shipped, current.Own, clock.Today);
+        return DefinitionChanges
+            .Between(before, after, current.Rules, clock.Today, current.Province, current.Directory.Roles)
+            .Concat(WordingChanges.Between(before.ToDefinition(), after.ToDefinition(), templates));
     }
 }

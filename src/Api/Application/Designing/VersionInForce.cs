@@ -1,5 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
+using Procedures.Api.Application.Designing.Bundles;
+using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
@@ -7,9 +9,10 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
+using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Guarding;
-using Procedures.Publishing;
+using Procedures.Own;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing;
@@ -19,6 +22,9 @@ public sealed class VersionInForce(
     DefinitionVersionStore versions,
     TwoPersonRule rule,
     ReferenceDataCache referenceData,
+    VersionComparison comparison,
+    OverrideCommands overrides,
+    OverrideRecounts recounts,
     CaseClock clock
 )
 {
@@ -34,6 +40,11 @@ public sealed class VersionInForce(
         "The steps stay; the description, the title of cases or the printed papers may differ."
     );
 
+    /// <summary>Returns the version in force, or the last one of a retired procedure.</summary>
+    internal static Definition? Of(string procedure, ReferenceData current) =>
+        current.Definitions.LatestDrawn(procedure)
+        ?? current.Definitions.AllOf(procedure).MaxBy(version => version.Version);
+
     internal Task<Refusal?> PublishAsync(
         StoredDefinition draft,
         GuardedAct.Publish act,
@@ -42,22 +53,28 @@ public sealed class VersionInForce(
     ) => rule.GuardAsync(ActingUser.Of(by), async guard =>
         {
             var name = draft.Version.Name;
+            var drawing = WorkflowDocument.Parse(draft.Json).ToDefinition();
+            var entries = new PendingOverrides(drawing, referenceData.Current, clock.Today).Entries;
             var change = await ChangeAsync(
                 new($"Công bố quy trình {name}", $"Publish the procedure {name}"),
                 act.Procedure,
                 draft.Json,
+                entries,
                 Details(act)
             );
             if ((by.Administrator ? guard.Check(act, change) : Refusal.NotAllowed) is { } refusal)
                 return refusal;
             var record = Recording(
                 guard,
+                by,
+                entries,
                 Published,
                 new(Other: name, Reason: act.Reason, Detail: $"{draft.Version.Version}")
             );
-            return await versions.PublishAsync(draft.Version, draft.Json, act.Reason, by.Person, by.Name, record, also)
-                ? null
-                : DefinitionRefusals.StaleDraft;
+            if (!await versions.PublishAsync(draft.Version, draft.Json, act.Reason, by.Person, by.Name, record, also))
+                return DefinitionRefusals.StaleDraft;
+            recounts.Wake();
+            return (Refusal?)null;
         });
 
     internal Task<Refusal?> UndoAsync(Publication publication, string previous, Viewer by) =>
@@ -70,7 +87,10 @@ public sealed class VersionInForce(
                 $"Thu hồi công bố quy trình {undone.Name.Vi}",
                 $"Undo the publication of {undone.Name.En}"
             );
-            var change = await ChangeAsync(title, undone.Id, json, []);
+            var entries = PendingOverrides.Undoing(undone, referenceData.Current, clock.Today);
+            if (Unprintable(json, referenceData.Current.With(entries)) is { } unprintable)
+                return unprintable;
+            var change = await ChangeAsync(title, undone.Id, json, entries, []);
             if (
                 (
                     by.Administrator
@@ -80,15 +100,29 @@ public sealed class VersionInForce(
                 { } refusal
             )
                 return refusal;
-            var record = Recording(guard, Undone, new(Other: undone.Name.Vi, Detail: $"{undone.Version}"));
+            var record = Recording(guard, by, entries, Undone, new(Other: undone.Name.Vi, Detail: $"{undone.Version}"));
             await versions.PutBackAsync(
                 previous,
                 undone.VersionId,
                 record,
                 PublicationStore.MarkUndone(undone.VersionId, versions.Now)
             );
+            recounts.Wake();
             return (Refusal?)null;
         });
+
+    /// <summary>The office may have put a field of the newer version into a template since.</summary>
+    private static Refusal? Unprintable(string previous, ReferenceData data)
+    {
+        var facts = ReferenceDataCache.CheckFacts(data, today: null);
+        if (DefinitionChecks.TemplateErrors(WorkflowDocument.Parse(previous), facts) is not [var first, ..])
+            return null;
+        return new(
+            "template-does-not-fit",
+            $"Chưa thu hồi được, vì phiên bản trước sẽ in thiếu. {first.Sentence.Vi}",
+            $"It cannot be undone yet, because the previous version would print a gap. {first.Sentence.En}"
+        );
+    }
 
     private static IEnumerable<Text> Details(GuardedAct.Publish act)
     {
@@ -106,17 +140,28 @@ public sealed class VersionInForce(
     }
 
     /// <summary>Returns null if the new drawing widens nobody's access.</summary>
-    private async Task<AccessChange?> ChangeAsync(Text title, string procedure, string json, IEnumerable<Text> details)
+    private async Task<AccessChange?> ChangeAsync(
+        Text title,
+        string procedure,
+        string json,
+        OwnEntry[] entries,
+        IEnumerable<Text> details
+    )
     {
         var current = referenceData.Current;
         var published = current.Definitions.AllOf(procedure);
-        var inForce = current.Definitions.LatestDrawn(procedure) ?? published.MaxBy(version => version.Version);
+        var inForce = Of(procedure, current);
         var before =
             inForce is not null && await versions.JsonAsync(inForce.VersionId) is { } stored
                 ? WorkflowDocument.Parse(stored)
                 : null;
         var after = WorkflowDocument.Parse(json);
-        if (!GuardedDrawings.CanWiden(published, before, after) && !GuardedRecords.AreUsedBy(after, current.Rules))
+        var ofRules = entries.Length == 0 ? null : OverrideAccess.ChangeOf(entries, current, clock.Today);
+        if (
+            ofRules is null
+            && !GuardedDrawings.CanWiden(published, before, after)
+            && !GuardedRecords.AreUsedBy(after, current.Rules)
+        )
             return null;
 
         IEnumerable<Text> changes = before is null
@@ -127,21 +172,32 @@ public sealed class VersionInForce(
                     "This new procedure reads sanctions or gives posts."
                 ),
             ]
-            : DefinitionChanges
-                .Between(before, after, current.Rules, clock.Today, current.Province, current.Directory.Roles)
-                .Select(change => change.Sentence);
+            : comparison.ChangesBetween(before, after).Select(change => change.Sentence);
         if (inForce?.Class.IsNeedToKnow() == true && !after.ToDefinition().Class.IsNeedToKnow())
             changes = changes.Prepend(NoLongerRestricted);
-        return new(title, [.. changes.DefaultIfEmpty(OtherChange), .. details], current.Directory.Root, [])
+        return new(
+            title,
+            [.. changes.DefaultIfEmpty(OtherChange), .. ofRules?.Lines ?? [], .. details],
+            current.Directory.Root,
+            []
+        )
         {
             Fingerprint = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(json))),
         };
     }
 
-    private Func<ITransaction, Task> Recording(AccessGuard guard, string act, AuditLogEntry entry) =>
+    private Func<ITransaction, Task> Recording(
+        AccessGuard guard,
+        Viewer by,
+        OwnEntry[] entries,
+        string act,
+        AuditLogEntry entry
+    ) =>
         async session =>
         {
             await guard.BeginAsync(session);
             await AuditLog.WriteAsync(session, clock.Now, guard.By.Person, guard.By.Name, act, entry);
+            if (entries.Length > 0)
+                await session.WriteAsync((await overrides.AddingAsync(session, by, entries))!);
         };
 }

@@ -3,6 +3,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using System.Text.Unicode;
+using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Records;
@@ -31,7 +32,11 @@ public sealed record RuleValueView(
     string State,
     string? Basis,
     string Scope
-);
+)
+{
+    /// <summary>Null unless the value is a length of time.</summary>
+    public Duration? Length { get; init; }
+}
 
 /// <summary>Everything that a designer may choose from: posts, places, classes, rule values with their source, effects, paths. The designer keeps it under its ETag.</summary>
 public sealed record Vocabulary(
@@ -175,7 +180,10 @@ public sealed record Vocabulary(
                     JsonNamingPolicy.CamelCase.ConvertName(value.State.ToString()),
                     value.Basis?.Citation,
                     value.Scope
-                )),
+                )
+                {
+                    Length = (value.Content as DurationRule)?.Duration,
+                }),
             ]
         )
         {

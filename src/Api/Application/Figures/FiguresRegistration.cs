@@ -28,6 +28,7 @@ internal static class FiguresRegistration
         services.AddSingleton<LockCommands>().AddSingleton<DueLocks>();
         services
             .AddSingleton<StepStatistics>()
+            .AddSingleton<StepTotals>()
             .AddSingleton<DisciplineFigures>()
             .AddSingleton<ITakenList, StepTimeList>();
         return services;

@@ -76,13 +76,18 @@ public sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
     /// </summary>
     public PaperType For(PrintedPaper paper, Definition definition)
     {
-        if (paper.Wording is not { } wording)
+        if (paper.OwnTextIn(definition) is not { } text)
             return this;
         if (worded.Count > MostWorded)
             worded.Clear();
-        var text = wording.ToTemplate(PaperWording.FieldsOf(definition, paper));
-        return worded.GetOrAdd((NameOf(paper.Template), text), key => With(key.Name, key.Text));
+        return worded.GetOrAdd((NameOf(paper.Template), text), key =>
+            paper.Wording is null ? WithUntrusted(key.Name, key.Text) : With(key.Name, key.Text)
+        );
     }
+
+    /// <summary>An office's text prints within a budget, and the template that it replaces is its fallback.</summary>
+    private PaperType WithUntrusted(string name, string text) =>
+        TemplateKind.IsPlainHtml(text) ? new(texts.With(name, text), otherwise: this) : this;
 
     /// <summary>Returns the source of a template, or of the plain template if it does not exist.</summary>
     public string TextOf(string? template) => texts[NameOf(template)] ?? "";

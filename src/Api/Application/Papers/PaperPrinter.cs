@@ -156,7 +156,7 @@ public sealed class PaperPrinter(
         var entered = referenceData.Current.AsEnteredUntil(made.At);
         var number = isTrial ? editions.Current : stored?.Edition ?? editions.At(made.At);
         var (edition, press, then) = await editions.OpenAsync(number, entered);
-        var type = press.On(then.Own, paper.Date).For(paper.Drawn, definition);
+        var type = press.On(then.Own, paper.Date).For(AsWordedThen(paper, found), definition);
         var people = await members.NamesAsync(PaperWriter.PeopleIn(paper, state, definition, then.Directory), made.At);
         var context = views.Context(reader, Language.Vietnamese) with
         {
@@ -207,6 +207,28 @@ public sealed class PaperPrinter(
                 press.Citations
             ).AsRow(index + 1);
     }
+
+    /// <summary>A case may have moved to a version that words the paper differently.</summary>
+    private PrintedPaper AsWordedThen(CasePaper paper, FoundCase found)
+    {
+        var version = found
+            .Entries.Where(entry => entry.Number <= paper.Entry)
+            .SelectMany(entry => entry.Events)
+            .Select(VersionAfter)
+            .LastOrDefault(id => id is not null);
+        var drawing = version is null ? null : referenceData.Current.Definitions.Find(version);
+        var then = drawing is null ? null : paper.Drawn.In(drawing);
+        return then is null ? paper.Drawn : paper.Drawn with { Html = then.Html, Wording = then.Wording };
+    }
+
+    private static string? VersionAfter(CaseEvent @event) =>
+        @event switch
+        {
+            CaseOpened opened => opened.DefinitionVersion,
+            CaseMigrated migrated => migrated.To,
+            MigrationUndone undone => undone.Before.DefinitionVersion,
+            _ => null,
+        };
 
     private async Task<PaperSignature?> SignatureAsync(EarlierMergeFields? earlier, Instant made)
     {

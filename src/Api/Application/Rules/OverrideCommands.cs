@@ -254,42 +254,9 @@ public sealed class OverrideCommands(
             async session =>
             {
                 await guard.BeginAsync(session);
-                // Takes the lock. Other writers wait here and then see these entries.
-                var number = await AuditLog.NextAsync(session, entries.Count);
-                var layer = referenceData.Current.Own;
-                var later = new List<OwnEntry>();
-                await session.ReadAsync(OverrideStore.After(layer.Last, later.Add));
-                layer = layer.With(later);
-                if (
-                    seen is { } known
-                    && layer
-                        .Entries.LastOrDefault(entry => entry.Kind == entries[0].Kind && entry.Key == entries[0].Key)
-                        ?.Number
-                        is { } last
-                    && last != known
-                )
+                if (await AddingAsync(session, viewer, entries, seen) is not { } calls)
                     return Meanwhile;
-                var numbered = entries
-                    .Select((entry, at) => entry with { Number = layer.Last + 1 + at, At = clock.Now })
-                    .ToArray();
-                await session.CommitAsync([
-                    .. numbered.SelectMany(
-                        (entry, at) =>
-                            new[]
-                            {
-                                OverrideStore.Adding(entry, viewer.Person),
-                                AuditLog.Adding(
-                                    number + at,
-                                    clock.Now,
-                                    viewer.Person,
-                                    viewer.Name,
-                                    ActOf(entry),
-                                    AuditEntryOf(entry)
-                                ),
-                            }
-                    ),
-                    ReferenceDataCache.Invalidating(),
-                ]);
+                await session.CommitAsync([.. calls, ReferenceDataCache.Invalidating()]);
                 return null;
             },
             alone: true,
@@ -300,6 +267,47 @@ public sealed class OverrideCommands(
         await referenceData.RefreshAsync(cancel);
         following.Wake();
         return null;
+    }
+
+    /// <summary>Returns the calls that store entries in a transaction; null if somebody has changed the first item since it was seen.</summary>
+    internal async Task<Call[]?> AddingAsync(
+        ITransaction session,
+        Viewer viewer,
+        IReadOnlyList<OwnEntry> entries,
+        int? seen = null
+    )
+    {
+        // Takes the lock. Other writers wait here and then see these entries.
+        var number = await AuditLog.NextAsync(session, entries.Count);
+        var layer = referenceData.Current.Own;
+        var later = new List<OwnEntry>();
+        await session.ReadAsync(OverrideStore.After(layer.Last, later.Add));
+        layer = layer.With(later);
+        var last = layer.Entries.LastOrDefault(entry => entry.Kind == entries[0].Kind && entry.Key == entries[0].Key);
+        if (seen is not null && last is not null && last.Number != seen)
+            return null;
+        return [.. entries.SelectMany(CallsOf)];
+
+        Call[] CallsOf(OwnEntry entry, int index) =>
+            [
+                OverrideStore.Adding(
+                    entry with
+                    {
+                        Number = layer.Last + 1 + index,
+                        At = clock.Now,
+                        ByName = viewer.Name,
+                    },
+                    viewer.Person
+                ),
+                AuditLog.Adding(
+                    number + index,
+                    clock.Now,
+                    viewer.Person,
+                    viewer.Name,
+                    ActOf(entry),
+                    AuditEntryOf(entry)
+                ),
+            ];
     }
 
     private static string ActOf(OwnEntry entry) => entry.Content is null ? BackToShipped : Entered;

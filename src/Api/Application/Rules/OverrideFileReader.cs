@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
 using Procedures.Own;
 
 namespace Procedures.Api.Application.Rules;
@@ -12,12 +13,14 @@ internal static class OverrideFileReader
 
     /// <summary>Null: the file cannot be read.</summary>
     /// <param name="isChosen">whether the line at this position will be entered, so that others may rely on it</param>
+    /// <param name="draft">a template must fit this drawing, and not the published version of its procedure</param>
     public static ImmutableArray<OwnProposal>? Read(
         string name,
         string text,
         ReferenceData referenceData,
         DateOnly today,
-        Func<OwnProposal, int, bool> isChosen
+        Func<OwnProposal, int, bool> isChosen,
+        Definition? draft = null
     )
     {
         try
@@ -43,8 +46,13 @@ internal static class OverrideFileReader
             return null;
         }
 
-        ImmutableArray<OwnProposal> JudgedIn(ReferenceData data) =>
-            OwnFile.Read(name, text, TemplateEngine.Compiling(data.ContextOn(today)));
+        ImmutableArray<OwnProposal> JudgedIn(ReferenceData data)
+        {
+            var context = data.ContextOn(today);
+            if (draft is not null)
+                context = context with { Drawn = [.. context.Drawn.Where(drawing => drawing.Id != draft.Id), draft] };
+            return OwnFile.Read(name, text, TemplateEngine.Compiling(context));
+        }
     }
 
     /// <summary>The lines as the next entries of a layer.</summary>

@@ -49,6 +49,7 @@ internal static class Descriptors
                 ["en"] = new JsonObject { ["displayName"] = kind.Name.En, ["description"] = kind.Description.En },
                 ["icon"] = kind.Icon,
                 ["isHuman"] = kind.IsHuman,
+                ["parts"] = new JsonArray([.. kind.Parts.Select(part => Named(part.Id, part.Label))]),
                 ["drawsOutcomes"] = kind.DrawsOutcomes,
                 ["outcomes"] = new JsonArray([.. kind.Outcomes.Select(OutcomeOf)]),
                 ["ports"] = new JsonArray([.. kind.Ports.Select(port => Named(port.Id, port.Label))]),

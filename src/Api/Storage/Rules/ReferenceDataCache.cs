@@ -95,10 +95,14 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
 
     /// <summary>Returns the check facts for data that is not in force, to preview what an override would cause.</summary>
     public static CheckFacts CheckFacts(ReferenceData of, DateOnly? today) =>
+        CheckFacts(of, today, TemplateTexts.On(of.Shipped, of.Own, today ?? DateOnly.MaxValue));
+
+    private static CheckFacts CheckFacts(ReferenceData of, DateOnly? today, TemplateTexts templates) =>
         new(of.Rules, of.Competence, today is null ? null : of.Directory, today)
         {
             Known = of.Directory.Known,
-            Templates = TemplateTexts.On(of.Shipped, of.Own, today ?? DateOnly.MaxValue).ReadAll(),
+            Templates = templates.ReadAll(),
+            TemplateTexts = templates,
             TemplateName = of.TemplateName,
             Procedures = of.Definitions.LatestDrawn,
             Sheets =

@@ -53,7 +53,7 @@ public sealed record PostCoverage(int Units, int Without)
         ];
 
     /// <summary>Returns the organisation that the place means for each cell. Cells without one are left out.</summary>
-    private static IEnumerable<OrganisationId> PlacesOf(
+    internal static IEnumerable<OrganisationId> PlacesOf(
         string place,
         string matter,
         OrganisationDirectory directory,

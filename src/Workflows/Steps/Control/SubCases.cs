@@ -22,6 +22,9 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         Add = "add",
         Remove = "remove";
 
+    internal static readonly Part LaunchPart = new(Launching, new("Phát động", "Launch"));
+    internal static readonly Part AdjustPart = new(Adjusting, new("Điều chỉnh phạm vi", "Adjust the scope"));
+
     public override string Kind => "sub-cases";
     public required Campaign Opened { get; init; }
     public override Campaign Campaign => Opened;
@@ -45,8 +48,11 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             ? []
             :
             [
-                new(Launching, new("Phát động", "Launch")) { Stands = true },
-                new(Adjusting, new("Điều chỉnh phạm vi", "Adjust the scope"))
+                LaunchPart with
+                {
+                    Stands = true,
+                },
+                AdjustPart with
                 {
                     Stands = true,
                     Fields =
@@ -347,6 +353,7 @@ internal static class SubCasesKind
         Icon = "network",
         ToldAs = "counts",
         IsHuman = true,
+        Parts = [SubCases.LaunchPart, SubCases.AdjustPart],
         Unattended = new(
             "Tự mở ngay khi hồ sơ đến bước này, không ai xem trước và phát động",
             "Opens them by itself as soon as the case comes here; nobody previews and launches"

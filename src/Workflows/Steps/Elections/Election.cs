@@ -18,6 +18,9 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
     public const string List = "list",
         Ballot = "ballot";
 
+    internal static readonly Part ListPart = new(List, new("Danh sách bầu cử", "List of candidates"));
+    internal static readonly Part BallotPart = new(Ballot, new("Kiểm phiếu", "Counting"));
+
     public override string Kind => "election";
 
     public override bool Elects => true;
@@ -148,6 +151,7 @@ internal static class ElectionKind
     )
     {
         IsHuman = true,
+        Parts = [Election.ListPart, Election.BallotPart],
         Icon = "user-check",
         ToldAs = "ballots",
         Fresh = """{"elects":{"body":"cell-committee"},"threshold":"vote.election"}""",

@@ -34,13 +34,13 @@ public static class ElectionFields
 
     public static ImmutableArray<Part> Parts(Election step) =>
         [
-            new(Election.List, new("Danh sách bầu cử", "List of candidates"))
+            Election.ListPart with
             {
                 EventDate = MeetingDate,
                 Fields = [Day(step), .. OfList],
                 Act = new("Chốt danh sách", "Close the list"),
             },
-            new(Election.Ballot, new("Kiểm phiếu", "Counting"))
+            Election.BallotPart with
             {
                 EventDate = MeetingDate,
                 Fields = [Day(step), .. OfBallot],

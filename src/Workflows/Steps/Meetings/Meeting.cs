@@ -17,6 +17,9 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         Postpone = "postpone",
         NotHeld = "not-held";
 
+    internal static readonly Part ConvenePart = new(Convene, new("Chuẩn bị, triệu tập", "Convened"));
+    internal static readonly Part HoldPart = new(Hold, new("Kết quả buổi họp", "Result of the meeting"));
+
     public override string Kind => "meeting";
 
     public override bool IsMeeting => true;
@@ -83,7 +86,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
                 ? []
                 : (Part[])
                     [
-                        new(Convene, new("Chuẩn bị, triệu tập", "Convened"))
+                        ConvenePart with
                         {
                             Fields = IsSitting
                                 ? SittingFields.Fitted(MeetingFields.OfConvening)
@@ -92,7 +95,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
                             Act = new("Triệu tập", "Convene"),
                         },
                     ],
-            new(Hold, new("Kết quả buổi họp", "Result of the meeting"))
+            HoldPart with
             {
                 Fields = IsSitting
                     ? [.. SittingFields.Fitted(MeetingFields.OfHolding(this)), .. SittingFields.Added]
@@ -399,6 +402,7 @@ internal static class MeetingKind
     )
     {
         IsHuman = true,
+        Parts = [Meeting.ConvenePart, Meeting.HoldPart],
         Icon = "users",
         Fresh = """{"body":{"kind":"cell-meeting","of":"cell"}}""",
         Paths =

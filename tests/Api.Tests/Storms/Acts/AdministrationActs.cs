@@ -18,6 +18,12 @@ internal static class AdministrationActs
         ),
         new("confirm-rules", 1, ConfirmRulesAsync),
         new("publish", 4, turn => PublishAsync(turn, DrawnIn(turn.Case)), CaseActs.IsOpen),
+        new(
+            "reword-papers",
+            2,
+            turn => PublishAsync(turn, DrawnIn(turn.Case), drawing => Reword(turn, drawing)),
+            CaseActs.IsOpen
+        ),
         new("publish-and-undo", 1, PublishAndUndoAsync, CaseActs.IsOpen),
         new("retire", 1, RetireAsync),
         new("use-again", 2, UseAgainAsync),
@@ -52,8 +58,8 @@ internal static class AdministrationActs
             $"/api/calendars/{day}?reason={Uri.EscapeDataString(Turn.Reason)}"
         );
 
-    /// <summary>Publishes a version that differs only in its description, and moves all open cases to it.</summary>
-    public static async Task<Reply> PublishAsync(Turn turn, string procedure)
+    /// <summary>Publishes a version that differs in its description and by an edit, and moves all open cases to it.</summary>
+    public static async Task<Reply> PublishAsync(Turn turn, string procedure, Action<JsonNode>? edit = null)
     {
         var administrator = turn.Staff.Administrator;
         var drawing = JsonNode.Parse(
@@ -65,6 +71,7 @@ internal static class AdministrationActs
             ).Body
         )!;
         drawing["description"] = $"Mô tả lần {turn.Dice.Between(1, 999)}";
+        edit?.Invoke(drawing);
         await turn.PostAsync(administrator, "/elsa/api/workflow-definitions", new { model = drawing, publish = false });
 
         var path = $"/api/designer/procedures/{procedure}";
@@ -87,6 +94,20 @@ internal static class AdministrationActs
                 move,
             }
         );
+    }
+
+    /// <summary>Adds a paragraph to every paper that a step issues.</summary>
+    private static void Reword(Turn turn, JsonNode drawing)
+    {
+        var shipped = turn.Office.Reference.Shipped.Templates;
+        foreach (
+            var paper in drawing["root"]!["activities"]!
+                .AsArray()
+                .Select(step => step!["document"])
+                .OfType<JsonObject>()
+        )
+            paper["html"] =
+                $"{shipped[(string?)paper["template"] ?? "paper"]}<p>Lần sửa {turn.Dice.Between(1, 999)}.</p>";
     }
 
     public static Task<Reply> UndoPublicationAsync(Turn turn, string procedure) =>

@@ -13,7 +13,8 @@ public sealed class BundleExport(ReferenceDataCache referenceData, ScenarioStore
 {
     public async Task<ProcedureBundle> OfAsync(WorkflowDocument document, CancellationToken cancel)
     {
-        var current = await referenceData.RefreshAsync(cancel);
+        var stored = await referenceData.RefreshAsync(cancel);
+        var current = new PendingOverrides(document.ToDefinition(), stored, clock.Today).Applied;
         var drawing = new Drawing(document, ReferenceDataCache.CheckFacts(current, null));
         var entries = NeededBy(drawing, current.ContextOn(clock.Today)).SelectMany(thing => thing.Standing);
         var office = current.Directory.NameOf(current.Directory.Root);

@@ -4,6 +4,8 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
+using Procedures.Own;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing.Bundles;
@@ -40,10 +42,11 @@ public sealed class BundleImport(
     public async Task<(BundleItemView[]? Items, Refusal? Refusal)> PreviewAsync(
         string procedure,
         JsonElement? bundle,
+        Definition? draft,
         Language language,
         CancellationToken cancel
     ) =>
-        await ReadAsync(procedure, bundle, _ => true, language, cancel) is { } contents
+        await ReadAsync(procedure, bundle, draft, _ => true, language, cancel) is { } contents
             ? (contents.Views, null)
             : (null, Unreadable);
 
@@ -52,11 +55,13 @@ public sealed class BundleImport(
     /// for a second person. The same request again completes an interrupted import.
     /// </summary>
     /// <param name="chosen">the revision that the preview showed, by the id of the item</param>
+    /// <param name="withPublication">the items that replace something wait in the draft</param>
     public async Task<(BundleImported? Imported, Refusal? Refusal)> ImportAsync(
         IncomingDefinition drawing,
         JsonElement? bundle,
         IReadOnlyDictionary<string, string> chosen,
         bool overwrite,
+        bool withPublication,
         Viewer viewer,
         Language language,
         CancellationToken cancel
@@ -65,7 +70,10 @@ public sealed class BundleImport(
         var procedure = drawing.DefinitionId ?? "";
         if (procedure.Length == 0 || !ForeignIds.IsOurs(procedure))
             return (null, DefinitionRefusals.BadId(procedure));
-        if (await ReadAsync(procedure, bundle, chosen.ContainsKey, language, cancel) is not { } contents)
+        var draft = withPublication
+            ? WorkflowDocument.Parse(drawing.Write(procedure, "draft", 1)).ToDefinition()
+            : null;
+        if (await ReadAsync(procedure, bundle, draft, chosen.ContainsKey, language, cancel) is not { } contents)
             return (null, Unreadable);
         foreach (var item in contents.Views.Where(IsTaken))
         {
@@ -82,6 +90,9 @@ public sealed class BundleImport(
                 return (null, Meanwhile);
         }
 
+        var taken = contents.Overrides.Where(item => IsTaken(item.View)).ToArray();
+        var waiting = taken.Where(item => withPublication && item.View.Exists).ToArray();
+        drawing.SetInProcedure(PendingOverrides.Property, FileOf(waiting));
         if ((await definitions.ImportAsync(drawing, null, overwrite, viewer, cancel)).Refusal is { } notSaved)
             return (null, notSaved);
         var files = contents
@@ -89,7 +100,7 @@ public sealed class BundleImport(
             .ToDictionary(item => item.Name, item => item.Json);
         if (files.Count > 0)
             await scenarios.SaveAsync(procedure, files, viewer.Name, CancellationToken.None);
-        var lines = contents.Overrides.Where(item => IsTaken(item.View)).SelectMany(item => item.Lines).ToArray();
+        var lines = taken.Except(waiting).SelectMany(item => item.Lines).ToArray();
         var reason = $"Nhập cùng quy trình “{drawing.Name}”";
         var refusal =
             lines.Length == 0 ? null : await overrides.EnterAsync(viewer, lines, reason, CancellationToken.None);
@@ -99,9 +110,18 @@ public sealed class BundleImport(
         bool IsTaken(BundleItemView item) => chosen.ContainsKey(item.Id) && !item.Same;
     }
 
+    private JsonNode? FileOf(BundledOverride[] items)
+    {
+        var entries = OverrideFileReader.EntriesOf(items.SelectMany(item => item.Lines), OwnLayer.Empty);
+        return items.Length == 0
+            ? null
+            : JsonNode.Parse(OwnFile.Write(OwnLayer.Empty.With(entries), office: "", clock.Today));
+    }
+
     private async Task<Contents?> ReadAsync(
         string procedure,
         JsonElement? json,
+        Definition? draft,
         Func<string, bool> isChosen,
         Language language,
         CancellationToken cancel
@@ -115,15 +135,15 @@ public sealed class BundleImport(
             bundle.Overrides.GetRawText(),
             current,
             clock.Today,
-            (line, _) => isChosen(BundledOverride.IdOf(line))
+            (line, _) => isChosen(BundledOverride.IdOf(line)),
+            draft
         );
         if (read is not { } lines)
             return null;
         var context = current.ContextOn(clock.Today);
-        var items = lines.OrderBy(line => line.From).GroupBy(BundledOverride.IdOf);
         var here = (await scenarios.OfAsync(procedure, cancel)).ToDictionary(file => file.Name);
         return new(
-            [.. items.Select(item => BundledOverride.Of([.. item], context, language))],
+            [.. BundledOverride.AllOf(lines, context, language)],
             [
                 .. bundle.Scenarios.Select(file =>
                     BundledScenario.Of(file.Key, file.Value, here.GetValueOrDefault(file.Key), language)

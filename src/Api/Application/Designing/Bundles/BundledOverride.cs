@@ -10,8 +10,14 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<OwnPro
 {
     public static string IdOf(OwnProposal line) => $"{line.Kind}/{line.Key}";
 
+    public static IEnumerable<BundledOverride> AllOf(
+        IEnumerable<OwnProposal> lines,
+        OwnLook context,
+        Language language
+    ) => lines.OrderBy(line => line.From).GroupBy(IdOf).Select(item => Of([.. item], context, language));
+
     /// <param name="lines">all lines about the item, by first day</param>
-    public static BundledOverride Of(OwnProposal[] lines, OwnLook context, Language language)
+    private static BundledOverride Of(OwnProposal[] lines, OwnLook context, Language language)
     {
         var first = lines[0];
         var kind = OwnKinds.Find(first.Kind);

@@ -1,4 +1,6 @@
+using Procedures.Api.Application.Designing.Bundles;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
@@ -12,7 +14,7 @@ namespace Procedures.Api.Application.Designing.Simulator;
 /// <summary>
 /// Simulates a procedure in the built-in scene, or in a real cell with the real tree, people, calendar and rules. Nothing is written.
 /// </summary>
-public sealed class Simulations(ReferenceDataCache referenceData, PersonStore people)
+public sealed class Simulations(ReferenceDataCache referenceData, PersonStore people, CaseClock clock)
 {
     public static readonly Refusal TooLong = new(
         "simulation-too-long",
@@ -53,6 +55,10 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         }
     }
 
+    /// <summary>The office's reference data, with the overrides that wait in this drawing.</summary>
+    internal ReferenceData DataFor(Definition tried) =>
+        new PendingOverrides(tried, referenceData.Current, clock.Today).Applied;
+
     /// <summary>Runs one variant. Refuses if the place or the person does not fit, or if the run takes too long.</summary>
     public async Task<(Simulation? Simulation, Refusal? Refusal)> RunAsync(
         Scenario scenario,
@@ -63,7 +69,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
     {
         if (variant.Steps.Length > MostSteps)
             return (null, TooLong);
-        var current = referenceData.Current;
+        var current = DataFor(tried);
         Definition[] definitions = [.. current.Definitions.Drawn.Where(each => each.Id != tried.Id), tried];
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         limit.CancelAfter(Longest);

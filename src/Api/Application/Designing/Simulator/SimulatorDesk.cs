@@ -67,7 +67,7 @@ public sealed class SimulatorDesk(
             viewer,
             language,
             addresses,
-            referenceData.Current,
+            simulations.DataFor(tried.Definition),
             press
         ).Show(tried.Problems);
 }

@@ -4,6 +4,7 @@ using Procedures.Api.Application.Designing.Bundles;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
+using Procedures.Definitions;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
@@ -12,17 +13,24 @@ internal static class BundleEndpoints
 {
     public sealed record BundleExportRequest(JsonElement? Definition);
 
-    public sealed record BundlePreviewRequest(string? DefinitionId, JsonElement? Bundle);
+    /// <param name="Definition">the drawing with which the bundle will be published</param>
+    public sealed record BundlePreviewRequest(
+        string? DefinitionId,
+        JsonElement? Bundle,
+        JsonElement? Definition = null
+    );
 
     public sealed record BundlePreview(IReadOnlyList<BundleItemView> Items);
 
     /// <param name="Chosen">the items to import: the revision that the preview showed, by id</param>
     /// <param name="Overwrite">whether the drawing may replace a draft</param>
+    /// <param name="WithPublication">the items that replace something take effect when the draft is published</param>
     public sealed record BundleImportRequest(
         JsonElement? Definition,
         JsonElement? Bundle,
         Dictionary<string, string>? Chosen,
-        bool? Overwrite
+        bool? Overwrite,
+        bool WithPublication = false
     );
 
     public static void MapBundles(this RouteGroupBuilder designer)
@@ -48,9 +56,13 @@ internal static class BundleEndpoints
         Asking asking
     )
     {
+        WorkflowDocument? draft = null;
+        if (request.Definition is not null && SentDrawing.Read(request.Definition, out draft) is { } unread)
+            return asking.Refuse(unread);
         var (items, refusal) = await bundles.PreviewAsync(
             request.DefinitionId ?? "",
             request.Bundle,
+            draft?.ToDefinition(),
             asking.Language,
             asking.Aborted
         );
@@ -71,6 +83,7 @@ internal static class BundleEndpoints
             request.Bundle,
             request.Chosen ?? [],
             request.Overwrite ?? false,
+            request.WithPublication,
             asking.Viewer,
             asking.Language,
             asking.Aborted

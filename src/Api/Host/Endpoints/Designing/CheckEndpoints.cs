@@ -1,19 +1,15 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Metadata;
 using Procedures.Api.Application.Designing;
-using Procedures.Api.Application.Systems;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Rules;
-using Procedures.Checks;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
 /// <summary>
-/// Runs the checks that need the host's data: rules in force, competence and today's post holders.
+/// Runs the checks that need the host's data: rules in force, competence and templates.
 /// The designer calls it shortly after each edit.
 /// </summary>
 internal static class CheckEndpoints
@@ -32,16 +28,13 @@ internal static class CheckEndpoints
 
     private static Results<Ok<CheckAnswer>, ProblemHttpResult> Run(
         CheckRequest request,
-        ReferenceDataCache referenceData,
-        Connections connections,
-        CaseClock clock,
+        DraftChecks checks,
         HttpContext http
     )
     {
         if (SentDrawing.Read(request.Definition, out var document) is { } refused)
             return Problems.Of(refused, http);
-        var facts = referenceData.CheckFacts(clock.Today) with { Connections = connections.Ids };
-        return TypedResults.Ok(new CheckAnswer([.. DefinitionChecks.Run(document!, facts).Select(CheckView.Of)]));
+        return TypedResults.Ok(new CheckAnswer([.. checks.Defects(document!).Select(CheckView.Of)]));
     }
 }
 

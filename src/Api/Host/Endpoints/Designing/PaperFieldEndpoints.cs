@@ -15,13 +15,36 @@ internal static class PaperFieldEndpoints
 
     public sealed record DraftPaperField(string Path, TextView Label, TextView Group);
 
-    public static void MapPaperFields(this IEndpointRouteBuilder routes) =>
-        routes
-            .MapPost("/api/designer/paper-fields", FieldsOf)
+    /// <param name="Step">the step that issues the paper</param>
+    /// <param name="Index">without a step: its place in the procedure's <c>papers</c></param>
+    public sealed record DraftPreviewRequest(JsonElement? Definition, string? Step = null, int Index = 0);
+
+    public static void MapPaperFields(this IEndpointRouteBuilder routes)
+    {
+        var designer = routes
+            .MapGroup("/api/designer")
             .RequireAuthorization(Policies.Administrator)
             .WithTags("Designer")
-            .WithMetadata(LargeDrawing.Limit)
+            .WithMetadata(LargeDrawing.Limit);
+        designer
+            .MapPost("paper-fields", FieldsOf)
             .Describe("ListDraftPaperFields", "The fields that the paper of a step may print");
+        designer
+            .MapPost("paper-preview", Preview)
+            .Describe("PreviewDraftPaper", "A paper of a drawing, printed for a simulated case");
+    }
+
+    private static async Task<Results<Ok<DraftPaperView>, ProblemHttpResult>> Preview(
+        DraftPreviewRequest request,
+        DraftPapers papers,
+        Asking asking
+    )
+    {
+        if (SentDrawing.Read(request.Definition, out var document) is { } refused)
+            return asking.Refuse(refused);
+        var paper = await papers.OfAsync(document!, request.Step, request.Index, asking.Language, asking.Aborted);
+        return paper is null ? asking.Refuse(Refusals.NotFound) : TypedResults.Ok(paper);
+    }
 
     private static Results<Ok<DraftPaperField[]>, ProblemHttpResult> FieldsOf(
         DraftPaperRequest request,

@@ -18,6 +18,12 @@ internal static class StatisticsEndpoints
             .WithTags("Statistics");
         statistics.MapGet("steps", Steps).Describe("GetStepStatistics", "How long the steps of a procedure take");
         statistics
+            .MapGet("step-totals", (string procedure, Asking asking, StepTotals totals) =>
+                totals.OfAsync(procedure, asking.Aborted)
+            )
+            .RequireAuthorization(Policies.Administrator)
+            .Describe("GetStepTotals", "Times and late work of each step, over all cases of a procedure");
+        statistics
             .MapGet("discipline", async (Asking asking, DisciplineFigures figures) =>
                 new Page<DisciplineHalfYear>(
                     await figures.OfProvinceAsync(asking.Viewer, asking.Language, asking.Aborted),

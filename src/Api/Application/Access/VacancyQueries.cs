@@ -1,0 +1,43 @@
+using Microsoft.Extensions.Caching.Memory;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Rules;
+using Procedures.Checks;
+
+namespace Procedures.Api.Application.Access;
+
+/// <param name="Examples">the first of the organisations in which the post is vacant</param>
+/// <param name="StandIns">the posts that get its work; empty if nobody does</param>
+public sealed record VacancyView(string Post, int Without, int Needed, string Examples, string StandIns);
+
+/// <summary>Lists the posts that the published procedures need and nobody holds.</summary>
+public sealed class VacancyQueries(ReferenceDataCache referenceData, CaseClock clock, IMemoryCache cache)
+{
+    private const int MostExamples = 3;
+
+    private sealed record Counted(long Version, DateOnly Day);
+
+    public VacancyView[] All(Language language)
+    {
+        var current = referenceData.Current;
+        var tree = current.Directory;
+        var english = language == Language.English;
+        var vacant = cache.GetOrCreate(new Counted(current.Version, clock.Today), entry =>
+        {
+            entry.SlidingExpiration = TimeSpan.FromHours(1);
+            return VacantPost.In(current.Definitions.Published, tree, current.Competence, clock.Today);
+        });
+        return [.. vacant.Select(ViewOf)];
+
+        VacancyView ViewOf(VacantPost post)
+        {
+            var names = post.Without.Take(MostExamples).Select(place => tree.NameOf(place, english));
+            return new(
+                Post: tree.Roles.NameOf(post.Role, english),
+                Without: post.Without.Length,
+                Needed: post.Needed,
+                Examples: string.Join(", ", post.Without.Length > MostExamples ? names.Append("…") : names),
+                StandIns: string.Join(", ", post.StandIns.Select(role => tree.Roles.NameOf(role, english)))
+            );
+        }
+    }
+}

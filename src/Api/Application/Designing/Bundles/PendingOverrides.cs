@@ -1,0 +1,108 @@
+using Procedures.Api.Application.Rules;
+using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
+using Procedures.Own;
+
+namespace Procedures.Api.Application.Designing.Bundles;
+
+/// <summary>
+/// The rule values, posts and templates of a bundle that wait in a draft. The draft is checked and tried with them.
+/// They replace the office's in the commit that publishes it.
+/// </summary>
+internal sealed class PendingOverrides
+{
+    /// <summary>The property of the procedure that holds them.</summary>
+    public const string Property = "overrides";
+
+    private static readonly Text Unreadable = new(
+        "Không đọc được các quy định kèm theo.",
+        "The rules that came with it cannot be read."
+    );
+
+    private readonly ReferenceData current;
+    private readonly DateOnly today;
+
+    public PendingOverrides(Definition draft, ReferenceData current, DateOnly today)
+    {
+        this.current = current;
+        this.today = today;
+        if (draft.Overrides is not { } file || IsPublished(draft.Id, file))
+            return;
+        if (
+            OverrideFileReader.Read("bundle.json", file.GetRawText(), current, today, (_, _) => true, draft)
+            is not { } lines
+        )
+        {
+            Faults = [Unreadable];
+            return;
+        }
+        Faults = [.. lines.Select(line => line.Fault).OfType<Text>()];
+        var context = current.ContextOn(today);
+        var changes = BundledOverride.AllOf(lines, context, Language.Vietnamese).SelectMany(item => item.Lines);
+        Entries =
+        [
+            .. OverrideFileReader
+                .EntriesOf(changes, current.Own)
+                .Select(entry => Completed(entry, ReasonOf(draft), context)),
+        ];
+    }
+
+    public OwnEntry[] Entries { get; } = [];
+
+    public Text[] Faults { get; } = [];
+
+    /// <summary>The reference data as it will be after the publication.</summary>
+    public ReferenceData Applied => Entries.Length == 0 ? current : current.With(Entries);
+
+    public IEnumerable<Text> Sentences => Entries.Select(SentenceOf);
+
+    /// <summary>Returns the entries that restore what a publication has replaced. A later entry for the same day stays.</summary>
+    public static OwnEntry[] Undoing(Definition published, ReferenceData current, DateOnly today)
+    {
+        var layer = current.Own;
+        var entered = layer.Entries.Where(entry => entry.Reason == ReasonOf(published)).ToArray();
+        var without = OwnLayer.Empty.With(layer.Entries.Except(entered));
+        var context = current.ContextOn(today);
+        var restored =
+            from entry in entered
+            where layer.Standing(entry.Kind, entry.Key).Any(standing => standing.Number == entry.Number)
+            where OwnThing.Find(OwnKinds.Find(entry.Kind)!, entry.Key, current.Shipped, without) is not null
+            let earlier = without.At(entry.Kind, entry.Key, entry.From) ?? entry with { Content = null, Basis = null }
+            select Completed(
+                earlier with
+                {
+                    From = entry.From,
+                },
+                $"Thu hồi công bố quy trình “{published.Name.Vi}”",
+                context
+            );
+        return [.. restored.Select((entry, index) => entry with { Number = layer.Last + 1 + index })];
+    }
+
+    /// <summary>It also tells the entries of one publication from all others.</summary>
+    private static string ReasonOf(Definition version) =>
+        $"Công bố cùng quy trình “{version.Name.Vi}”, phiên bản {version.Version}";
+
+    private static OwnEntry Completed(OwnEntry entry, string reason, OwnLook context) =>
+        entry with
+        {
+            Reason = reason,
+            Over = context.Find(OwnKinds.Find(entry.Kind)!, entry.Key)?.ShippedAsJson,
+        };
+
+    /// <summary>A later draft inherits the file, and must not enter it again.</summary>
+    private bool IsPublished(string procedure, JsonElement file) =>
+        VersionInForce.Of(procedure, current)?.Overrides is { } published && JsonElement.DeepEquals(published, file);
+
+    private Text SentenceOf(OwnEntry entry)
+    {
+        var kind = OwnKinds.Find(entry.Kind)!;
+        var words = entry.Content is { } content
+            ? kind.Words(entry.Key, content, current.ContextOn(today))
+            : new("dùng lại bản gốc", "as shipped");
+        return new(
+            $"{kind.Name.Vi}, cho mọi quy trình từ {entry.From:dd/MM/yyyy}: {words.Vi}",
+            $"{kind.Name.En}, for all procedures from {entry.From:dd/MM/yyyy}: {words.En}"
+        );
+    }
+}

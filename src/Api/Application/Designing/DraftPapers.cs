@@ -1,0 +1,77 @@
+using Procedures.Api.Application.Designing.Simulator;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Storage.History;
+using Procedures.Definitions;
+using Procedures.Papers;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Designing;
+
+/// <summary>A paper of a drawing that need not be saved yet.</summary>
+/// <param name="Template">the office's template in force, from which a rewording starts</param>
+/// <param name="Html">the paper of a simulated case; null if its text cannot be printed</param>
+public sealed record DraftPaperView(string Template, string? Html, IReadOnlyList<TemplateFieldView> Fields);
+
+/// <summary>Previews the papers of a draft while the administrator words them. Nothing is written.</summary>
+public sealed class DraftPapers(
+    Simulations simulations,
+    SimulatedPapers simulated,
+    DraftChecks checks,
+    PaperPress press,
+    CaseClock clock
+)
+{
+    /// <param name="step">the step that issues the paper; null for one of the procedure's printed papers</param>
+    /// <param name="index">its place among those printed papers</param>
+    /// <returns>null if the drawing has no such paper</returns>
+    public async Task<DraftPaperView?> OfAsync(
+        WorkflowDocument document,
+        string? step,
+        int index,
+        Language language,
+        CancellationToken cancel
+    )
+    {
+        var draft = document.ToDefinition() with { VersionId = "draft" };
+        if (Find(draft, step, index) is not { } paper)
+            return null;
+        var data = simulations.DataFor(draft);
+        var templates = press.On(data.Own, clock.Today);
+        var inForce = templates.TextOf(paper.Template);
+        var text = paper.OwnTextIn(draft) ?? inForce;
+        var fields = PaperFields.Of([(draft, paper)], data.Rules);
+
+        var canRun = checks.Errors(document).All(error => error.Check is "unknown-template" or "unknown-bracket");
+        var words = canRun ? await simulated.SimulateAsync(draft, paper, clock.Today, cancel) : null;
+        words ??= TemplateTrials.Labelled(fields);
+        TemplateFieldView[] views = [.. fields.Select(field => TemplateTrials.View(field, words, language))];
+        NameEmptyFields(views, text, words);
+
+        var engine = new TemplateEngine(templates.Texts.With(TemplateTexts.Plain, text));
+        var html = TemplateKind.IsPlainHtml(text) ? engine.Print(TemplateTexts.Plain, words).Html : null;
+        return new(inForce, html, views);
+    }
+
+    private static PrintedPaper? Find(Definition draft, string? step, int index)
+    {
+        var issued = draft.Nodes.Values.OfType<HumanStep>().Count(issuing => issuing.Issues is not null);
+        return step is null
+            ? draft.Papers.Skip(issued).ElementAtOrDefault(index)
+            : draft.Papers.Take(issued).FirstOrDefault(paper => paper.Of.Contains(step));
+    }
+
+    /// <summary>
+    /// The simulated case leaves optional fields empty, so they print their names. A field of a step that the case has not
+    /// passed keeps its dotted line, as it will on a real paper.
+    /// </summary>
+    private static void NameEmptyFields(TemplateFieldView[] fields, string text, Dictionary<string, object?> words)
+    {
+        foreach (var field in fields.Where(field => field.Example is null))
+        {
+            var isPrinted = text.Contains("{{" + field.Path + "}}", StringComparison.Ordinal);
+            var isTested = text.Contains($" {field.Path}}}", StringComparison.Ordinal);
+            if (isPrinted && !isTested && words.ContainsKey(field.Path.Split('.')[0]))
+                PaperWriter.Put(words, field.Path, $"[{field.Name}]");
+        }
+    }
+}

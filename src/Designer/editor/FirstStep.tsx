@@ -1,0 +1,43 @@
+import { useEffect, useState } from 'react';
+import { patterns } from '../api/designer';
+import type { Edit } from '../model/edits';
+import type { Workflow } from '../model/workflow';
+import { nameOf, procedureOf, withProcedure } from '../model/workflow';
+import { t, words } from '../words/say';
+import { useSession } from './context';
+
+/** Takes the steps and settings of a pattern. The procedure keeps its names and its prefix. */
+const fromPattern =
+  (pattern: Workflow): Edit =>
+  (workflow) => {
+    const { prefix, en } = procedureOf(workflow);
+    return withProcedure({ ...workflow, root: pattern.root }, { ...procedureOf(pattern), prefix, en });
+  };
+
+/** Suggests how to begin a drawing that has only its start. */
+export function FirstStep({ add }: { readonly add: (type: string) => void }) {
+  const session = useSession();
+  const [offered, setOffered] = useState<readonly Workflow[]>([]);
+  useEffect(() => {
+    // the first step can also be added if the patterns fail to load
+    patterns().then((found) => setOffered(found.map((pattern) => pattern.definition)), console.warn);
+  }, []);
+  return (
+    <section className="first-step" aria-label={t('Gợi ý', 'How to begin')}>
+      <button type="button" className="button small main" onClick={() => add('Procedures.Intake')}>
+        {t('Vẽ bước đầu tiên: nhận hồ sơ', 'Draw the first step: take the case in')}
+      </button>
+      {offered.length > 0 && <span>{t('hoặc theo mẫu:', 'or use a pattern:')}</span>}
+      {offered.map((pattern) => (
+        <button
+          key={pattern.name}
+          type="button"
+          className="button small"
+          onClick={() => session.edit(fromPattern(pattern), t('Đã vẽ theo mẫu', 'The pattern is drawn'))}
+        >
+          {words(nameOf(pattern))}
+        </button>
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,78 @@
+import { useState } from 'react';
+import type { PaperPlace, Problem } from '../api/designer';
+import { useSession } from '../editor/context';
+import type { Found } from '../editor/problems';
+import { Icon } from '../icons/Icon';
+import type { Edits } from '../inspector/frame';
+import { useFrame } from '../inspector/frame';
+import type { JsonObject, Path } from '../model/json';
+import { isObject, objectOf, objectsOf, stringsOf, valueAt, withValueAt, written } from '../model/json';
+import { textOf } from '../model/text';
+import type { Workflow } from '../model/workflow';
+import { activitiesOf, activityOf, procedureOf } from '../model/workflow';
+import { t, words } from '../words/say';
+import { PaperDialog } from './PaperDialog';
+
+/** The papers that a step issues or prints. Without a step, all printed papers, since interrupts have some too. */
+function placesOf(workflow: Workflow, step: string | undefined): readonly PaperPlace[] {
+  const printed = objectsOf(procedureOf(workflow)['papers']).flatMap((paper, index) =>
+    step === undefined || stringsOf(paper['of']).includes(step) ? { index } : [],
+  );
+  return step !== undefined && isObject(activityOf(workflow, step)?.['document']) ? [{ step }, ...printed] : printed;
+}
+
+const pathOf = (workflow: Workflow, place: PaperPlace): Path =>
+  'step' in place
+    ? ['root', 'activities', activitiesOf(workflow).findIndex((step) => step.id === place.step), 'document']
+    : ['customProperties', 'procedure', 'papers', place.index];
+
+/** A button for each paper of the chosen step. It opens the paper's words beside a preview. */
+export function PaperButtons({ found }: { readonly found: Found }) {
+  const session = useSession();
+  const { workflow, step } = useFrame();
+  const [opened, setOpened] = useState<PaperPlace>();
+
+  const editsOf = (place: PaperPlace): Edits<JsonObject> => ({
+    value: objectOf(valueAt(workflow, pathOf(workflow, place))),
+    path: 'step' in place ? 'document' : `papers[${place.index}]`,
+    change: (paper, burst) =>
+      session.edit(
+        (before) => withValueAt(before, pathOf(before, place), paper),
+        '',
+        burst && `${written(pathOf(workflow, place))}.${burst}`,
+      ),
+  });
+  const problemsOf = (place: PaperPlace): readonly Problem[] => {
+    const { path } = editsOf(place);
+    const problems = found.of.get('step' in place ? place.step : null) ?? [];
+    return problems.filter((problem) => problem.path === `${path}.html` || problem.path === `${path}.template`);
+  };
+
+  return (
+    <>
+      {placesOf(workflow, step).map((place) => {
+        const { path, value } = editsOf(place);
+        return (
+          <button
+            key={path}
+            type="button"
+            className="button small paper-button"
+            data-path={`${path}.html`}
+            onClick={() => setOpened(place)}
+          >
+            <Icon name={problemsOf(place).length > 0 ? 'triangleAlert' : 'fileBadge'} size={16} />
+            {t('Xem, sửa lời văn', 'See and reword')}: {words(textOf(value))}
+          </button>
+        );
+      })}
+      {opened !== undefined && (
+        <PaperDialog
+          paper={editsOf(opened)}
+          place={opened}
+          problems={problemsOf(opened)}
+          close={() => setOpened(undefined)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,90 @@
+import { useEffect, useMemo, useState } from 'react';
+import type { PaperPlace, PaperPreview, Problem } from '../api/designer';
+import { previewPaper } from '../api/designer';
+import { Dialog } from '../editor/Dialog';
+import { ErrorLine, sentenceOf } from '../editor/states';
+import type { Edits } from '../inspector/frame';
+import { asObject, at, useFrame } from '../inspector/frame';
+import type { JsonObject } from '../model/json';
+import { textOf } from '../model/text';
+import { t, words } from '../words/say';
+import './papers.css';
+import { shownContent, tokenMarks } from './passages';
+import { PassagesEditor } from './PassagesEditor';
+import { Pause, WordingParts } from './WordingEditor';
+
+interface PaperDialogProps {
+  readonly paper: Edits<JsonObject>;
+  readonly place: PaperPlace;
+  readonly problems: readonly Problem[];
+  readonly close: () => void;
+}
+
+/** The words of a paper, beside the paper as it prints. Every edit goes into the draft at once. */
+export function PaperDialog({ paper, place, problems, close }: PaperDialogProps) {
+  const { preview, fault } = usePreview(place);
+  // the host names conditions and tags as the template writes them
+  const marks = useMemo(() => tokenMarks(preview?.template ?? '', preview?.fields ?? []), [preview]);
+  const wording = at(paper, 'wording');
+  return (
+    <Dialog title={words(textOf(paper.value))} close={close} wide>
+      <ErrorLine text={fault} />
+      <div className="paper-desk">
+        <div>
+          {wording.value !== undefined && <WordingParts wording={asObject(wording)} />}
+          {wording.value === undefined && preview !== undefined && (
+            <PassagesEditor edits={at(paper, 'html')} preview={preview} />
+          )}
+        </div>
+        <div className="paper-side">
+          {problems.map((problem) => (
+            <ErrorLine key={problem.text.vi} text={shownContent(words(problem.text), marks)} />
+          ))}
+          {preview === undefined && <p role="status">{t('Đang in thử…', 'Printing an example…')}</p>}
+          {/* the host has checked the template and escaped every value */}
+          {typeof preview?.html === 'string' && (
+            <article
+              className="paper"
+              lang="vi"
+              tabIndex={0}
+              aria-label={t('Bản in thử', 'Example')}
+              dangerouslySetInnerHTML={{ __html: preview.html }}
+            />
+          )}
+        </div>
+      </div>
+      <div className="acts">
+        <button type="button" className="button main" onClick={close}>
+          {t('Xong', 'Done')}
+        </button>
+        <span className="hint">
+          {t('Lời văn mới có hiệu lực khi công bố quy trình.', 'The new words apply once the procedure is published.')}
+        </span>
+      </div>
+    </Dialog>
+  );
+}
+
+/** The last preview stays until the host has printed the next one. */
+function usePreview(place: PaperPlace): { readonly preview: PaperPreview | undefined; readonly fault: string } {
+  const { workflow } = useFrame();
+  const [firstDraft] = useState(workflow);
+  const [preview, setPreview] = useState<PaperPreview>();
+  const [fault, setFault] = useState('');
+  useEffect(() => {
+    let isOutdated = false;
+    const show = (next: PaperPreview): void => {
+      if (isOutdated) return;
+      setPreview(next);
+      setFault('');
+    };
+    const ask = (): void =>
+      void previewPaper(workflow, place).then(show, (reason: unknown) => setFault(sentenceOf(reason)));
+    const timer = setTimeout(ask, workflow === firstDraft ? 0 : Pause);
+    return () => {
+      isOutdated = true;
+      clearTimeout(timer);
+    };
+  }, [workflow, firstDraft, place]);
+  return { preview, fault };
+}

@@ -1,0 +1,107 @@
+import { useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import type { PaperPreview } from '../api/designer';
+import { Picker } from '../editor/Picker';
+import { AddButton } from '../inspector/buttons';
+import type { Edits } from '../inspector/frame';
+import { useFrame } from '../inspector/frame';
+import { t } from '../words/say';
+import {
+  contentOf,
+  passagesOf,
+  shownContent,
+  storedContent,
+  tokenMarks,
+  withContent,
+  withoutPassage,
+  withPassageAfter,
+} from './passages';
+
+/** Rewords a template passage by passage. The first edit copies the text in force into the drawing. */
+export function PassagesEditor({ edits, preview }: { readonly edits: Edits; readonly preview: PaperPreview }) {
+  const { locked } = useFrame();
+  const { template, fields } = preview;
+  const html = typeof edits.value === 'string' ? edits.value : template;
+  // the names stay the same while somebody types, also that of a token which he has half deleted
+  const [firstText] = useState(html);
+  const marks = useMemo(() => tokenMarks(firstText + template, fields), [firstText, template, fields]);
+  const [chosen, setChosen] = useState(-1);
+  const [isPicking, setPicking] = useState(false);
+  const list = useRef<HTMLDivElement>(null);
+  const passages = passagesOf(html);
+  const passage = passages[chosen];
+  const isLine = passage?.tag === 'p' || passage?.tag === 'li';
+  const areaAt = (index: number): HTMLTextAreaElement | undefined => list.current?.querySelectorAll('textarea')[index];
+  const change = (next: string, burst?: string): void => edits.change(next === template ? undefined : next, burst);
+
+  const insert = (path: string): void => {
+    const area = areaAt(chosen);
+    const field = fields.find((each) => each.path === path);
+    if (area === undefined || passage === undefined || field === undefined) return;
+    const before = area.value.slice(0, area.selectionStart) + shownContent(contentOf(field), marks);
+    const after = area.value.slice(area.selectionEnd);
+    flushSync(() => {
+      change(withContent(html, passage, storedContent(before + after, marks)));
+      setPicking(false);
+    });
+    area.focus();
+    area.setSelectionRange(before.length, before.length);
+  };
+  const rearrange = (edit: typeof withoutPassage, nextChosen: number): void => {
+    if (passage !== undefined) flushSync(() => change(edit(html, passage)));
+    areaAt(nextChosen)?.focus();
+  };
+
+  return (
+    <div className="passages" ref={list}>
+      <div className="passage-tools">
+        <AddButton disabled={locked || passage === undefined} onClick={() => setPicking(true)}>
+          {t('Chèn trường', 'Insert a field')}
+        </AddButton>
+        <AddButton disabled={locked || !isLine} onClick={() => rearrange(withPassageAfter, chosen + 1)}>
+          {t('Thêm đoạn', 'Add a paragraph')}
+        </AddButton>
+        <button
+          type="button"
+          className="pick small"
+          disabled={locked || !isLine}
+          onClick={() => rearrange(withoutPassage, chosen - 1)}
+        >
+          {t('Bỏ đoạn', 'Remove the paragraph')}
+        </button>
+      </div>
+      <p className="hint">
+        {t(
+          'Bấm vào đoạn cần sửa. Chữ trong [ ] được lấy từ hồ sơ.',
+          'Click the passage to change. Words in [ ] come from the case.',
+        )}
+      </p>
+      {passages.map((each, index) => (
+        <textarea
+          key={index}
+          lang="vi"
+          className={index === chosen ? 'chosen' : undefined}
+          aria-label={t(`Đoạn ${index + 1}`, `Passage ${index + 1}`)}
+          value={shownContent(each.content, marks)}
+          readOnly={locked}
+          onFocus={() => setChosen(index)}
+          onChange={(event) => change(withContent(html, each, storedContent(event.target.value, marks)), `${index}`)}
+        />
+      ))}
+      {html !== template && (
+        <button type="button" className="pick small" disabled={locked} onClick={() => change(template)}>
+          {t('Dùng lại mẫu của cơ quan', "Use the office's template again")}
+        </button>
+      )}
+      {isPicking && (
+        <Picker
+          title={t('Chèn trường', 'Insert a field')}
+          placeholder={t('Tên trường hoặc tên bước', 'Name of a field or step')}
+          choices={fields.map(({ path, name, group }) => ({ id: path, label: name, group }))}
+          choose={insert}
+          close={() => setPicking(false)}
+        />
+      )}
+    </div>
+  );
+}

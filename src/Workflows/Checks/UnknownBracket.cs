@@ -1,0 +1,48 @@
+using System.Text.RegularExpressions;
+using Procedures.Definitions;
+using Procedures.Papers;
+
+namespace Procedures.Checks;
+
+/// <summary>
+/// Finds a name in square brackets in a paper or a mail. The designer shows fields in brackets and stores them as paths,
+/// so a name that is still in brackets matches no field.
+/// </summary>
+internal sealed partial class UnknownBracket : DefinitionCheck
+{
+    public override string Id => "unknown-bracket";
+
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        from text in TextsOf(drawing)
+        from name in Bracket().Matches(text.Words).Select(found => found.Value)
+        where name.Any(char.IsLetter)
+        select Error(
+            text.Node,
+            text.Path,
+            $"{At(drawing, text.Node).Vi}: không có trường {name}. Đề nghị chọn lại bằng “Chèn trường”; chữ thường thì đặt trong ngoặc tròn.",
+            $"{At(drawing, text.Node).En}: there is no field {name}. Choose it with “Insert a field”, or put plain words in round brackets."
+        );
+
+    private static IEnumerable<(string? Node, string Path, string Words)> TextsOf(Drawing drawing)
+    {
+        foreach (var (node, path, paper) in drawing.Papers)
+        {
+            if (paper.Wording is { } wording)
+            {
+                yield return (node, $"{path}.wording.about", wording.About);
+                yield return (node, $"{path}.wording.text", wording.Body);
+                yield return (node, $"{path}.wording.to", wording.Recipients);
+            }
+            if (paper.Html is { } html)
+                yield return (node, $"{path}.html", PaperTemplate.Mark().Replace(html, ""));
+        }
+        foreach (var (node, mail) in drawing.Mails)
+        {
+            yield return (node.Id, $"{mail.Path}.subject", $"{mail.Subject?.Vi}\n{mail.Subject?.English}");
+            yield return (node.Id, $"{mail.Path}.text", $"{mail.Words?.Vi}\n{mail.Words?.English}");
+        }
+    }
+
+    [GeneratedRegex(@"\[[^\[\]{}\n]+\]")]
+    private static partial Regex Bracket();
+}

@@ -1,0 +1,55 @@
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Checks;
+
+/// <summary>A post to which procedures give work, and which has no holder in some organisations.</summary>
+/// <param name="Needed">in how many organisations the post gets work</param>
+/// <param name="Without">those of them in which nobody holds it or stands in for its holder</param>
+/// <param name="StandIns">the posts that enter the work on behalf there</param>
+public sealed record VacantPost(
+    string Role,
+    int Needed,
+    ImmutableArray<OrganisationId> Without,
+    ImmutableArray<string> StandIns
+)
+{
+    /// <summary>Returns each such post once, however many steps name it. The post with the most vacancies comes first.</summary>
+    public static ImmutableArray<VacantPost> In(
+        IEnumerable<Definition> drawings,
+        OrganisationDirectory directory,
+        CompetenceTable competence,
+        DateOnly day
+    )
+    {
+        var named =
+            from drawing in drawings
+            from step in drawing.Nodes.Values.OfType<HumanStep>()
+            from who in step.Who
+            where who.Role is not null && directory.Roles.IsKnown(who.Role) && !directory.Roles.IsCasePerson(who.Role)
+            where who.Of is not null && Places.IsKnown(who.Of)
+            group who.Role! by (Place: who.Of!, Matter: who.Of is "decider" or "proposer" ? drawing.Matter : "");
+        var needed =
+            from roles in named
+            from organisation in PostCoverage
+                .PlacesOf(roles.Key.Place, roles.Key.Matter, directory, competence, day)
+                .Distinct()
+            from role in roles.Distinct()
+            // a cell has no organisation board, so nobody misses its head there
+            where directory.Roles.Find(role)!.At.Contains(directory.TypeAt(organisation, day))
+            group organisation by role;
+        var posts = needed.Select(places => Of(places.Key, [.. places.Distinct().Order()], directory, day));
+        return [.. posts.Where(post => !post.Without.IsEmpty).OrderByDescending(post => post.Without.Length)];
+    }
+
+    private static VacantPost Of(string role, OrganisationId[] places, OrganisationDirectory directory, DateOnly day)
+    {
+        var vacant = places
+            .Select(place => (Place: place, Holders: directory.Holders(role, place, day)))
+            .Where(post => post.Holders.All(holder => holder.How == Holder.OnBehalf))
+            .ToArray();
+        var standIns = vacant.SelectMany(post => post.Holders).Select(holder => holder.Role).Distinct();
+        return new(role, places.Length, [.. vacant.Select(post => post.Place)], [.. standIns]);
+    }
+}
