@@ -8,6 +8,8 @@ namespace Procedures.Api.Storage.Database;
 /// <param name="cipher">null where values are only copied</param>
 internal readonly struct Row(DbDataReader reader, DataCipher? cipher = null)
 {
+    public int LastColumn => reader.FieldCount - 1;
+
     public CaseId Case(int column) =>
         reader.GetValue(column) switch
         {

@@ -18,7 +18,7 @@ public sealed record FrozenPaper(CaseId Case, string Paper, int Listed, bool IsO
 /// <summary>Stores papers as they were issued, and the queue of cases whose papers wait to be stored. The caller checks the gate.</summary>
 public sealed class FrozenPaperStore(IDatabase database)
 {
-    private const string Columns = "case_id, paper, listed, is_open, content, at, seal";
+    internal const string Columns = "case_id, paper, listed, is_open, content, at, seal";
 
     private static readonly Statement ReadLatest = new(
         $"select {Columns} from frozen_papers where case_id = $1:case and paper = $2:text order by listed desc limit 1"
@@ -40,8 +40,6 @@ public sealed class FrozenPaperStore(IDatabase database)
     private static readonly Statement Dequeue = new(
         "delete from papers_to_freeze where case_id = $1:case and entry = $2:int"
     );
-
-    internal static readonly Statement ReadOfCase = new($"select {Columns} from frozen_papers where case_id = $1:case");
 
     public async Task<FrozenPaper?> FindAsync(CaseId @case, string paper, CancellationToken cancel) =>
         (await database.ListAsync(ReadLatest.With(@case, paper), Read, cancel)).SingleOrDefault();
@@ -71,7 +69,7 @@ public sealed class FrozenPaperStore(IDatabase database)
     /// <summary>Returns the call to write together with the entry that issues a paper.</summary>
     internal static Call Enqueuing(CaseId @case, int entry) => Enqueue.With(@case, entry);
 
-    /// <summary>Whether a row of <see cref="ReadOfCase"/> still fits its seal.</summary>
+    /// <summary>Whether a row of <see cref="Columns"/> still fits its seal.</summary>
     internal static bool IsIntact(Row row)
     {
         try

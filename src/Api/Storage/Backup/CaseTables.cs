@@ -1,0 +1,132 @@
+using Procedures.Api.Storage.Projecting;
+using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Definitions;
+
+namespace Procedures.Api.Storage.Backup;
+
+/// <summary>The rows of one case by key, as they are stored or as its entries give them.</summary>
+internal sealed class CaseTables
+{
+    private readonly Dictionary<int, WorkItemRow> items = [];
+    private readonly Dictionary<(int, PersonId), WorkItemAssigneeRow> assignees = [];
+    private readonly Dictionary<int, DeadlineRow> deadlines = [];
+    private readonly Dictionary<int, KnowerRow> knowers = [];
+    private readonly Dictionary<(OrganisationId, string, int, string), PaperRow> papers = [];
+
+    private readonly Dictionary<(int, OrganisationId, string), MeetingRow> meetings = [];
+
+    /// <summary>A mail of the outbox, without what became of it.</summary>
+    public sealed record Envelope(string Kind, Confidentiality Class, PersonId Person, string Name, int? Entry);
+
+    public Dictionary<string, Envelope> Mails { get; } = [];
+
+    public void Put(WorkItemRow row) => items[row.Item] = row;
+
+    public void Put(WorkItemAssigneeRow row) => assignees[(row.Item, row.Person)] = row;
+
+    public void Put(KnowerRow row) => knowers[row.Number] = row;
+
+    public void Put(DeadlineRow row) => deadlines[row.Deadline] = row;
+
+    public void Put(MeetingRow row) => meetings[(row.Entry, row.Organisation, row.Body)] = row;
+
+    public void Put(PaperRow row) => papers[(row.Issuer, row.Series, row.Book, row.Number)] = row;
+
+    public void Apply(int entry, ProjectedRows rows)
+    {
+        foreach (var row in rows.WorkItems)
+            Put(row);
+        foreach (var row in rows.Assignees)
+            Put(row);
+        foreach (var left in rows.Left)
+            assignees.Remove(left);
+        foreach (var row in rows.Knowers)
+            Put(row);
+        if (rows.DrawsCircle)
+        {
+            foreach (var past in assignees.Where(pair => pair.Value.Box == WorkItemAssigneeRow.Past).ToArray())
+                assignees.Remove(past.Key);
+            foreach (var done in items.Values.Where(item => item.DoneBy is not null).ToArray())
+                Put(done with { DoneBy = null });
+        }
+        foreach (var ended in rows.EndedDeadlines)
+            deadlines.Remove(ended);
+        foreach (var row in rows.Deadlines)
+            Put(row);
+        foreach (var row in rows.Mails)
+            Mails.TryAdd(row.Key, new(row.Kind, row.Class, row.Person, row.Name, entry));
+        foreach (var row in rows.Papers)
+            Put(row);
+        foreach (var row in rows.Meetings)
+            Put(row);
+        foreach (var taken in meetings.Keys.Where(key => key.Item1 >= rows.VoidMeetingsFrom).ToArray())
+            meetings.Remove(taken);
+        foreach (var code in rows.LapsedPapers)
+        foreach (var row in papers.Values.Where(row => row.Code == code).ToArray())
+            Put(row with { Lapsed = true });
+    }
+
+    public void Compare(CaseTables replayed, string unitPath, CaseId id, VerifyTally count)
+    {
+        count.WorkItems += items.Count;
+        count.Deadlines += deadlines.Count;
+        count.Mails += Mails.Count;
+        count.Papers += papers.Count;
+        count.Meetings += meetings.Count;
+        // A reorganisation may have rewritten the unit path, and the entries do not record that.
+        Compare(
+            items.ToDictionary(pair => pair.Key, pair => pair.Value with { UnitPath = unitPath }),
+            replayed.items,
+            "work item",
+            id,
+            count
+        );
+        Compare(assignees, replayed.assignees, "assignee", id, count);
+        Compare(knowers, replayed.knowers, "row of the circle", id, count);
+        Compare(
+            deadlines.ToDictionary(pair => pair.Key, pair => pair.Value with { UnitPath = unitPath }),
+            replayed.deadlines,
+            "deadline",
+            id,
+            count
+        );
+        // Mails from earlier releases name no entry.
+        Compare(
+            Mails,
+            replayed.Mails.ToDictionary(
+                pair => pair.Key,
+                pair =>
+                    Mails.TryGetValue(pair.Key, out var there) && there.Entry is null
+                        ? pair.Value with
+                        {
+                            Entry = null,
+                        }
+                        : pair.Value
+            ),
+            "mail",
+            id,
+            count
+        );
+        Compare(papers, replayed.papers, "paper", id, count);
+        Compare(meetings, replayed.meetings, "meeting", id, count);
+    }
+
+    private static void Compare<TKey, TRow>(
+        Dictionary<TKey, TRow> stored,
+        Dictionary<TKey, TRow> replayed,
+        string what,
+        CaseId id,
+        VerifyTally count
+    )
+        where TKey : notnull
+    {
+        foreach (var (key, row) in replayed)
+            if (!stored.TryGetValue(key, out var there))
+                count.Add(id, $"{what} {key} is missing");
+            else if (!EqualityComparer<TRow>.Default.Equals(there, row))
+                count.Add(id, $"{what} {key} is not what the entries give");
+        foreach (var key in stored.Keys)
+            if (!replayed.ContainsKey(key))
+                count.Add(id, $"{what} {key} is in no entry");
+    }
+}
