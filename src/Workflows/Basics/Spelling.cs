@@ -48,6 +48,9 @@ public static class Spelling
     internal static string WithLineFeeds(string text) =>
         Breaks.Aggregate(text, (replaced, mark) => replaced.Replace(mark, '\n'));
 
+    /// <summary>Keyboards and Word write the apostrophe of a name such as H’Nhoan in all these ways.</summary>
+    internal static bool IsApostrophe(char sign) => sign is '\'' or '’' or '‘' or 'ʼ' or '`' or '´';
+
     /// <summary>Converts a typed date or number to ASCII characters. Phones and some keyboards write "０５/０２/2026".</summary>
     public static string Figures(string? typed)
     {

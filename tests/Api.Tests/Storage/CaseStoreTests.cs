@@ -208,6 +208,21 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
+    public async Task An_upgrade_folds_a_highland_name_anew_and_keeps_the_words_that_follow_it()
+    {
+        var @case = await store.OpenAsync("Siu H’Ƀrơi");
+        var number = Folded.Of(@case.Number);
+        var put = new Statement("update cases set search = $2:text where id = $1:case");
+        await store.Store.WriteAsync([put.With(@case.Id, $"{number} siu h’ƀroi chi bo")]);
+
+        await store.Get<SettingStore>().SetAsync("spelling", "4");
+        await new StoredSpelling(store.Store, store.Get<SettingStore>()).RenewAsync(default);
+
+        var read = new Statement("select search from cases where id = $1:case").With(@case.Id);
+        (await store.Store.SingleAsync(read, row => row.Text(0), default)).ShouldBe($"{number} siu h broi chi bo");
+    }
+
+    [Fact]
     public async Task Two_open_cases_that_earlier_letters_told_apart_both_keep_their_person_at_an_upgrade()
     {
         var name = "Đặng Văn Cũ " + Guid.NewGuid();

@@ -11,6 +11,9 @@ public sealed class FoldedTests
     [InlineData("\u00D0ặng \u00F0ức", "dang duc")]
     [InlineData("KN 2026/0147", "kn 2026/0147")]
     [InlineData("\u200Btab\tand\nline", "tab and line")]
+    [InlineData("H’Nhoan H'Nhoan HʼNhoan", "h nhoan h nhoan h nhoan")]
+    [InlineData("Y-Krŭng Ê–Ƀrơi", "y krung e broi")]
+    [InlineData("27–QĐ/ĐU 2025-2030", "27-qd/du 2025-2030")]
     [InlineData(null, "")]
     public void A_text_is_folded_as_people_type_it(string? text, string folded) => Folded.Of(text).ShouldBe(folded);
 

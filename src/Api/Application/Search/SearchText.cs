@@ -37,14 +37,21 @@ public sealed partial record SearchText(string Words)
 
     public static SearchText Parse(string? typed, DateOnly today)
     {
-        var rest = NoWord().Replace(string.Concat((typed ?? "").Take(MostLetters)), " ").Normalize();
+        var plain = Dash().Replace(Spelling.Figures(string.Concat((typed ?? "").Take(MostLetters))), "-");
+        var rest = NoWord().Replace(FullStop().Replace(plain, " "), " ");
         var @case = Take(CaseNumber(), CaseOf);
-        var when = Take(Day(), DayOf) ?? Take(Months(), match => PeriodOf(match, today));
+        var when = Take(Day(), DayOf)
+            ?? Take(DayInWords(), DayInWordsOf)
+            ?? Take(Months(), match => PeriodOf(match, today));
         var paper = Take(PaperNumber(), match => new TypedPaperNumber(
             Number(match, "serial"),
             match.Groups["series"].Value
         ));
-        var words = rest.Split(' ').Where(word => SearchWords.Split(word).Length > 0).Take(SearchWords.MostWords);
+        var words = Salutation
+            .Without(rest)
+            .Split(' ')
+            .Where(word => SearchWords.Split(word).Length > 0)
+            .Take(SearchWords.MostWords);
         return new(string.Join(' ', words))
         {
             Case = @case,
@@ -68,8 +75,12 @@ public sealed partial record SearchText(string Words)
             $"{match.Groups["year"]}/{Number(match, "serial"):0000}{match.Groups["part"]}"
         );
 
-    private static Period? DayOf(Match match) =>
-        TypedDay.Read(match.Groups["day"].Value) is { } day ? new(Written.Iso(day), day, day) : null;
+    private static Period? DayOf(Match match) => PeriodOfDay(match.Groups["day"].Value);
+
+    private static Period? DayInWordsOf(Match match) => PeriodOfDay(match.Result("${day}/${month}/${year}"));
+
+    private static Period? PeriodOfDay(string typed) =>
+        TypedDay.Read(typed) is { } day ? new(Written.Iso(day), day, day) : null;
 
     private static Period PeriodOf(Match match, DateOnly today)
     {
@@ -95,6 +106,16 @@ public sealed partial record SearchText(string Words)
 
     [GeneratedRegex(@"[^\p{L}\p{M}0-9/.'’-]+")]
     private static partial Regex NoWord();
+
+    /// <summary>Word puts these in place of a hyphen.</summary>
+    [GeneratedRegex(@"\p{Pd}")]
+    private static partial Regex Dash();
+
+    [GeneratedRegex(@"\.+(?![\p{L}0-9])")]
+    private static partial Regex FullStop();
+
+    [GeneratedRegex(Start + "ng[àa]y (?<day>[0-9]{1,2}) th[áa]ng " + Month + " n[ăa]m " + Year + End, Options)]
+    private static partial Regex DayInWords();
 
     [GeneratedRegex(
         Start

@@ -10,7 +10,7 @@ public sealed partial class SearchWords(string? typed)
 {
     public const int MostWords = 12;
 
-    private readonly string[] words = [.. Split(typed).Take(MostWords)];
+    private readonly string[] words = [.. Split(Salutation.Without(Folded.Of(typed))).Take(MostWords)];
 
     public bool IsEmpty => words.Length == 0;
 

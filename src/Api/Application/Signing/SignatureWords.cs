@@ -1,6 +1,8 @@
+using System.Text;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 using Procedures.Papers;
 using Procedures.Running;
 
@@ -100,7 +102,10 @@ internal static class SignatureWords
 
         bool IsNamed(string? name) =>
             name is not null
-            && new[] { name, Folded.Of(name) }.Contains(Spelling.Of(holder.Name), StringComparer.OrdinalIgnoreCase);
+            && (
+                SameWords.Are(holder.Name, name)
+                || Ascii.IsValid(holder.Name) && Folded.Of(holder.Name) == Folded.Of(name)
+            );
 
         PaperSignatureView View(string whose, Text words) => new(holder, whose, words.In(language));
     }

@@ -15,7 +15,7 @@ namespace Procedures.Api.Storage.Backup;
 internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
 {
     /// <summary>Increase it when <see cref="Folded"/>, <see cref="NameOrder"/> or <see cref="StepRows.SubjectKey"/> changes.</summary>
-    private const string Rules = "4";
+    private const string Rules = "5";
     private const string Setting = "spelling";
     private const int Block = 2000;
 
@@ -38,6 +38,11 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
         """
     );
     private static readonly Statement PutCase = new("update cases set search = $2:text where id = $1:case");
+
+    // a register of papers is searched for parts of words, so only a changed letter matters there
+    private static readonly Statement RefoldPapers = new(
+        "update papers set search = replace(search, 'ƀ', 'b') where search like '%ƀ%'"
+    );
 
     // two open cases may get the same key, if earlier rules distinguished their people by letters that look the same
     private static readonly Statement KeepSubject = new(
@@ -72,15 +77,19 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
         if (organisations.Count > 0)
             await database.WriteAsync(organisations, cancel);
         await InBlocksAsync(default(CaseId), Cases, row => row.Case(0), OfCase, cancel);
+        await database.WriteAsync([RefoldPapers.With()], cancel);
         await settings.SetAsync(Setting, Rules, cancel);
     }
 
     private IEnumerable<Call> OfCase(Row row)
     {
         // if the case has a title, the subject's name follows it in the search column
-        var search = Folded.Of($"{row.Text(1)} {row.DecryptedText(2)}");
+        var beginning = Folded.Of($"{row.Text(1)} {row.DecryptedText(2)}");
+        var stored = row.DecryptedText(3);
+        var refolded = Folded.Of(stored);
+        var search = refolded.StartsWith(beginning, StringComparison.Ordinal) ? refolded : beginning;
         var isRestricted = ((Confidentiality)row.Int(5)).IsNeedToKnow();
-        if (!row.DecryptedText(3).StartsWith(search, StringComparison.Ordinal))
+        if (search != stored)
             yield return PutCase.With(row.Case(0), database.Cipher.EncryptIf(isRestricted, search));
         // the key from the earlier rules stays until the case is closed; no subject matches it any more
         if (

@@ -24,5 +24,5 @@ internal static class SearchPatterns
         WordsOf(query).All(word => $" {folded}".Contains($" {word}", StringComparison.Ordinal));
 
     private static IEnumerable<string> WordsOf(string? query) =>
-        Folded.Of(query).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(8);
+        Salutation.Without(Folded.Of(query)).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(8);
 }

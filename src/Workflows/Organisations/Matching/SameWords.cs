@@ -24,7 +24,7 @@ public static class SameWords
             }
             else
             {
-                made.Append(letter is '’' or '‘' or 'ʼ' or '`' or '´' ? '\'' : char.ToLowerInvariant(letter));
+                made.Append(Spelling.IsApostrophe(letter) ? '\'' : char.ToLowerInvariant(letter));
             }
         }
         if (made.Length > 0 && made[^1] == ' ')
