@@ -408,12 +408,12 @@ function GroupRow({
           </strong>
         )}
         {Object.entries(group.passed ?? {}).map(([step, count]) => (
-          <p key={step} className="soon-ink">
+          <strong key={step} className="passed-step">
             {t(
               `${number(count)} hồ sơ đã qua chỗ của bước mới “${step}” và sẽ không làm bước này.`,
               `${number(count)} have passed the new step “${step}”, and will skip it.`,
             )}
-          </p>
+          </strong>
         ))}
       </td>
     </tr>

@@ -8,8 +8,12 @@ public static class Spelling
 {
     private const string Breaks = "\v\f\u0085\u2028\u2029";
 
+    /// <summary>Unicode has no such character, and .NET refuses to normalise a text with it.</summary>
+    private const char NoCharacter = '\uFFFE';
+
     /// <summary>Characters that require a letter-by-letter pass: control characters, look-alikes of Đ, surrogates.</summary>
     private static readonly SearchValues<char> Odd = SearchValues.Create([
+        NoCharacter,
         .. Enumerable
             .Range(0, 0xE000)
             .Select(code => (char)code)
@@ -34,7 +38,11 @@ public static class Spelling
         var kept = new StringBuilder(text.Length);
         foreach (var rune in WithLineFeeds(text).EnumerateRunes())
         {
-            if (rune == Rune.ReplacementChar || Rune.IsControl(rune) && rune.Value is not ('\n' or '\r' or '\t'))
+            if (
+                rune == Rune.ReplacementChar
+                || rune.Value == NoCharacter
+                || Rune.IsControl(rune) && rune.Value is not ('\n' or '\r' or '\t')
+            )
                 continue;
             if (rune.IsBmp)
                 kept.Append(Of((char)rune.Value));

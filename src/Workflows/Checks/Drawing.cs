@@ -59,6 +59,8 @@ public sealed class Drawing
     /// <summary>The nodes that a token can reach by lines, returns, expiry, rerouted votes and interrupts.</summary>
     public ImmutableHashSet<string> Reachable { get; }
 
+    internal ForwardOrder Order => field ??= new(Definition);
+
     /// <summary>The nodes at which a token can be placed from outside: the first node and the targets of interrupts.</summary>
     internal ImmutableArray<string> Begins { get; }
 

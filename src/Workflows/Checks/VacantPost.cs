@@ -12,7 +12,7 @@ public sealed record VacantPost(
     string Role,
     int Needed,
     ImmutableArray<OrganisationId> Without,
-    ImmutableArray<string> StandIns
+    ImmutableArray<(string Role, bool IsAbove)> StandIns
 )
 {
     /// <summary>Returns each such post once, however many steps name it. The post with the most vacancies comes first.</summary>
@@ -49,7 +49,9 @@ public sealed record VacantPost(
             .Select(place => (Place: place, Holders: directory.Holders(role, place, day)))
             .Where(post => post.Holders.All(holder => holder.How == Holder.OnBehalf))
             .ToArray();
-        var standIns = vacant.SelectMany(post => post.Holders).Select(holder => holder.Role).Distinct();
+        var standIns = vacant
+            .SelectMany(post => post.Holders, (post, holder) => (holder.Role, holder.Organisation != post.Place))
+            .Distinct();
         return new(role, places.Length, [.. vacant.Select(post => post.Place)], [.. standIns]);
     }
 }

@@ -177,6 +177,7 @@ internal sealed partial class Walk
             "?Sheets=true",
         ],
         ["/api/outbox"] = ["?state=queued"],
+        ["/api/statistics/step-totals"] = ["?procedure=circle", "?procedure=restricted"],
         ["/api/statistics/steps"] = ["?procedure=circle", "?procedure=restricted"],
         ["/cases/{id}"] = ["?tab=content", "?tab=dossier", "?tab=papers", "?tab=history", "?tab=votes"],
         ["/work"] = ["?box=queue", "?box=waiting", "?box=done"],

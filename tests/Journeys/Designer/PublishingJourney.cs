@@ -194,7 +194,7 @@ public sealed class PublishingJourney(Browser browser)
         await drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Nhập thành bản nháp" }).ClickAsync();
         await drawer.Page.GetByRole(AriaRole.Status).WaitForAsync();
         await PublishPageAsync(drawer, "request");
-        await Assertions.Expect(drawer.Page.Locator("main")).ToContainTextAsync("chưa được công bố lần nào");
+        await Assertions.Expect(drawer.Page.Locator("main")).ToContainTextAsync("chưa có phiên bản nào được công bố");
         await PublishAsync(drawer, "Bản đầu tiên");
         await Assertions.Expect(drawer.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã công bố phiên bản 1");
 

@@ -107,10 +107,8 @@ public static class UserNames
     /// <summary>The given name and the first letters of the others, as offices do.</summary>
     public static string Suggest(string name)
     {
-        var words = Folded
-            .Of(name)
-            .Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            .Select(word => string.Concat(word.Where(char.IsAsciiLetterOrDigit)))
+        var words = name.Split()
+            .Select(word => string.Concat(Folded.Of(word).Where(char.IsAsciiLetterOrDigit)))
             .Where(word => word.Length > 0)
             .ToArray();
         if (words.Length == 0)

@@ -14,6 +14,8 @@ public sealed class VacancyQueries(ReferenceDataCache referenceData, CaseClock c
 {
     private const int MostExamples = 3;
 
+    private static readonly Text Above = new(" cấp trên", " above");
+
     private sealed record Counted(long Version, DateOnly Day);
 
     public VacancyView[] All(Language language)
@@ -28,6 +30,9 @@ public sealed class VacancyQueries(ReferenceDataCache referenceData, CaseClock c
         });
         return [.. vacant.Select(ViewOf)];
 
+        string NameOf((string Role, bool IsAbove) post) =>
+            tree.Roles.NameOf(post.Role, english) + (post.IsAbove ? Above.In(language) : "");
+
         VacancyView ViewOf(VacantPost post)
         {
             var names = post.Without.Take(MostExamples).Select(place => tree.NameOf(place, english));
@@ -36,7 +41,7 @@ public sealed class VacancyQueries(ReferenceDataCache referenceData, CaseClock c
                 Without: post.Without.Length,
                 Needed: post.Needed,
                 Examples: string.Join(", ", post.Without.Length > MostExamples ? names.Append("…") : names),
-                StandIns: string.Join(", ", post.StandIns.Select(role => tree.Roles.NameOf(role, english)))
+                StandIns: string.Join(", ", post.StandIns.Select(NameOf))
             );
         }
     }

@@ -1,0 +1,33 @@
+namespace Procedures.Definitions;
+
+/// <summary>Says which node of a drawing comes before which. A return, or a line back to an earlier node, does not count.</summary>
+internal sealed class ForwardOrder
+{
+    private readonly Dictionary<string, HashSet<string>> following = [];
+
+    public ForwardOrder(Definition definition)
+    {
+        var targets = definition.Lines.ToLookup(line => line.From, line => line.To);
+        // a depth-first search without recursion, because a drawing may have thousands of steps in a row
+        var way = new Stack<string>([definition.First]);
+        var seen = new HashSet<string> { definition.First };
+        while (way.TryPeek(out var node))
+        {
+            if (targets[node].FirstOrDefault(seen.Add) is { } next)
+                way.Push(next);
+            else
+                following[way.Pop()] = [.. targets[node].Where(following.ContainsKey)];
+        }
+    }
+
+    /// <summary>Returns the node and all that come after it.</summary>
+    public HashSet<string> From(string node)
+    {
+        var found = new HashSet<string> { node };
+        var open = new Stack<string>([node]);
+        while (open.TryPop(out var next))
+            foreach (var target in following.GetValueOrDefault(next, []).Where(found.Add))
+                open.Push(target);
+        return found;
+    }
+}
