@@ -208,6 +208,18 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
+    public async Task New_work_is_counted_at_its_step_on_the_day_that_it_arrived()
+    {
+        var item = (await store.OpenAsync("Người Được Đếm")).WorkItems.Values.Single();
+
+        var totals = await store.Get<StepTotalStore>().OfAsync(LeaveProcedure.Id, item.OpenedOn, default);
+
+        totals.ShouldContain(total =>
+            total.Step == item.Step && total.OpenedOn == item.OpenedOn && total.DoneOn == null
+        );
+    }
+
+    [Fact]
     public async Task An_upgrade_folds_a_highland_name_anew_and_keeps_the_words_that_follow_it()
     {
         var @case = await store.OpenAsync("Siu H’Ƀrơi");
