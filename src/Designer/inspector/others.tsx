@@ -10,7 +10,7 @@ import { free, textOf } from '../model/text';
 import { activityOf, procedureOf } from '../model/workflow';
 import { WordingEditor } from '../papers/WordingEditor';
 import { effectWords } from '../words/describe';
-import { isRows, rowFieldsOf } from '../words/paths';
+import { isRows, mergedWords, rowFieldsOf, withRow } from '../words/paths';
 import { t, words } from '../words/say';
 import { conditionWords } from '../words/sentences';
 import { gradesOf, valuesOf } from '../words/values';
@@ -114,13 +114,17 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
         outcomes.every((outcome) => outcome.id !== id),
     )
     .map(({ id, label }) => ({ id, label: words(label) }));
+  // a check of each row may name that row's columns in its sentence
+  const listOf = (check: JsonObject): string => stringOf(objectOf(check['that'])['each']);
+  const sentenceOf = (check: JsonObject): string =>
+    mergedWords(words(textOf(check)), withRow(paths, listOf(check)), vocabulary);
   return (
     <ListEditor
       value={value}
       change={listChange(edits)}
       path={edits.path}
       name={name}
-      summary={(check) => words(textOf(check)) || stringOf(check['id'])}
+      summary={(check) => sentenceOf(check) || stringOf(check['id'])}
       detail={(check) => conditionWords(check['that'], { paths, vocabulary })}
       fresh={() => ({
         id: free('dieu-kien', new Set(value.map((each) => stringOf(each['id'])))),
@@ -131,7 +135,7 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
       })}
       addLabel={t('Thêm điều kiện phải đạt', 'Add a check')}
       empty={t('Không có điều kiện nào phải đạt.', 'Nothing has to hold.')}
-      body={(item) => (
+      body={(item, check) => (
         <>
           <ManyField
             label={t('Trước khi chọn', 'Before choosing')}
@@ -139,15 +143,17 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
             options={[...outcomes, ...parts]}
           />
           <ConditionField label={t('Phải đúng', 'Must hold')} edits={at(item, 'that')} />
-          <MergeText label={t('Câu nói khi không đạt', 'The sentence when it does not')} edits={at(item, 'vi')} />
-          <English>
-            <MergeText label={t('Câu nói – tiếng Anh', 'The sentence – English')} edits={at(item, 'en')} />
-          </English>
+          <InRow of={listOf(check)}>
+            <MergeText label={t('Câu nói khi không đạt', 'The sentence when it does not')} edits={at(item, 'vi')} />
+            <English>
+              <MergeText label={t('Câu nói – tiếng Anh', 'The sentence – English')} edits={at(item, 'en')} />
+            </English>
+          </InRow>
           <CheckField label={t('Chỉ nhắc, vẫn gửi được', 'Only warns, nothing is refused')} edits={at(item, 'warns')} />
           <NamedField
             label={t('Hiện ở trường', 'Shown at the field')}
             edits={{ ...at(item, 'path'), change: (next, burst) => at(item, 'path').change(next ?? '', burst) }}
-            options={checkPlaces(frame)}
+            options={checkPlaces(frame, listOf(check))}
           />
           <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono />
         </>

@@ -32,10 +32,12 @@ export const columnOptions = (paths: Paths, list: string): readonly Option[] =>
   columnsOf(paths, list).map(columnOption);
 
 /** Where a form may show the sentence of a check: at a field, or at a column of the row that fails. */
-export const checkPlaces = ({ paths }: Frame): readonly Option[] =>
-  [...paths.values()]
+export const checkPlaces = ({ paths }: Frame, checkedList: string): readonly Option[] => [
+  ...[...paths.values()]
     .filter(({ group, path }) => group === stepGroup && path !== 'outcome')
-    .map(({ path, label }) => ({ id: path.replace('.', '[].'), label: text(label) }));
+    .map(({ path, label }) => ({ id: path.replace('.', '[].'), label: text(label) })),
+  ...(checkedList === '' ? [] : [{ id: checkedList, label: text(pathWords(checkedList, paths)) }]),
+];
 
 export function fieldOptions(field: JsonObject | undefined, frame: Frame): readonly Option[] {
   const { vocabulary } = frame;
