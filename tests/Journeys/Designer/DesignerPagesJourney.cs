@@ -117,6 +117,7 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app) : IClassF
         await drawer.Page.Keyboard.PressAsync("Control+1");
         await Assertions.Expect(drawer.Cards).ToHaveCountAsync(200);
         await drawer.Page.Keyboard.PressAsync("Control+0");
+        await drawer.Page.Locator(".whole [value=step-55]").ClickAsync();
         var card = drawer.Page.Locator(".react-flow__node[data-id=step-55]");
         await card.HoverAsync();
         var box = (await card.BoundingBoxAsync())!;

@@ -100,7 +100,8 @@ internal sealed class KeyboardHand(IPage page)
     {
         for (var stop = 0; stop < 80; stop++)
         {
-            if (await HereAsync() is var here && here.Name.StartsWith(name, StringComparison.Ordinal))
+            // a page may open with the focus on a group of buttons, whose text begins like its first button
+            if (await HereAsync() is { Kind: not "div" } here && here.Name.StartsWith(name, StringComparison.Ordinal))
                 return here;
             await PressAsync("Tab");
         }
