@@ -128,12 +128,14 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
     {
         async Task<JsonElement[]> LogAsync() =>
             (await administrator.GetAsync("/api/users/protocol?act=rollout-changed").JsonAsync()).Items();
-        var before = (await LogAsync()).Length;
+        // the other tests of this host may have filled the first page of the log
+        await SwitchAsync("off", Commune, "congress");
+        var newest = (await LogAsync())[0].GetRawText();
 
         await SwitchAsync("off", OtherCommune, "congress");
         await SwitchAsync("off", OtherCommune, "congress");
 
-        (await LogAsync()).Length.ShouldBe(before + 1);
+        (await LogAsync())[1].GetRawText().ShouldBe(newest);
         var log = await PageAsync(host.UserWith(Roles.Administrator), "/administration/protocol?act=rollout-changed");
         Screen
             .Words(log.Main)

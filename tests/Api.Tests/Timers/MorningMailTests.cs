@@ -291,8 +291,8 @@ public abstract class MorningMailTests
             .Text.ShouldContain("Mới lúc 14:10");
         // who had his mail today hears of what comes later in the morning
         await OpenAsync(host, "Người xin vào Đảng 019");
-        run = await host.MoveToAsync("2026-01-06T08:00");
-        (await server.MailsAsync(run.Mails))
+        var morning = await host.MoveToAsync("2026-01-06T08:00");
+        (await server.MailsAsync(run.Mails + morning.Mails))
             .Last(mail => mail.To[0].Name == TimersHost.Secretary.Name)
             .Text.ShouldContain("Mới từ 05/01");
         Of(await MorningsAsync(host), TimersHost.Secretary).ShouldBe(["05/01 16:30", "06/01 07:45"]);
