@@ -9,11 +9,14 @@ namespace Procedures.Api.Storage.Database;
 
 /// <summary>
 /// The PostgreSQL store. A step needs two round trips. The first reads. The second is one batch of prepared statements, which the server
-/// runs as one transaction. Unique keys, not locks, decide races within a case. Ordinary steps that wait at the same time share the second
-/// round trip and its commit.
+/// runs as one transaction. Unique keys, not locks, decide races within a case. When many steps run at once, the ordinary ones share the
+/// second round trip and its commit.
 /// </summary>
 internal sealed class PostgresStore : IStore
 {
+    /// <summary>Up to this many steps commit side by side. To wait for the commit of another one would cost them more than it saves.</summary>
+    private const int FewSteps = 6;
+
     private static readonly Statement TakeNumbers = new(
         "insert into case_numbers (prefix, year, last) values ($1:text, $2:int, $3:int) on conflict (prefix, year) do update set last = case_numbers.last + $3 returning last"
     );
@@ -39,6 +42,7 @@ internal sealed class PostgresStore : IStore
     private readonly ICommandWatch? watch;
     private readonly Batcher<IReadOnlyList<Call>, bool> commits = new(longestWait: TimeSpan.FromMilliseconds(20));
     private long steps;
+    private int running;
 
     public PostgresStore(string connectionString, ICommandWatch? watch = null)
     {
@@ -75,15 +79,16 @@ internal sealed class PostgresStore : IStore
 
     private async Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, Call[] begin, CancellationToken cancel)
     {
-        await using var connection = await source.OpenConnectionAsync(cancel);
-        var session = new Session(this, connection, begin, cancel);
+        Interlocked.Increment(ref running);
         try
         {
+            await using var connection = await source.OpenConnectionAsync(cancel);
+            await using var session = new Session(this, connection, begin, cancel);
             return await step(session);
         }
         finally
         {
-            await session.LeaveAsync();
+            Interlocked.Decrement(ref running);
         }
     }
 
@@ -300,7 +305,7 @@ internal sealed class PostgresStore : IStore
         NpgsqlConnection connection,
         Call[] begin,
         CancellationToken cancel
-    ) : ITransaction
+    ) : ITransaction, IAsyncDisposable
     {
         private bool began;
 
@@ -334,6 +339,7 @@ internal sealed class PostgresStore : IStore
                 Interlocked.Increment(ref store.steps);
             if (
                 !began
+                && store.running > FewSteps
                 && calls is IReadOnlyList<Call> step
                 && OrdinarySteps.IsOrdinary(step)
                 && await store.commits.RunAsync(step, TryCommitTogetherAsync)
@@ -373,7 +379,7 @@ internal sealed class PostgresStore : IStore
             failure is LostRaceException or PostgresException { InvariantSeverity: "ERROR" } or ArgumentException;
 
         /// <summary>Rolls back a step that took a number and then was refused or failed. This releases the number.</summary>
-        public async Task LeaveAsync()
+        public async ValueTask DisposeAsync()
         {
             if (!began || connection.State != System.Data.ConnectionState.Open)
                 return;
