@@ -127,10 +127,6 @@ public sealed class CampaignStore(IDatabase database)
         "select count(*), coalesce(sum(n), 0) from sub_case_counts where parent = $1:case and step = $2:text and n <> 0"
     );
 
-    private static readonly ManyStatement ReadCountsAt = new(
-        "select organisation, counted, n from sub_case_counts where parent = $1:case and step = $2:text and organisation in ($keys:int) and n <> 0"
-    );
-
     // covers every procedure that the step opens
     private const string OpenCounts =
         "from sub_case_counts where parent = $1:case and step = $2:text and (counted in ('planned', 'open') or counted like '_:planned' or counted like '_:open')";
@@ -438,14 +434,8 @@ public sealed class CampaignStore(IDatabase database)
         CancellationToken cancel
     )
     {
-        var tallies = new Dictionary<OrganisationId, Tally>();
-        Query[] queries =
-        [
-            .. ReadCountsAt.Of(organisations, row => Add(row, tallies, today, opens), campaign.Id, campaign.Step),
-        ];
-        if (queries.Length > 0)
-            await database.ReadAsync(cancel, queries);
-        return tallies;
+        var tallies = await TalliesAsync([(campaign, opens)], [.. organisations], today, cancel);
+        return tallies[(campaign.Id, campaign.Step)];
     }
 
     private static void Add(Row row, Dictionary<OrganisationId, Tally> tallies, DateOnly today, int? opens)

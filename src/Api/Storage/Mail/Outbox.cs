@@ -108,10 +108,13 @@ public sealed class Outbox
     public Outbox(IDatabase database, TimeProvider time)
     {
         (this.database, this.time) = (database, time);
+        // with open ranges, PostgreSQL expects many rows and reads the whole table
         claim = new Statement(
             $"""
             update outbox set due_at = $2:long, attempts = attempts + 1 where id in (
-                select id from outbox where state = 'queued' and (due_at <= $1:long or due_at > $1 + {LongestWait})
+                select id from outbox where state = 'queued'
+                    and (due_at between {-long.MaxValue} and $1:long or due_at between $1 + {LongestWait
+                + 1} and {long.MaxValue})
                     and (kind = '{MailKinds.Message}') = $4:flag
                 order by {Urgency}, due_at, id limit $3:int{database.SkipLocked})
             returning {Columns}, {Urgency}
