@@ -59,6 +59,8 @@ public static class ApplicationRegistration
             .AddSingleton<DemoDoors>()
             .AddSingleton<DemoBarQueries>()
             .AddSingleton<DemoClock>()
+            .AddSingleton<WarmUp>()
+            .AddHostedService(provider => provider.GetRequiredService<WarmUp>())
             .AddSingleton<SearchQueries>()
             .AddSingleton<CaseHits>()
             .AddSingleton<PaperHits>();

@@ -1,4 +1,5 @@
 using Procedures.Api.Application;
+using Procedures.Api.Application.Timers;
 using Procedures.Api.Host.Access;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Host.Elsa;
@@ -72,6 +73,7 @@ try
     await app.Services.PrepareStorageAsync();
     app.Services.GetRequiredService<DatabaseEncryption>().ThrowIfPending();
     await app.Services.SeedDemoAsync();
+    await app.Services.GetRequiredService<WarmUp>().PrepareAsync();
 
     app.UsePortalStates();
     app.UseHost();

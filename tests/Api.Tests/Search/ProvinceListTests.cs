@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Time.Testing;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Tests.Campaigns;
@@ -64,6 +65,25 @@ public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWhol
             .JsonAsync();
 
         (await SumAsync()).ShouldBe(2);
+    }
+
+    [Fact]
+    public async Task An_ageing_sum_is_counted_again_while_its_readers_get_the_old_one()
+    {
+        var time = new FakeTimeProvider();
+        var sums = ActivatorUtilities.CreateInstance<ProvinceSums>(host.Factory.Services, time);
+        var recount = new TaskCompletionSource<int>();
+        Task<int> ReadAsync() => sums.ForLeadersAsync("ageing", () => Task.FromResult(3));
+        await sums.ForLeadersAsync("ageing", () => Task.FromResult(1));
+        time.Advance(TimeSpan.FromSeconds(50));
+
+        (await sums.ForLeadersAsync("ageing", () => recount.Task)).ShouldBe(1);
+        (await ReadAsync()).ShouldBe(1);
+        recount.SetResult(2);
+
+        while (await ReadAsync() == 1)
+            await Task.Delay(10);
+        (await ReadAsync()).ShouldBe(2);
     }
 
     [Fact]

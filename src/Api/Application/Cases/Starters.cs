@@ -18,12 +18,15 @@ internal static class Starters
         (directory, day, seat) => [.. directory.WithinAt(seat.At, day).Where(id => seat.Serves(id, directory, day))]
     );
 
-    /// <summary>At which organisations each person gets the work of a post, as its holder or in the holder's place.</summary>
-    private static readonly DirectoryCache<RoutedPost, ILookup<PersonId, OrganisationId>> Routed = new(
-        (directory, day, post) =>
+    /// <summary>At which organisations of a unit each person gets the work of a post, as its holder or in the holder's place.</summary>
+    private static readonly DirectoryCache<
+        (RoutedPost Post, OrganisationId Unit),
+        ILookup<PersonId, OrganisationId>
+    > Routed = new(
+        (directory, day, asked) =>
             directory
-                .WithinAt(directory.Root, day)
-                .SelectMany(id => post.HoldersAt(id, directory, day), (id, holder) => (holder.Person, At: id))
+                .WithinAt(asked.Unit, day)
+                .SelectMany(id => asked.Post.HoldersAt(id, directory, day), (id, holder) => (holder.Person, At: id))
                 .ToLookup(held => held.Person, held => held.At)
     );
 
@@ -59,14 +62,14 @@ internal static class Starters
         var directory = context.Organisations;
         var today = context.Today;
         var facts = new Facts(directory, context.Competence, context.Rules, context.Calendars);
+        OrganisationId[] units = [.. context.Viewer.Posts.Select(post => post.Organisation).Distinct().Order()];
         return (
             from who in definition.Start.Who
             where who.Role is not null
             let place = who.Of ?? Places.Cell
-            from seat in Routed.Get(directory, today, new RoutedPost(who.Role!, definition.HasCircle))[
-                context.Viewer.Person
-            ]
-            where context.Viewer.Sees(directory.PathAt(seat, today))
+            from unit in units
+            let seats = Routed.Get(directory, today, (new RoutedPost(who.Role!, definition.HasCircle), unit))
+            from seat in seats[context.Viewer.Person]
             from id in Served(seat, place)
             where Fits(definition, directory.TypeAt(id, today))
             where context.InUse.At(definition.Id, id, today)

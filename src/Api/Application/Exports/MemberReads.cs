@@ -19,7 +19,7 @@ public sealed class MemberReads(IDatabase database, CaseClock clock)
 
     public async Task NoteAsync(Viewer reader, params IEnumerable<int> members)
     {
-        var people = CountNew(reader.Person, members);
+        var people = reader.IsRehearsal ? 0 : CountNew(reader.Person, members);
         if (people == 0)
             return;
         var entry = new AuditLogEntry(Detail: $"{people}", People: people);

@@ -58,6 +58,9 @@ public sealed class HomeQueries(
         MostUnits = 10,
         MostScanned = 100;
 
+    /// <summary>When a leader last opened this page on this host.</summary>
+    internal Instant LastOpened { get; private set; }
+
     /// <summary>Whether the viewer gets this first page, as the leader of an organisation that has others below it.</summary>
     public static bool IsFor(Viewer viewer, OrganisationDirectory tree) =>
         Leadership.CommitteeOf(viewer, tree) is not null;
@@ -68,6 +71,7 @@ public sealed class HomeQueries(
         var context = views.Context(viewer, language);
         if (Leadership.CommitteeOf(viewer, context.Organisations) is not { } unit)
             return null;
+        LastOpened = context.Now;
         var work = await inbox.InboxAsync(
             viewer,
             new InboxQuery(InboxQueries.Mine, Size: MostScanned) { WithQueue = true },

@@ -71,7 +71,11 @@ public sealed class LateQueries(
     /// <summary>For pages. The late work of a large province is cached for a minute, or until some of it ends.</summary>
     internal async Task<LateWork> ShownAsync(OrganisationId unit) =>
         unit == referenceData.Current.Directory.Root
-            ? await sums.GetAsync(unit, () => ReadAsync(unit, clock.Today), await store.VersionAsync(clock.Today))
+            ? await sums.ForLeadersAsync(
+                unit,
+                () => ReadAsync(unit, clock.Today),
+                await store.VersionAsync(clock.Today)
+            )
             : await ReadAsync(unit, clock.Today);
 
     /// <summary>For acts and mails, which never use the cache.</summary>

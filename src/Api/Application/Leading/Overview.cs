@@ -61,14 +61,21 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
     /// <summary>
     /// Returns the units directly below that need attention. Those with more reasons come first, then those with more late work.
     /// </summary>
-    public UnitAttentionView[] Attention() =>
-        [
-            .. from child in Below
-            let reasons = child.Reasons().ToArray()
-            where reasons.Length > 0
-            orderby reasons.Length descending, Late.Count(new(child.Unit)) descending
-            select new UnitAttentionView(Context.Organisation(child.Unit), reasons),
-        ];
+    public OrganisationId[] NeedingAttention() =>
+        Book.Derived<OrganisationId[]>((Unit, Late), () =>
+            [
+                .. from child in Below
+                let reasons = child.Reasons().Count()
+                where reasons > 0
+                orderby reasons descending, Late.Count(new(child.Unit)) descending
+                select child.Unit,
+            ]
+        );
+
+    /// <summary>The same units with their reasons.</summary>
+    public IEnumerable<UnitAttentionView> Attention() =>
+        from child in NeedingAttention()
+        select new UnitAttentionView(Context.Organisation(child), [.. (this with { Unit = child }).Reasons()]);
 
     public RunningCampaignView[] Campaigns(IEnumerable<CampaignListView> running) =>
         [

@@ -52,12 +52,18 @@ internal static class TargetViews
             MonthsBefore = admittedLastYear.Number.IsKnown ? RunningTotals(lastYear, 12) : [],
         };
 
-        int[] RunningTotals(FigurePeriod period, int months) =>
+        int[] RunningTotals(FigurePeriod period, int months)
+        {
+            var byMonth = book.Derived((unit, period), () =>
+                book.Admissions(unit, period).CountBy(day => day.Month).ToArray()
+            );
+            return
             [
                 .. Enumerable
                     .Range(1, months)
-                    .Select(month => book.Admissions(unit, period).Count(day => day.Month <= month)),
+                    .Select(last => byMonth.Where(month => month.Key <= last).Sum(month => month.Value)),
             ];
+        }
     }
 
     public static Text Verdict(Overview overview)

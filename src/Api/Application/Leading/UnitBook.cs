@@ -28,6 +28,7 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
     private readonly ConcurrentDictionary<OrganisationId, double?[]> curves = [];
 
     private readonly ConcurrentDictionary<OrganisationId, DateOnly?> beginnings = [];
+    private readonly ConcurrentDictionary<(Type, object), object> derived = [];
 
     /// <summary>When it was counted.</summary>
     public required Instant At { get; init; }
@@ -52,6 +53,11 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
     public UnitFigure Find(OrganisationId unit, string figure) => Of(unit).First(found => found.Id == figure);
 
     public IReadOnlyList<UnitFigure> Of(OrganisationId unit) => figures.GetOrAdd(unit, CountAll);
+
+    /// <summary>Keeps a result for the other readers of this book. It must not depend on who reads.</summary>
+    /// <param name="key">everything beside the book that the result depends on</param>
+    public T Derived<T>(object key, Func<T> compute)
+        where T : class => (T)derived.GetOrAdd((typeof(T), key), _ => compute());
 
     /// <summary>Last year's admissions against last year's target.</summary>
     public UnitFigure AdmittedLastYear(OrganisationId unit) => lastYears.GetOrAdd(unit, AgainstTarget, LastYear);

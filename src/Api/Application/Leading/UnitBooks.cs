@@ -30,7 +30,11 @@ public sealed class UnitBooks(
     /// <param name="allMonths">false: the meetings of earlier months may be an hour old</param>
     internal async Task<UnitBook> ShownAsync(OrganisationId top, bool allMonths = true) =>
         top == referenceData.Current.Directory.Root
-            ? await sums.GetAsync((top, allMonths), () => ReadAsync(top, allMonths), await entries.VersionAsync())
+            ? await sums.ForLeadersAsync(
+                (top, allMonths),
+                () => ReadAsync(top, allMonths),
+                await entries.VersionAsync()
+            )
             : await ReadAsync(top, allMonths);
 
     internal async Task<UnitBook> ReadAsync(OrganisationId top, bool allMonths = true)
@@ -41,7 +45,7 @@ public sealed class UnitBooks(
         var path = tree.ReachAt(top, today);
         var year = FigurePeriod.Year(today.Year);
         var months = UnitMeetingBook.MonthsUntil(today);
-        var said = await sums.GetAsync(today, () => figures.SaidAsync(today, default));
+        var said = await sums.ForLeadersAsync(nameof(UnitBooks), () => figures.SaidAsync(today, default));
         var proposals = await cases.OfAsync(path, new(months[0].Start, today), today, Figure.Proposals);
         var unanswered = proposals[Figure.Proposals].Where(proposal => proposal.Counts.N == 0);
         return new(new(await members.CurrentAsync(), tree, said.Profiles) { Seats = said.Seats }, today)
@@ -82,7 +86,7 @@ public sealed class UnitBooks(
     {
         var tree = current.Directory;
         // A campaign records who is not rated long before anybody has a grade. So check for real grades.
-        var noted = (await ratings.OfMembersAsync(today.Year)).Grades;
+        var noted = (await CountedAsync(today.Year)).Grades;
         var hasGrades =
             RatingFigures.RuleOf(today.Year, current.Rules)?.Grades.Any(grade => noted.Contains(grade.Id)) == true;
         var year = hasGrades ? today.Year : today.Year - 1;
@@ -97,9 +101,12 @@ public sealed class UnitBooks(
             comparable
         );
 
+        Task<MemberRatings> CountedAsync(int ratingYear) =>
+            sums.ForLeadersAsync(ratingYear, () => ratings.OfMembersAsync(ratingYear));
+
         async Task<ILookup<string, RatingCount>> OfAsync(int ratingYear)
         {
-            var byPlace = (await ratings.OfMembersAsync(ratingYear)).ByPlace;
+            var byPlace = (await CountedAsync(ratingYear)).ByPlace;
             var counts = within.SelectMany(place => byPlace[place]);
             return UnitPaths.RollUp(counts, count => tree.PathAt(count.Place, today));
         }

@@ -118,20 +118,19 @@ public sealed class UnitQueries(
         new(unit, await books.ShownAsync(unit, allMonths), await late.ShownAsync(unit), context);
 
     internal Task<IReadOnlyList<CampaignListView>> CampaignsAsync(OrganisationId unit) =>
-        sums.OfUnitAsync(unit, unit, () => campaigns.RunningAsync(unit));
+        sums.ForLeadersOfAsync(unit, unit, () => campaigns.RunningAsync(unit));
 
     internal async Task<OverviewView> ViewAsync(Overview overview, IEnumerable<CampaignListView> running)
     {
         var filter = new LateFilter(overview.Unit);
         var holders = HeldWork.Of(overview.Late.List(filter)).Take(MostLines);
-        var attention = overview.Attention();
         return new()
         {
             At = overview.Book.At.InVietnam,
             Targets = [TargetViews.Of(overview)],
             Campaigns = overview.Campaigns(running),
-            Attention = [.. attention.Take(MostLines)],
-            MoreAttention = Math.Max(0, attention.Length - MostLines),
+            Attention = [.. overview.Attention().Take(MostLines)],
+            MoreAttention = Math.Max(0, overview.NeedingAttention().Length - MostLines),
             UnitsBelow = overview.Below.Count(),
             Late = overview.View(overview.LateFigure),
             Holders = await late.HoldersAsync([.. holders], filter, overview.Late, overview.Context),

@@ -93,6 +93,9 @@ public sealed record Viewer(
         };
     }
 
+    /// <summary>The host builds a page for this person and shows it to nobody. It opens nothing restricted, and no read is logged.</summary>
+    internal bool IsRehearsal { get; init; }
+
     /// <summary>The paths of the organisations whose work the viewer sees, without those that are inside another.</summary>
     public ImmutableArray<string> Paths
     {
@@ -132,7 +135,7 @@ public static class ViewerForReads
     public static ReadScope ForReads(this Viewer viewer) =>
         new(viewer.Person, viewer.Paths, viewer.Administrator)
         {
-            IsOpenOnly = viewer.IsOpenOnly,
+            IsOpenOnly = viewer.IsOpenOnly || viewer.IsRehearsal,
             IsUnconfirmed = viewer.IsUnconfirmed,
             Lost = viewer.Lost,
             Keeps =

@@ -74,7 +74,7 @@ public sealed class DefinitionBook
     public bool IsOff(string procedure) => Switches.TryGetValue(procedure, out var order) && order is null;
 
     /// <summary>The latest published version of each procedure that can be begun, by id.</summary>
-    public IEnumerable<Definition> Published => In(latest.Where(pair => !IsOff(pair.Key)));
+    public IEnumerable<Definition> Published => field ??= [.. In(latest.Where(pair => !IsOff(pair.Key)))];
 
     /// <summary>Returns the version for a new case of the procedure, or null if none can be opened.</summary>
     public Definition? Latest(string procedure) => IsOff(procedure) ? null : LatestDrawn(procedure);

@@ -30,7 +30,7 @@ public sealed class ProcedureUse(Switchboard board, DefinitionBook definitions, 
     {
         var switches = board.Of(group);
         return organisation == directory.Root
-            ? Switchboard.UnitsOn(day, directory).Any(unit => switches.Of(unit).IsOnAt(day))
+            ? directory.ChildrenAt(organisation, day).Prepend(organisation).Any(unit => switches.Of(unit).IsOnAt(day))
             : switches.Of(Switchboard.UnitOf(organisation, directory, day)).IsOnAt(day);
     }
 

@@ -26,7 +26,7 @@ public sealed class DutyBooks(
 )
 {
     /// <summary>For pages. The book of a large province is cached for a minute.</summary>
-    internal Task<DutyBook> ShownAsync(OrganisationId top) => sums.OfUnitAsync(top, top, () => ReadAsync(top));
+    internal Task<DutyBook> ShownAsync(OrganisationId top) => sums.ForLeadersOfAsync(top, top, () => ReadAsync(top));
 
     internal async Task<DutyBook> ReadAsync(OrganisationId top)
     {

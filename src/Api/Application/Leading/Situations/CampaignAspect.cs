@@ -15,6 +15,9 @@ internal sealed class CampaignAspect(
 {
     public const string Id = "campaign";
 
+    /// <summary>It is another object whenever the campaign was counted again.</summary>
+    public object Source => below;
+
     public override HeatColumnView Column =>
         new(
             Id,

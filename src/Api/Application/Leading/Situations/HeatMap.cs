@@ -18,17 +18,22 @@ internal sealed partial class HeatMap
     /// <summary>In the order of the tree.</summary>
     private readonly JudgedUnit[] units;
 
-    public HeatMap(Overview top, IReadOnlyList<Aspect> aspects, UrgingResults urgings)
+    /// <param name="sources">what the aspects read beside the overview</param>
+    public HeatMap(Overview top, IReadOnlyList<Aspect> aspects, object sources, UrgingResults urgings)
     {
         this.top = top;
         this.aspects = aspects;
         this.urgings = urgings;
-        units = [.. top.Below.Where(child => child.Exists).Select(child => Judge(child.Unit))];
+        units = top.Book.Derived<JudgedUnit[]>((top.Unit, top.Late, sources), () =>
+            [.. top.Below.Where(child => child.Exists).Select(child => Judge(child.Unit))]
+        );
     }
 
     private ViewContext Context => top.Context;
 
-    public TileView[] Tiles() =>
+    public TileView[] Tiles() => top.Book.Derived((units, Context.English), NewTiles);
+
+    private TileView[] NewTiles() =>
         [
             .. from unit in units
             let name = Context.Organisations.NameOf(unit.Id, Context.English)
@@ -93,9 +98,7 @@ internal sealed partial class HeatMap
     }
 
     private static IEnumerable<JudgedUnit> WeakestFirst(IEnumerable<JudgedUnit> some) =>
-        some.OrderByDescending(unit =>
-            (unit.Count(Signal.Poor), unit.Count(Signal.Watch), unit.Cells.Sum(cell => cell.Gap))
-        );
+        some.OrderByDescending(unit => unit.Weakness);
 
     private JudgedUnit Judge(OrganisationId unit) => new(unit, [.. aspects.Select(aspect => aspect.Judge(unit))]);
 
@@ -132,6 +135,11 @@ internal sealed partial class HeatMap
     {
         public Signal Signal { get; } = Cells.Max(cell => cell.Signal);
 
-        public int Count(Signal signal) => Cells.Count(cell => cell.Signal == signal);
+        public (int Poor, int Watched, double Gap) Weakness { get; } =
+            (
+                Cells.Count(cell => cell.Signal == Signal.Poor),
+                Cells.Count(cell => cell.Signal == Signal.Watch),
+                Cells.Sum(cell => cell.Gap)
+            );
     }
 }

@@ -20,7 +20,12 @@ internal sealed class Situation
     public required IReadOnlyList<WeekFigures> MonthEnds { get; init; }
 
     public HeatMap Heat =>
-        field ??= new(Top, [.. new Aspect?[] { Meetings, Admissions, Late, Campaign }.OfType<Aspect>()], Urgings);
+        field ??= new(
+            Top,
+            [.. new Aspect?[] { Meetings, Admissions, Late, Campaign }.OfType<Aspect>()],
+            (Duties, Campaign?.Source),
+            Urgings
+        );
 
     public UrgingTally? UrgingTally => Urgings.TallyOf(Top.Unit);
 

@@ -2,6 +2,7 @@ using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Leading.Duties;
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Leading;
 
@@ -50,7 +51,9 @@ public sealed class SituationQueries(
             Unlaunched = await duties.UnlaunchedAsync(unit, book.Use, thresholds),
             Urgings = new(await UrgedWorkAsync(unit, context, thresholds), context),
             Campaigns = running,
-            Campaign = await CampaignAsync(top, running),
+            Campaign = await CampaignAsync(top, running, campaign =>
+                sums.ForLeadersOfAsync(unit, (campaign.Id, campaign.Step), () => campaigns.BelowAsync(unit, campaign))
+            ),
             MonthEnds = await sums.OfPastAsync(unit, () =>
                 weeks.MonthEndsAsync(unit, top.Book.Meetings.Months[0].Start)
             ),
@@ -78,7 +81,7 @@ public sealed class SituationQueries(
                     Unlaunched = await duties.UnlaunchedAsync(unit, book.Use, figures.Thresholds),
                     Urgings = urgings,
                     Campaigns = running,
-                    Campaign = await CampaignAsync(top, running),
+                    Campaign = await CampaignAsync(top, running, campaign => campaigns.BelowAsync(unit, campaign)),
                     MonthEnds = [],
                 }
             );
@@ -93,8 +96,12 @@ public sealed class SituationQueries(
             context.Today
         );
 
-    private async Task<CampaignAspect?> CampaignAsync(Overview top, IEnumerable<CampaignListView> running) =>
+    private static async Task<CampaignAspect?> CampaignAsync(
+        Overview top,
+        IEnumerable<CampaignListView> running,
+        Func<CampaignListView, Task<Dictionary<OrganisationId, Tally>>> countBelow
+    ) =>
         running.MaxBy(campaign => campaign.Late) is { } campaign
-            ? new(top, campaign, await campaigns.BelowAsync(top.Unit, campaign))
+            ? new(top, campaign, await countBelow(campaign))
             : null;
 }
