@@ -7,10 +7,12 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Npgsql;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Search;
 
 namespace Procedures.Tests;
 
@@ -138,6 +140,8 @@ public static class PreparedDatabases
             // without background work it always leaves the same database
             await using var demo = new ProgramFactory(settings, TestServices.RemoveBackgroundWork);
             demo.StartServer();
+            await demo.Services.GetRequiredService<FrozenPapers>().FreezeWaitingAsync();
+            await demo.Services.GetRequiredService<SearchIndexer>().CatchUpAsync();
             return;
         }
         var configuration = new ConfigurationBuilder().AddInMemoryCollection(settings).Build();

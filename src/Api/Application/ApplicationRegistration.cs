@@ -63,5 +63,7 @@ public static class ApplicationRegistration
             .AddHostedService(provider => provider.GetRequiredService<WarmUp>())
             .AddSingleton<SearchQueries>()
             .AddSingleton<CaseHits>()
+            .AddSingleton<TextHits>()
+            .AddHostedService<IndexService>()
             .AddSingleton<PaperHits>();
 }

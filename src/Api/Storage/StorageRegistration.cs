@@ -150,6 +150,8 @@ public static class StorageRegistration
         services.AddSingleton<ImportStore>();
         services.AddSingleton<MarkedNameStore>();
         services.AddSingleton<NameSearchStore>();
+        services.AddSingleton<CaseTextStore>();
+        services.AddSingleton<SearchIndexer>();
         services.AddSingleton<PaperSearchStore>();
         services.AddSingleton<OverrideImpactStore>();
         services.AddSingleton<SuggestionStore>();

@@ -23,6 +23,9 @@ public static class CaseJson
         JsonSerializer.SerializeToUtf8Bytes(@event, Options)
     );
 
+    /// <summary>The common events that were read last, each at the hash of its text.</summary>
+    private static readonly ReadBefore?[] CommonByText = new ReadBefore?[4_096];
+
     [ThreadStatic]
     private static (ArrayBufferWriter<byte> Text, Utf8JsonWriter Json)? writing;
 
@@ -62,8 +65,20 @@ public static class CaseJson
     public static ImmutableArray<CaseEvent> ReadEvents(string json) =>
         JsonSerializer.Deserialize<ImmutableArray<CaseEvent>>(json, Options);
 
-    public static ImmutableArray<CaseEvent> ReadEvents(ReadOnlySpan<byte> utf8) =>
-        JsonSerializer.Deserialize<ImmutableArray<CaseEvent>>(utf8, Options);
+    public static ImmutableArray<CaseEvent> ReadEvents(ReadOnlySpan<byte> utf8)
+    {
+        var json = new Utf8JsonReader(utf8);
+        if (!json.Read() || json.TokenType != JsonTokenType.StartArray)
+            throw new JsonException("Events must be a list.");
+        var events = ImmutableArray.CreateBuilder<CaseEvent>();
+        while (json.Read() && json.TokenType != JsonTokenType.EndArray)
+        {
+            var start = (int)json.TokenStartIndex;
+            json.Skip();
+            events.Add(ReadEvent(utf8[start..(int)json.BytesConsumed]));
+        }
+        return json.Read() ? throw new JsonException("Something follows the events.") : events.DrainToImmutable();
+    }
 
     public static JsonElement Empty { get; } = JsonSerializer.SerializeToElement(new { });
 
@@ -81,6 +96,19 @@ public static class CaseJson
                 or DeadlineChanged { Reason: null }
                 or ProgressChanged { Progress.Shown: null };
 
+    private static CaseEvent ReadEvent(ReadOnlySpan<byte> text)
+    {
+        var hash = new HashCode();
+        hash.AddBytes(text);
+        ref var place = ref CommonByText[(uint)hash.ToHashCode() % CommonByText.Length];
+        if (place is { } known && text.SequenceEqual(known.Text))
+            return known.Event;
+        var @event = JsonSerializer.Deserialize<CaseEvent>(text, Options)!;
+        if (IsCommon(@event))
+            place = new(text.ToArray(), @event);
+        return @event;
+    }
+
     private static (ArrayBufferWriter<byte>, Utf8JsonWriter) NewWriter()
     {
         var text = new ArrayBufferWriter<byte>();
@@ -89,4 +117,6 @@ public static class CaseJson
             new Utf8JsonWriter(text, new JsonWriterOptions { Encoder = Options.Encoder, SkipValidation = true })
         );
     }
+
+    private sealed record ReadBefore(byte[] Text, CaseEvent Event);
 }

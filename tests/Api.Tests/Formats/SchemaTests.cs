@@ -111,18 +111,19 @@ public sealed class SchemaTests(PostgresServer postgres) : IDisposable
         await store.MigrateAsync();
         await using var db = store.Open();
         var tables = db.Model.GetRelationalModel().Tables.ToArray();
-        var ownColumns = (await ReadAsync(store, columns)).Where(column =>
-            !column.StartsWith("__EF", StringComparison.Ordinal)
-        );
+        var ownColumns = (await ReadAsync(store, columns)).Where(IsOfModel);
         ownColumns.ShouldBe(
             tables.SelectMany(table => table.Columns.Select(column => $"{table.Name}.{column.Name}")),
             ignoreOrder: true
         );
-        (await ReadAsync(store, indexes)).ShouldBe(
-            tables.SelectMany(table => table.Indexes.Select(index => index.Name)),
-            ignoreOrder: true
-        );
+        (await ReadAsync(store, indexes))
+            .Where(IsOfModel)
+            .ShouldBe(tables.SelectMany(table => table.Indexes.Select(index => index.Name)), ignoreOrder: true);
     }
+
+    /// <summary>The search index differs between the databases, and a backup does not copy it from one into the other.</summary>
+    private static bool IsOfModel(string name) =>
+        !name.StartsWith("__EF", StringComparison.Ordinal) && !name.StartsWith("search_", StringComparison.Ordinal);
 
     private static async Task<List<string>> ReadAsync(IStore store, string sql)
     {

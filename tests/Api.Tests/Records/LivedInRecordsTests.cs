@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Seeds;
@@ -17,6 +18,15 @@ public sealed class LivedInRecordsTests(LivedInHost host) : IClassFixture<LivedI
         before.Count.ShouldBeGreaterThan(50);
 
         await host.ChangeEverythingAsync(await host.AsAsync(Administrator));
+        // the demo has frozen its papers at its start, so they are frozen once more after the changes
+        var thawed = await host.Get<IDatabase>()
+            .WriteAsync([
+                new Statement(
+                    "insert into papers_to_freeze select distinct case_id, 0 from papers where case_id is not null"
+                ).With(),
+                new Statement("delete from frozen_papers where at >= (select max(until) from anchors)").With(),
+            ]);
+        thawed[^1].ShouldBeGreaterThan(50);
         await host.Get<FrozenPapers>().FreezeWaitingAsync();
 
         (await host.CountAsync("select count(*) from papers_to_freeze")).ShouldBe(0);

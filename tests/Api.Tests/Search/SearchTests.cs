@@ -1,5 +1,8 @@
 using System.Net;
+using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Search;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Portal;
 using Procedures.Api.Tests.Seeds;
@@ -31,6 +34,8 @@ public abstract class SearchTests(AHost host)
     [InlineData("chuyên đề thôn 1 quý 4", "case", "CD 2025/0001")]
     [InlineData("thôn 3 xã Mẫu 1", "organisation", "Chi bộ thôn 3")]
     [InlineData("1-qd/du", "paper", "Số 01-QĐ/ĐU")]
+    [InlineData("ro rang nhu da khai", "text", "Lý lịch rõ ràng; các nơi thẩm tra")]
+    [InlineData("chịu trách nhiệm thi hành", "text", "chịu trách nhiệm thi hành")]
     [InlineData("không có mạng", "guide", "Sắp đến kỳ họp tháng")]
     public async Task The_best_answer_stands_first_and_opens(string typed, string kind, string words)
     {
@@ -61,6 +66,7 @@ public abstract class SearchTests(AHost host)
     [InlineData("Người xin vào Đảng 044")]
     [InlineData("SH 2025/2")]
     [InlineData("1-NQ/ĐU")]
+    [InlineData("lý lịch rõ ràng xác nhận đúng")]
     public async Task What_lies_in_another_commune_is_not_found(string typed)
     {
         (await SearchAsync("tochuc.xa01", typed)).Texts(".found .list").ShouldNotBeEmpty();
@@ -76,6 +82,21 @@ public abstract class SearchTests(AHost host)
             .Texts(".understood")
             .ShouldHaveSingleItem()
             .ShouldStartWith("Không tìm thấy");
+
+    [Fact]
+    public async Task Typed_words_are_marked_and_no_restricted_case_is_in_the_index()
+    {
+        var officer = await SearchAsync("tochuc.xa01", "ro rang nhu da khai");
+
+        officer.Texts("#text li:first-child mark").ShouldBe(["rõ", "ràng", "như", "đã", "khai"]);
+        var indexed = new Statement(
+            "select count(t.id) from cases c left join search_texts t on t.case_id = c.id where c.class >= 2 group by c.id"
+        );
+        var counts = await host
+            .Factory.Services.GetRequiredService<IDatabase>()
+            .ListAsync(indexed.With(), row => row.Int(0));
+        counts.Distinct().ShouldBe([0]);
+    }
 
     [Fact]
     public async Task A_long_list_says_that_it_is_cut_and_no_address_holds_the_name()
@@ -142,6 +163,7 @@ public abstract class SearchTests(AHost host)
 
     private async Task<Visitor> SearchAsync(string user, string typed)
     {
+        await host.Factory.Services.GetRequiredService<SearchIndexer>().CatchUpAsync();
         var visitor = await AtAsync(user, "/search");
         await visitor.PostAsync("", ("q", typed));
         return visitor;

@@ -1141,7 +1141,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var known = new Dictionary<string, long>();
         var sizes =
             store.Store is SqliteStore
-                ? "select m.name, coalesce((select max(cast(s.stat as integer)) from sqlite_stat1 s where s.tbl = m.name), 0) from sqlite_master m where m.type = 'table' and m.name not like 'sqlite%'"
+                ? "select m.name, coalesce((select max(cast(s.stat as integer)) from sqlite_stat1 s where s.tbl = m.name), 0) from sqlite_master m where m.type = 'table' and m.name not like 'sqlite%' and m.name not like 'search_terms%'"
                 : "select relname::text, reltuples::bigint from pg_class where relnamespace = current_schema()::regnamespace and relkind = 'r'";
         await store.Store.ReadAsync(
             default,

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Search;
 using Procedures.Running;
 using Procedures.Tests;
 
@@ -169,6 +170,7 @@ internal sealed partial class Storm(Desk desk)
             Instant.StartOf(desk.Office.Reference.Calendars.Province.AddWorkingDays(desk.Office.Today, 1))
             + TimeSpan.FromHours(8);
         await desk.Office.Get<IClockAdvance>().MoveToAsync(morning);
+        await desk.Office.Get<SearchIndexer>().CatchUpAsync();
         await CheckDayAsync();
     }
 

@@ -8,13 +8,14 @@ using Procedures.Api.Storage.Search;
 
 namespace Procedures.Api.Application.Search;
 
-/// <summary>One search over members, organisations, cases, papers, procedures and the guide, within what the viewer may know.</summary>
+/// <summary>One search over members, organisations, cases, papers, their texts, procedures and the guide, within what the viewer may know.</summary>
 public sealed class SearchQueries(
     NameSearchStore names,
     MemberReads reads,
     ChoiceQueries choices,
     CaseHits cases,
     PaperHits papers,
+    TextHits texts,
     DefinitionStore definitions,
     Views views
 )
@@ -36,7 +37,7 @@ public sealed class SearchQueries(
             return new($"{number.Prefix} {number.Rest}".Trim(), null, null, numbered.Count > 0 ? [numbered] : []);
         }
 
-        // reading all names takes longest, so it runs while the places are looked for
+        // the names are read while the places are looked for
         var hasNumber = plain.What.Any(char.IsDigit);
         var findingMembers = hasNumber || search.Text.Paper is not null ? null : MembersAsync(plain, context);
 
@@ -55,11 +56,31 @@ public sealed class SearchQueries(
         findingMembers ??= namesPlace ? Task.FromResult<NamedMember[]>([]) : MembersAsync(plain, context);
         var found = await ReadAsync(plain, search, findingMembers, onlyPlace);
         if (found.Groups.Count > 0)
-            return found;
+            return found.Where is null ? await WithTextsAsync(found, plain, search) : found;
         foreach (var reading in withPlace.Value)
             if (await ReadAsync(reading, search, MembersAsync(reading, context)) is { Groups.Count: > 0 } there)
                 return there;
-        return found;
+
+        // nothing has the words as its name, so they are looked for in forms and papers
+        var readings = namesPlace ? withPlace.Value.Append(plain) : withPlace.Value.Prepend(plain);
+        foreach (var reading in readings)
+            if (await WithTextsAsync(search.View(reading, []), reading, search) is { Groups.Count: > 0 } quoted)
+                return quoted;
+        return found with { IsIndexBehind = await texts.IsBehindAsync() };
+    }
+
+    /// <summary>Papers are left out beside a member or a procedure: their fixed wording has the syllables of most names.</summary>
+    private async Task<SearchView> WithTextsAsync(SearchView found, Reading reading, Asked search)
+    {
+        var query = new IndexQuery(TextKind.Typed, reading.What)
+        {
+            Organisations = reading.Places,
+            From = new[] { search.Request.From, search.Text.When?.Start }.Max(),
+            To = new[] { search.Request.To, search.Text.When?.End }.Min(),
+        };
+        var withPapers = !found.Groups.Any(group => group.Kind is HitKind.Member or HitKind.Procedure);
+        var quoted = await texts.FindAsync(query, withPapers, search.ShownOf(HitKind.Text), search.Context);
+        return quoted.Count == 0 ? found : found with { Groups = [.. found.Groups, quoted] };
     }
 
     /// <param name="onlyPlace">the same words read as the name of organisations; null if they name none</param>

@@ -12,6 +12,7 @@ public enum HitKind
     Organisation,
     Case,
     Guide,
+    Text,
 }
 
 /// <param name="Lines">details that distinguish it from others with the same name</param>
@@ -51,7 +52,11 @@ public sealed record SearchRequest(string Typed)
 }
 
 /// <summary>How the words were understood, and what was found. The best group comes first.</summary>
-public sealed record SearchView(string What, string? Where, string? When, IReadOnlyList<HitGroup> Groups);
+public sealed record SearchView(string What, string? Where, string? When, IReadOnlyList<HitGroup> Groups)
+{
+    /// <summary>The search index is being built, so words in forms and papers may be missed.</summary>
+    public bool IsIndexBehind { get; init; }
+}
 
 /// <summary>One way to understand the words: what is looked for, and where.</summary>
 /// <param name="Places">the organisations that <paramref name="Where"/> or the filter names; null: anywhere</param>

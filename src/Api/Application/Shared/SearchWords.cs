@@ -1,4 +1,4 @@
-using System.Text.RegularExpressions;
+using Procedures.Api.Storage.Search;
 
 namespace Procedures.Api.Application.Shared;
 
@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Shared;
 /// What somebody typed into a search. Every word must begin a word of the text, in any order, with or without accents.
 /// A number matches whole and belongs to the word before it: "thôn 3" finds neither "thôn 13" nor "thôn 5, xã Mẫu 03".
 /// </summary>
-public sealed partial class SearchWords(string? typed)
+public sealed class SearchWords(string? typed)
 {
     public const int MostWords = 12;
 
@@ -14,11 +14,15 @@ public sealed partial class SearchWords(string? typed)
 
     public bool IsEmpty => words.Length == 0;
 
+    internal IReadOnlyList<string> Words => words;
+
+    internal static bool Matches(string typed, string word) =>
+        IsNumber(typed) ? word == typed : word.StartsWith(typed, StringComparison.Ordinal);
+
     /// <summary>
     /// Splits a text into words without accents, capitals and leading zeros. Cache the result for a text that is searched often.
     /// </summary>
-    public static string[] Split(string? text) =>
-        [.. Word().Matches(Folded.Of(text)).Select(match => match.Groups["word"].Value)];
+    public static string[] Split(string? text) => SearchTerms.WordsOf(text);
 
     public bool AreIn(string? text) => AreIn(Split(text));
 
@@ -58,7 +62,4 @@ public sealed partial class SearchWords(string? typed)
     }
 
     private static bool IsNumber(string word) => char.IsAsciiDigit(word[0]);
-
-    [GeneratedRegex(@"(?<word>\p{L}+)|0*(?<word>[0-9]+)")]
-    private static partial Regex Word();
 }

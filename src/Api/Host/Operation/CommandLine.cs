@@ -24,6 +24,7 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
     public const string Changes = "changes";
     public const string SetAside = "set-aside";
     public const string ConfirmAccount = "confirm-account";
+    public const string Reindex = "reindex";
     public const string Doctor = "doctor";
     public const string Version = "--version";
     private const string Demo = "demo",
@@ -38,6 +39,7 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         procedures set-aside                    moves the database out of the way of a restore; deletes nothing
         procedures changes FOLDER [--format N]  what is new since the earlier program in FOLDER, which had data format N
         procedures verify [FILE]                replays every case, of the database or of a backup, and compares
+        procedures reindex                      lets the host build the search index again
         procedures replace-keys                 new keys for tokens and cookies; everybody signs in again
         procedures change-database-key          encrypts the database with Database:Key; an earlier key goes into Database:OldKey
         procedures create-administrator --user-name NAME --name "FULL NAME"
@@ -92,6 +94,7 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
             or CreateAdministrator
             or ResetAdministrator
             or ConfirmAccount
+            or Reindex
             or Doctor
             or ApproveRequest when file is null => new(args[0], null, [.. Spelled(args[1..], demo: false)]),
             _ => throw new ConfigurationFaultException(Usage),

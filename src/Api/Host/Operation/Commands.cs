@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Health;
+using Procedures.Api.Storage.Search;
 
 namespace Procedures.Api.Host.Operation;
 
@@ -63,6 +64,8 @@ internal static class Commands
                 return 0;
             case CommandLine.ReplaceKeys:
                 return await ReplaceKeysAsync(services, said);
+            case CommandLine.Reindex:
+                return await ReindexAsync(services, said);
             case CommandLine.ChangeDatabaseKey:
                 return await ChangeDatabaseKeyAsync(services, said);
             case CommandLine.Restore:
@@ -128,6 +131,20 @@ internal static class Commands
             StartFaults.Both(
                 "Đã mã hóa bằng Database:Key. Mất khóa là mất mọi hồ sơ: đề nghị cất khóa ở nơi khác máy chủ này. Bản sao lưu cũ vẫn cần khóa của ngày sao lưu.",
                 "The database is encrypted with Database:Key. Without the key every case is lost: keep it on another machine, too. Earlier backups still need the key of their day."
+            )
+        );
+        return 0;
+    }
+
+    private static async Task<int> ReindexAsync(IServiceProvider services, TextWriter said)
+    {
+        await services.RequireStorageAsync();
+        await services.PrepareStorageAsync();
+        await services.GetRequiredService<SearchIndexer>().ClearAsync();
+        await said.WriteLineAsync(
+            StartFaults.Both(
+                "Máy chủ sẽ tự lập lại chỉ mục tìm kiếm.",
+                "The host builds the search index again by itself."
             )
         );
         return 0;

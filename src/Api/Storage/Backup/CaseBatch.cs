@@ -1,8 +1,8 @@
-using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Search;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -27,6 +27,9 @@ internal sealed class CaseAsStored(Row row)
     public CaseTables Tables { get; } = new();
     public List<(byte[] Key, string? Period)> Openings { get; } = [];
 
+    public List<IndexRow> Indexed { get; } = [];
+    public List<FrozenPaper> IntactPapers { get; } = [];
+
     /// <summary>The stored papers that do not fit their seals.</summary>
     public List<string> AlteredPapers { get; } = [];
 
@@ -38,18 +41,22 @@ internal sealed class CaseAsStored(Row row)
     /// <summary>A payload that was destroyed on purpose leaves the chain whole and nothing to replay.</summary>
     public bool IsDestroyed { get; private set; }
 
-    public void AddEntry(Row entry)
+    public void AddEntry(Row stored)
     {
-        History.Add(Entries.Read(entry));
-        IsDestroyed |= entry.IsNull(7);
-        if (BrokenAt is null && !CaseStore.Fits(Id, entry, History.Count, EndOfChain))
-            BrokenAt = entry.Int(0);
-        EndOfChain = entry.Bytes(10);
+        var payload = EventChain.PayloadOf(stored);
+        var entry = Entries.WithEvents(stored, payload.IsEmpty ? [] : CaseJson.ReadEvents(payload));
+        History.Add(entry);
+        IsDestroyed |= payload.IsEmpty;
+        if (entry.Number != History.Count || !EventChain.Fits(Id, entry, payload, stored, EndOfChain))
+            BrokenAt ??= entry.Number;
+        EndOfChain = stored.Bytes(10);
     }
 
     public void AddPaper(Row paper)
     {
-        if (!FrozenPaperStore.IsIntact(paper))
+        if (FrozenPaperStore.ReadIntact(paper) is { } intact)
+            IntactPapers.Add(intact);
+        else
             AlteredPapers.Add(paper.Text(1));
     }
 }
@@ -91,6 +98,7 @@ internal static class CaseBatch
         "organisation, body, day, entry, class, sheet"
     );
     private static readonly Statement ReadMails = InRange("outbox", "key, kind, class, person, name, entry");
+    private static readonly Statement ReadIndexed = InRange("search_texts", IndexRow.Columns);
     private static readonly Statement ReadOpenings = InRange("openings", "subject_key, period");
 
     /// <exception cref="InvalidDataException">The content of one of the cases cannot be read.</exception>
@@ -114,6 +122,7 @@ internal static class CaseBatch
             Of(ReadPapers, (@case, row) => @case.Tables.Put(PaperOf(@case.Id, row))),
             Of(ReadMeetings, (@case, row) => @case.Tables.Put(MeetingOf(@case.Id, row))),
             Of(ReadMails, (@case, row) => @case.Tables.Mails[row.Text(0)] = EnvelopeOf(row)),
+            Of(ReadIndexed, (@case, row) => @case.Indexed.Add(IndexRow.Read(row))),
             Of(ReadOpenings, (@case, row) => @case.Openings.Add((row.Bytes(0), row.TextOrNull(1))))
         );
         return [.. cases.Values];

@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Search;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 
@@ -67,6 +68,8 @@ internal static class TestCopy
             await SignInKeys.ReplaceAsync(copy, cancel);
             await new DatabaseEncryption(copy, key).DecryptAsync(cancel);
             await copy.WriteAsync([.. Histories.Select(sql => new Statement(sql).With())], cancel);
+            // the index may lag behind a case that has become restricted
+            await copy.WriteAsync(SearchQueue.Clearing(copy), cancel);
             await using (File.Open(file, Backups.Private(FileMode.Create))) { }
             await copy.SaveAsync(file, cancel);
         }

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
@@ -35,7 +34,7 @@ public sealed record VerifyReport(
 
 /// <summary>
 /// Replays every case and compares the result with the tables: chain, daily anchors, state, work items, assignees, deadlines, mails,
-/// papers, register rows. The tables are a pure function of the entries, so a difference means that somebody changed the database directly.
+/// papers, register rows, search index. The tables are a pure function of the entries, so a difference means that somebody changed the database directly.
 /// The operator is outside the circle of a need-to-know case. Such a case is checked but not counted, and a faulty one is reported only by
 /// a mark.
 /// </summary>
@@ -76,9 +75,12 @@ public sealed class Verification(
         "select count(*) from member_rows where cause = $1:text and cause <> 'import'"
     );
 
+    private readonly IndexVerification index = new(database);
+
     public async Task<VerifyReport> RunAsync(TextWriter? log = null, CancellationToken cancel = default)
     {
         await referenceData.RefreshAsync(cancel);
+        await index.BeginAsync(cancel);
         var count = new VerifyTally();
         var last = new CaseId(Guid.Empty);
         progress.Begin("Số hồ sơ đã kiểm tra", "Cases verified");
@@ -102,6 +104,8 @@ public sealed class Verification(
         }
         progress.Begin("Đang kiểm tra số tổng, nhật ký và dấu niêm phong", "Verifying sums, logs and anchors");
         foreach (var fault in await SubCaseVerification.SumsAsync(database, cancel))
+            count.Add(fault);
+        foreach (var fault in await index.OtherFaultsAsync(cancel))
             count.Add(fault);
         if (await AuditLog.Chain.FindBreakAsync(database, cancel) is { } entry)
             count.Add($"the audit log breaks at entry {entry}");
@@ -222,6 +226,8 @@ public sealed class Verification(
         if (state!.Version != stored.Version || CaseStatusNames.NameOf(state.Status) != stored.Status)
             count.Add(id, "version or status is not that of the state");
         stored.Tables.Compare(replayed, stored.UnitPath, id, count);
+        if (!count.IsWrong && !await index.AgreesAsync(stored, state, referenceData.Current.Definitions))
+            count.Add(id, $"the search index has other words; {IndexVerification.Advice}");
         return state;
     }
 
@@ -231,7 +237,7 @@ public sealed class Verification(
         if (stored.State is { } packed)
             return Packed.Open(packed).SequenceEqual(CaseJson.WriteUtf8(state));
         return state.IsClosed
-            ? SHA256.HashData(CaseJson.WriteUtf8(state)).AsSpan().SequenceEqual(stored.StateDigest)
+            ? Hashes.Of(CaseJson.WriteUtf8(state)).AsSpan().SequenceEqual(stored.StateDigest)
             : stored.Version == 1;
     }
 

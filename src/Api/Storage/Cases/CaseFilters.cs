@@ -1,6 +1,7 @@
 using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
@@ -26,6 +27,8 @@ public sealed record CaseSearch
 
     /// <summary>The cases of few organisations are read whole and sorted.</summary>
     internal bool HasFewPlaces => Places is { Length: <= 100 };
+
+    internal OrganisationId[]? Organisations => Places?.Select(UnitPaths.Last).ToArray();
 }
 
 /// <summary>Conditions on cases, written so that both databases choose the right index.</summary>
@@ -123,7 +126,10 @@ internal static class CaseFilters
         {
             null => rows,
             var places when search.HasFewPlaces => rows.Where(row => EF.Parameter(places).Contains(row.UnitPath)),
-            // not by the index of units: the newest cases are read until a page is full
-            var places => rows.Where(row => EF.Parameter(places).Contains(row.UnitPath + "")),
+            // Not by the index of units: the newest cases are read until a page is full.
+            // PostgreSQL looks a row up in a hash of the places only if they are a subquery inside an "or".
+            var places => rows.Where(row =>
+                EF.Parameter(places).Select(path => path + "").Contains(row.UnitPath) || row.Version < 0
+            ),
         };
 }

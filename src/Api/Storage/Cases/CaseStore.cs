@@ -6,6 +6,7 @@ using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Search;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
@@ -366,7 +367,10 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
                 return new([], null);
             rows = rows.Where(Gate.Within<CaseRow>(path, row => row.UnitPath));
         }
-        rows = await rows.BeginningAsync(db, scope, filter.Search.Words, isOfWholeProvince);
+        rows =
+            isOfWholeProvince && await IndexedAsync(filter) is { } indexed
+                ? await rows.BeginningAmongAsync(db, scope, filter.Search.Words, indexed)
+                : await rows.BeginningAsync(db, scope, filter.Search.Words, isOfWholeProvince);
         rows = await rows.MatchingAsync(db, scope, filter.Query);
         if (Cursor.ReadPlace(filter.Cursor) is var (opened, number))
         {
@@ -437,6 +441,20 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         );
     }
 
+    /// <summary>The ordinary cases whose titles may have the words of a search. Null if the index cannot tell.</summary>
+    private async Task<CaseId[]?> IndexedAsync(CaseFilter filter)
+    {
+        if (filter.Search.Words is not { } words)
+            return null;
+        var query = new IndexQuery(TextKind.Title, words)
+        {
+            Organisations = filter.Search.Organisations,
+            From = filter.From,
+            To = filter.To,
+        };
+        return (await SearchIndex.CandidatesAsync(database, query))?.Select(key => key.Case).OfType<CaseId>().ToArray();
+    }
+
     /// <summary>Counts the cases of a status that the reader may see.</summary>
     public async Task<int> CountAsync(
         ReadScope scope,
@@ -461,7 +479,10 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         await database.ReadAsync(cancel, new Query(ReadChain.With(id), row =>
             {
                 count++;
-                if (broken is null && !Fits(id, row, count, previous))
+                var entry = Entries.WithEvents(row, []);
+                var fits =
+                    entry.Number == count && EventChain.Fits(id, entry, EventChain.PayloadOf(row), row, previous);
+                if (broken is null && !fits)
                     broken = row.Int(0);
                 previous = row.Bytes(10);
             }));
@@ -471,27 +492,6 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             seen.Entries.Length,
             broken is { } at ? seen.Entries.Count(entry => entry.Number < at) + 1 : null
         );
-    }
-
-    internal static bool Fits(CaseId id, Row row, int number, byte[] previous)
-    {
-        var entry = new CaseEntry(
-            row.Int(0),
-            row.Instant(1),
-            row.PersonOrNull(2),
-            row.Text(3),
-            row.TextOrNull(4),
-            row.OrganisationOrNull(5),
-            row.Day(6),
-            []
-        );
-        var digest = row.Bytes(9);
-        return entry.Number == number
-            && (
-                row.DecryptedBytesOrNull(7) is not { } payload
-                || EventChain.DigestOf(Packed.Open(payload)).AsSpan().SequenceEqual(digest)
-            )
-            && EventChain.HashOf(id, entry, row.Int(8), digest, previous).AsSpan().SequenceEqual(row.Bytes(10));
     }
 
     private string? PathOf(OrganisationId organisation)

@@ -8,7 +8,8 @@ using Procedures.Definitions;
 namespace Procedures.Api.Storage.Cases;
 
 /// <summary>
-/// With Database:Key, SQL cannot search the words of restricted cases. A reader knows few of these cases, so the program searches them.
+/// The search index has no words of restricted cases, and with Database:Key SQL cannot read them.
+/// A reader knows few of these cases, so the program searches them.
 /// </summary>
 internal static class RestrictedWords
 {
@@ -35,6 +36,27 @@ internal static class RestrictedWords
             SearchPatterns.MatchBeginnings(query, words)
         );
 
+    /// <summary>The same, where the search index has narrowed down the ordinary cases.</summary>
+    public static async Task<IQueryable<CaseRow>> BeginningAmongAsync(
+        this IQueryable<CaseRow> rows,
+        ProceduresDb db,
+        ReadScope scope,
+        string? query,
+        CaseId[] indexed
+    )
+    {
+        var candidates = db.CasesVisibleTo(ReadScope.ForSystem)
+            .Where(row => indexed.Contains(row.Id) && row.Period == null);
+        CaseId[] found =
+        [
+            .. indexed.Length == 0 ? [] : await MatchingIdsAsync(candidates, db, Matches),
+            .. await MatchingIdsAsync(Known(db, scope), db, Matches),
+        ];
+        return rows.Where(row => found.Contains(row.Id));
+
+        bool Matches(string words) => SearchPatterns.MatchBeginnings(query, words);
+    }
+
     /// <param name="foundBySql">those of the rows whose stored words match</param>
     private static async Task<IQueryable<CaseRow>> JoinAsync(
         this IQueryable<CaseRow> rows,
@@ -49,14 +71,26 @@ internal static class RestrictedWords
             return foundBySql;
         // an encrypted text may contain a short word by chance
         var ordinary = foundBySql.Where(row => !EF.Functions.Like(row.Search, DataCipher.TextMark + "%"));
-        var restricted = db.CasesVisibleTo(ReadScope.ForSystem).Where(row => row.Class >= NeedToKnow.From);
-        if (!scope.IsHost)
-        {
-            var circle = Gate.Circle(db, scope);
-            restricted = restricted.Where(row => circle.Contains(row.Id));
-        }
-        var known = await restricted.Select(row => new { row.Id, row.Search }).ToListAsync();
-        var found = known.Where(row => matches(db.Cipher.Decrypt(row.Search))).Select(row => row.Id).ToArray();
+        var found = await MatchingIdsAsync(Known(db, scope), db, matches);
         return found.Length == 0 ? ordinary : ordinary.Concat(rows.Where(row => found.Contains(row.Id)));
+    }
+
+    private static IQueryable<CaseRow> Known(ProceduresDb db, ReadScope scope)
+    {
+        var restricted = db.CasesVisibleTo(ReadScope.ForSystem).Where(row => row.Class >= NeedToKnow.From);
+        if (scope.IsHost)
+            return restricted;
+        var circle = Gate.Circle(db, scope);
+        return restricted.Where(row => circle.Contains(row.Id));
+    }
+
+    private static async Task<CaseId[]> MatchingIdsAsync(
+        IQueryable<CaseRow> few,
+        ProceduresDb db,
+        Func<string, bool> matches
+    )
+    {
+        var rows = await few.Select(row => new { row.Id, row.Search }).ToListAsync();
+        return [.. rows.Where(row => matches(db.Cipher.Decrypt(row.Search))).Select(row => row.Id)];
     }
 }

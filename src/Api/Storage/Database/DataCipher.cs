@@ -17,8 +17,11 @@ public sealed class DataCipher
     /// <summary>Texts are filled up to a multiple of this, or their length would tell one name from another.</summary>
     private const int TextBlock = 64;
 
+    private const int WordHashBytes = 6;
+
     private PersonAliases? aliases;
     private byte[] nonceKey = [];
+    private byte[] wordKey = [];
 
     private static ReadOnlySpan<byte> Mark => [0xFE, (byte)'E', (byte)'N', 1];
 
@@ -30,6 +33,7 @@ public sealed class DataCipher
         {
             aliases = value.All.IsEmpty ? null : new(value.Derived("aliases"));
             nonceKey = value.All.IsEmpty ? [] : value.Derived("nonces");
+            wordKey = value.All.IsEmpty ? [] : value.Derived("words");
             field = value;
         }
     } = DataKeys.None;
@@ -62,6 +66,14 @@ public sealed class DataCipher
         byte[] both = [.. Encoding.UTF8.GetBytes(context), 0, .. plain];
         return Marked(AesBox.Seal(Keys.All[^1], plain, derivedNonce: HMACSHA256.HashData(nonceKey, both)));
     }
+
+    /// <summary>A word as the search index holds it. Equal words give equal hashes.</summary>
+    internal string HashOfWord(string word) =>
+        IsOn ? Convert.ToHexStringLower(Hashes.Keyed(wordKey, Encoding.UTF8.GetBytes(word)), 0, WordHashBytes) : word;
+
+    /// <summary>A short hash of a row of the search index. With a key, it confirms no guess of the text.</summary>
+    internal long SealOf(string text, string terms) =>
+        BinaryPrimitives.ReadInt64BigEndian(Hashes.Keyed(wordKey, Encoding.UTF8.GetBytes($"{terms}\n{text}")));
 
     /// <summary>For a column that must hold JSON: an object becomes a JSON string.</summary>
     internal string EncryptJson(string json) => IsOn ? $"\"{Encrypt(json)}\"" : json;

@@ -23,6 +23,6 @@ internal static class SearchPatterns
     public static bool MatchBeginnings(string? query, string folded) =>
         WordsOf(query).All(word => $" {folded}".Contains($" {word}", StringComparison.Ordinal));
 
-    private static IEnumerable<string> WordsOf(string? query) =>
+    public static IEnumerable<string> WordsOf(string? query) =>
         Salutation.Without(Folded.Of(query)).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(8);
 }

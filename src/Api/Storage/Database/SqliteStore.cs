@@ -154,12 +154,13 @@ internal sealed class SqliteStore : IStore
 
     public async Task MeasureGrownAsync(CancellationToken cancel)
     {
+        // the tables of the full-text index need no statistics, and some have no rowid
         var (known, grown) = (new Dictionary<string, long>(), new List<string>());
         await ReadAsync(
             cancel,
             new Query(
                 new Statement(
-                    "select name, 0 from sqlite_master where type = 'table' and name not like 'sqlite%'"
+                    "select name, 0 from sqlite_master where type = 'table' and name not like 'sqlite%' and name not like 'search_terms%'"
                 ).With(),
                 row => known.Add(row.Text(0), 0)
             )
@@ -175,7 +176,9 @@ internal sealed class SqliteStore : IStore
             await ReadAsync(
                 cancel,
                 new Query(
-                    new Statement("select tbl, max(cast(stat as integer)) from sqlite_stat1 group by tbl").With(),
+                    new Statement(
+                        "select tbl, max(cast(stat as integer)) from sqlite_stat1 where tbl not like 'search_terms%' group by tbl"
+                    ).With(),
                     row => known[row.Text(0)] = row.Long(1)
                 )
             );

@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Search;
 
 namespace Procedures.Api.Storage.Encryption;
 
@@ -118,7 +119,7 @@ public sealed class DatabaseEncryption
                     );
                 foreach (var column in EncryptedColumn.All)
                     await column.RewriteAsync(transaction, store.Cipher, next);
-                await transaction.CommitAsync(storingKeys);
+                await transaction.CommitAsync([.. SearchQueue.Clearing(store), .. storingKeys]);
                 return keys;
             },
             alone: true
@@ -128,7 +129,10 @@ public sealed class DatabaseEncryption
     /// <summary>Both databases keep overwritten values in the free space of their files until the files are written anew.</summary>
     private async Task EraseOldValuesAsync()
     {
-        var tables = string.Join(", ", EncryptedColumn.All.Select(column => column.Table).Distinct());
+        var tables = string.Join(
+            ", ",
+            EncryptedColumn.All.Select(column => column.Table).Distinct().Append("search_texts")
+        );
         // PostgreSQL also keeps samples of values as statistics.
         string[] statements =
             store is SqliteStore

@@ -9,8 +9,15 @@ internal static class Entries
 {
     public const string Columns = "number, at, person, person_name, role, organisation, event_date, payload";
 
+    private static readonly RecentlyParsed<ImmutableArray<CaseEvent>> RecentEvents = new(places: 1_024, packed =>
+        CaseJson.ReadEvents(Packed.Open(packed))
+    );
+
     /// <summary>A row that begins with <see cref="Columns"/>.</summary>
     public static CaseEntry Read(Row row) =>
+        WithEvents(row, row.DecryptedBytesOrNull(7) is { } payload ? RecentEvents.Of(payload) : []);
+
+    public static CaseEntry WithEvents(Row row, ImmutableArray<CaseEvent> events) =>
         new(
             row.Int(0),
             row.Instant(1),
@@ -19,7 +26,7 @@ internal static class Entries
             row.TextOrNull(4),
             row.OrganisationOrNull(5),
             row.Day(6),
-            row.DecryptedBytesOrNull(7) is { } payload ? CaseJson.ReadEvents(Packed.Open(payload)) : []
+            events
         );
 }
 

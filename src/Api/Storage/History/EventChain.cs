@@ -43,5 +43,17 @@ internal static class EventChain
         return Hashes.Of(previous, envelope, digest);
     }
 
+    /// <summary>The unpacked payload of a row that begins with <see cref="Entries.Columns"/>. Empty if it was destroyed.</summary>
+    public static ReadOnlySpan<byte> PayloadOf(Row row) =>
+        row.DecryptedBytesOrNull(7) is { } packed ? Packed.Open(packed) : [];
+
+    /// <param name="row"><see cref="Entries.Columns"/>, and then format, digest and hash</param>
+    public static bool Fits(CaseId @case, CaseEntry entry, ReadOnlySpan<byte> payload, Row row, byte[] previous)
+    {
+        var digest = row.Bytes(9);
+        return (row.IsNull(7) || DigestOf(payload).AsSpan().SequenceEqual(digest))
+            && HashOf(@case, entry, row.Int(8), digest, previous).AsSpan().SequenceEqual(row.Bytes(10));
+    }
+
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
 }

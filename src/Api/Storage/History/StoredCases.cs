@@ -15,14 +15,7 @@ internal static class StoredCases
     /// <summary>The number of histories that are held in memory at a time.</summary>
     private const int Histories = 200;
 
-    private const int LargestKept = 4 * 1024;
-
-    /// <summary>A cache, because sending a sheet reads each case three times. The key is the stored bytes, so a state is never stale.</summary>
-    private static readonly Recent<byte[], CaseState> RecentStates = new(
-        places: 256,
-        Parse,
-        EqualityComparer<byte[]>.Create((first, second) => first.AsSpan().SequenceEqual(second), HashOf)
-    );
+    private static readonly RecentlyParsed<CaseState> RecentStates = new(places: 256, Parse);
 
     /// <summary>Reads a case's entries up to a given number.</summary>
     public static readonly Statement ReadEntries = new(
@@ -32,7 +25,9 @@ internal static class StoredCases
     private static readonly ManyStatement ReadStates = new(
         $"select id, {Of("cases")}, version from {CaseRows.ForSystem} where id in ($keys:case)"
     );
-    private static readonly ManyStatement ReadHistories = new(
+
+    /// <summary>The id of the case is the last column.</summary>
+    public static readonly ManyStatement ReadHistories = new(
         $"select {Entries.Columns}, case_id from case_events where case_id in ($keys:case) order by case_id, number"
     );
     private static readonly ManyStatement ReadOutlines = new(
@@ -49,8 +44,7 @@ internal static class StoredCases
         row.DecryptedBytesOrNull(column) is { } packed ? Read(packed) : null;
 
     /// <summary>Reads a state from its packed form or from the case's first entry.</summary>
-    public static CaseState Read(byte[] packed) =>
-        packed.Length <= LargestKept ? RecentStates.Of(packed) : Parse(packed);
+    public static CaseState Read(byte[] packed) => RecentStates.Of(packed);
 
     private static CaseState Parse(byte[] packed)
     {
@@ -58,13 +52,6 @@ internal static class StoredCases
         return text[0] == (byte)'['
             ? new CaseEntry(1, default, null, "", null, null, default, CaseJson.ReadEvents(text)).ApplyTo(null)
             : CaseJson.ReadState(text);
-    }
-
-    private static int HashOf(byte[] packed)
-    {
-        var hash = new HashCode();
-        hash.AddBytes(packed);
-        return hash.ToHashCode();
     }
 
     /// <summary>

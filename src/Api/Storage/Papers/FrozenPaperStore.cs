@@ -1,5 +1,6 @@
 using System.Text;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Search;
 using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Papers;
@@ -56,7 +57,7 @@ public sealed class FrozenPaperStore(IDatabase database)
             now,
             SealOf(paper, now)
         );
-        await database.WriteAsync([row], cancel);
+        await database.WriteAsync([row, SearchQueue.Add.With(paper.Case)], cancel);
         return (await FindAsync(paper.Case, paper.Paper, cancel))!;
     }
 
@@ -69,20 +70,21 @@ public sealed class FrozenPaperStore(IDatabase database)
     /// <summary>Returns the call to write together with the entry that issues a paper.</summary>
     internal static Call Enqueuing(CaseId @case, int entry) => Enqueue.With(@case, entry);
 
-    /// <summary>Whether a row of <see cref="Columns"/> still fits its seal.</summary>
-    internal static bool IsIntact(Row row)
+    /// <summary>Reads a row of <see cref="Columns"/>. Null if it no longer fits its seal.</summary>
+    internal static FrozenPaper? ReadIntact(Row row)
     {
         try
         {
-            return SealOf(Read(row), row.Instant(5)).AsSpan().SequenceEqual(row.Bytes(6));
+            var paper = Read(row);
+            return SealOf(paper, paper.At).AsSpan().SequenceEqual(row.Bytes(6)) ? paper : null;
         }
         catch (Exception unreadable) when (unreadable is InvalidDataException or ZstdSharp.ZstdException)
         {
-            return false;
+            return null;
         }
     }
 
-    private static FrozenPaper Read(Row row) =>
+    internal static FrozenPaper Read(Row row) =>
         new(
             row.Case(0),
             row.Text(1),

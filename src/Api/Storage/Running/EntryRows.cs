@@ -4,6 +4,7 @@ using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Search;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -83,6 +84,8 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
                     Projection.ClassOf(StepOf(command, before) ?? "", after.Class, definition)
                 )
             );
+        if (SearchQueue.IsConcerned(before, after, definition))
+            rows.Add(SearchQueue.Add.With(after.Id));
         if (idempotency is not null)
             rows.Add(
                 StepStatements.InsertIdempotency.With(

@@ -1,6 +1,7 @@
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Search;
 
 namespace Procedures.Api.Storage.Running;
 
@@ -24,6 +25,7 @@ internal static class OrdinarySteps
         StepStatements.QueueMail,
         StepStatements.PutMeeting,
         StepStatements.CloseSubject,
+        SearchQueue.Add,
         StepStatements.InsertIdempotency,
     }
         .Index()

@@ -7,6 +7,7 @@ using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Search;
 using Procedures.Api.Storage.Systems;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -74,7 +75,7 @@ internal sealed class StepRows(DataCipher cipher)
                     after.Subject.Kind,
                     StoredSubject(after),
                     cipher.EncryptIf(isRestricted, after.Name),
-                    cipher.EncryptIf(isRestricted, SearchOf(after)),
+                    cipher.EncryptIf(isRestricted, IndexedText.TitleOf(after)),
                     after.Class,
                     after.Status,
                     after.Outcome,
@@ -113,7 +114,7 @@ internal sealed class StepRows(DataCipher cipher)
                     after.Organisation,
                     unitPath,
                     cipher.EncryptIf(isRestricted, after.Name),
-                    cipher.EncryptIf(isRestricted, SearchOf(after)),
+                    cipher.EncryptIf(isRestricted, IndexedText.TitleOf(after)),
                     after.Status,
                     after.Outcome,
                     after.ClosedAt,
@@ -348,13 +349,6 @@ internal sealed class StepRows(DataCipher cipher)
     }
 
     public static string CauseOf(CaseId @case, int entry) => MemberRow.CauseOf(@case, entry);
-
-    public static string SearchOf(CaseState @case) =>
-        Folded.Of(
-            @case.Title is null
-                ? $"{@case.Number} {@case.Subject.Name}"
-                : $"{@case.Number} {@case.Title} {@case.Subject.Name}"
-        );
 
     /// <summary>What people type when somebody has no number. These values identify nobody.</summary>
     private static readonly string[] Nobodys =

@@ -1,4 +1,5 @@
 using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
@@ -27,12 +28,30 @@ public sealed class NameSearchStore(IDatabase database)
         var exact = await ReadAsync(members.Where(row => row.Search == name));
         if (exact.Count > 0)
             return exact;
-        var beginning = await ReadAsync(members.WithWords(words, row => row.Search, whole: false));
+        var beginning = await WithWordsAsync(areWhole: false);
         var areWhole = beginning.All(member => !name.Split(' ').Except(Folded.Of(member.Name).Split(' ')).Any());
         if (beginning.Count < most || areWhole)
             return beginning;
-        var whole = await ReadAsync(members.WithWords(words, row => row.Search, whole: true));
+        var whole = await WithWordsAsync(areWhole: true);
         return [.. whole.Union(beginning).Take(most)];
+
+        // the members of a few units are compared one by one
+        async Task<List<NamedMember>> WithWordsAsync(bool areWhole)
+        {
+            var matching = members.WithWords(words, row => row.Search, areWhole);
+            var where = new CaseSearch { Places = places };
+            if (!scope.SeesEverywhere || where.HasFewPlaces)
+                return await ReadAsync(matching);
+            var query = new IndexQuery(TextKind.Name, words)
+            {
+                AreWhole = areWhole,
+                Organisations = where.Organisations,
+            };
+            if (await SearchIndex.CandidatesAsync(database, query) is not { } candidates)
+                return await ReadAsync(matching);
+            PersonId[] ids = [.. candidates.Select(key => key.Person).OfType<PersonId>()];
+            return ids.Length == 0 ? [] : await ReadAsync(matching.Where(row => EF.Parameter(ids).Contains(row.Id)));
+        }
 
         Task<List<NamedMember>> ReadAsync(IQueryable<PersonRow> rows) =>
             rows.OrderBy(row => row.Search)

@@ -1,0 +1,148 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Storage.Search;
+
+/// <summary>A typed value with the label of its field, or a paragraph with the number of its paper.</summary>
+public sealed record CasePassage(TextKind Kind, Text Label, string Words);
+
+/// <summary>The texts of a case that everybody may read who sees the case. Nothing else enters the search index.</summary>
+internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry> history, DefinitionBook definitions)
+{
+    private readonly Definition[] versions = Redaction.VersionsOf(state, definitions);
+
+    /// <param name="Path">"step.field", or "step.field.column"</param>
+    private sealed record Entered(string Path, Field Field, JsonElement Value);
+
+    /// <summary>A quick test for the writer of a step. It ignores who may read the texts.</summary>
+    public static bool MayExistIn(CaseState state, Definition definition) =>
+        !state.Papers.IsEmpty || ValuesOf(state, definition).Any(IsTyped);
+
+    public CasePassage[] Read(IEnumerable<FrozenPaper> papers)
+    {
+        var isHidden = state.Class.IsNeedToKnow() || state.Circle is not null || state.Outcome == CaseEnds.Discarded;
+        if (isHidden || versions is not [.., var drawing])
+            return [];
+        var open = Redaction.Of(state, versions, reader: default);
+        var hidden = PrivateValues().ToArray();
+        var hiddenPaths = hidden.Select(entered => entered.Path).ToHashSet();
+        var typed =
+            from entered in ValuesOf(open, drawing)
+            where IsTyped(entered) && !IsPrivate(entered.Field) && !hiddenPaths.Contains(entered.Path)
+            select new CasePassage(TextKind.Typed, entered.Field.Label, entered.Value.GetString()!);
+        return [.. typed, .. OfPapers(open, papers, [.. hidden.SelectMany(AsPrinted)])];
+    }
+
+    /// <summary>A list is left out, because most readers may see only some of its rows.</summary>
+    private IEnumerable<CasePassage> OfPapers(CaseState open, IEnumerable<FrozenPaper> papers, string[] hidden) =>
+        from frozen in papers.OrderBy(paper => paper.Paper, StringComparer.Ordinal)
+        where frozen is { IsOpen: true, Listed: 0 }
+        let numbers = string.Join(", ", StandingNumbers(frozen, open))
+        where numbers.Length > 0
+        from paragraph in ParagraphsOf(frozen)
+        select new CasePassage(TextKind.Paper, new($"Số {numbers}", $"No. {numbers}"), Without(hidden, paragraph));
+
+    /// <summary>The key of a frozen paper begins with its code and ends with its entry.</summary>
+    private IEnumerable<string> StandingNumbers(FrozenPaper frozen, CaseState open) =>
+        from entry in history
+        from issued in entry.Events.OfType<PaperIssued>()
+        where frozen.Paper.StartsWith($"{issued.Paper.Code} ", StringComparison.Ordinal)
+        where frozen.Paper.EndsWith($" {entry.Number}", StringComparison.Ordinal)
+        where
+            open.Papers.Any(paper =>
+                !paper.Lapsed
+                && paper.Code == issued.Paper.Code
+                && paper.Number == (issued.Amends?.Number ?? issued.Paper.Number)
+            )
+        select issued.Paper.Number;
+
+    /// <summary>Whatever was ever entered into a field that any version of the drawing makes private.</summary>
+    private IEnumerable<Entered> PrivateValues()
+    {
+        var events = history.SelectMany(entry => entry.Events);
+        var forms = state
+            .Visits.Select(visit => (Step: visit.Key, visit.Value.Data))
+            .Concat(events.OfType<WorkItemCompleted>().Select(done => (done.Step, done.Data)))
+            .Concat(events.OfType<StepCorrected>().Select(corrected => (corrected.Step, corrected.Data)));
+        return from form in forms
+            from version in versions
+            from entered in ValuesOf(form.Step, FieldsOf(form.Step, version).Where(HoldsPrivate), form.Data)
+            where IsPrivate(entered.Field)
+            select entered;
+    }
+
+    /// <summary>The words in which a template may print a value.</summary>
+    private static IEnumerable<string> AsPrinted(Entered entered)
+    {
+        foreach (var value in Value.From(entered.Value).Items)
+        {
+            var plain = value.Day?.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture) ?? value.Print();
+            var printed = entered.Field.Options.FirstOrDefault(option => option.Id == plain)?.Label.Vi ?? plain;
+            foreach (var line in printed.Split('\n').Select(SingleSpaced).Where(line => line.Length > 0))
+                yield return line;
+        }
+    }
+
+    private static string Without(string[] hidden, string paragraph) =>
+        hidden
+            .OrderByDescending(value => value.Length)
+            .Aggregate(paragraph, (text, value) => text.Replace(value, "…", StringComparison.OrdinalIgnoreCase));
+
+    private static IEnumerable<string> ParagraphsOf(FrozenPaper paper) =>
+        EndOfParagraph()
+            .Split(JsonElement.Parse(paper.Content).GetProperty("html").GetString()!)
+            .Select(html => SingleSpaced(WebUtility.HtmlDecode(Tag().Replace(html, " "))))
+            .Where(text => text.Length > 0);
+
+    private static string SingleSpaced(string text) => Spaces().Replace(text, " ").Trim();
+
+    private static IEnumerable<Entered> ValuesOf(CaseState state, Definition definition) =>
+        state.Visits.SelectMany(visit =>
+            ValuesOf(visit.Key, FieldsOf(visit.Key, definition).Where(HoldsText), visit.Value.Data)
+        );
+
+    private static IEnumerable<Entered> ValuesOf(string path, IEnumerable<Field> fields, JsonElement form)
+    {
+        if (form.ValueKind == JsonValueKind.Array)
+            return form.EnumerateArray().SelectMany(row => ValuesOf(path, fields, row));
+        return form.ValueKind == JsonValueKind.Object ? fields.SelectMany(OfField) : [];
+
+        IEnumerable<Entered> OfField(Field field)
+        {
+            if (!form.TryGetProperty(field.Id, out var value))
+                return [];
+            if (field.Fields.IsEmpty)
+                return [new($"{path}.{field.Id}", field, value)];
+            var columns = field.Fields.Select(column => field.Private ? column with { Private = true } : column);
+            return ValuesOf($"{path}.{field.Id}", columns, value);
+        }
+    }
+
+    private static ImmutableArray<Field> FieldsOf(string step, Definition definition) =>
+        definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields : [];
+
+    private static bool IsPrivate(Field field) => field.Private || field.Identity;
+
+    private static bool HoldsPrivate(Field field) => IsPrivate(field) || field.Fields.Any(HoldsPrivate);
+
+    private static bool HoldsText(Field field) =>
+        field is { Type: FieldType.Text or FieldType.LongText, ReadOnly: false } || field.Fields.Any(HoldsText);
+
+    private static bool IsTyped(Entered entered) =>
+        HoldsText(entered.Field) && entered.Value.ValueKind == JsonValueKind.String;
+
+    [GeneratedRegex("</(?:p|li|tr|div|h[1-6])>")]
+    private static partial Regex EndOfParagraph();
+
+    [GeneratedRegex("<[^>]*>")]
+    private static partial Regex Tag();
+
+    [GeneratedRegex(@"\s+")]
+    private static partial Regex Spaces();
+}
