@@ -31,6 +31,12 @@ try
                 await HourBenchmark.RunAsync(databases, options);
             if (options.Measure is "tenfold" && databases is PostgresDatabases)
                 await TenfoldBenchmark.RunAsync(databases, options);
+            if (options.Measure is "search")
+                await SearchBenchmark.RunAsync(databases, options);
+            if (options.Measure is "start-pages" or "all")
+                await StartPagesBenchmark.RunAsync(databases, options);
+            if (options.Measure is "verify" or "all")
+                await VerifyBenchmark.RunAsync(databases, options.Cases ?? 20_000);
             if (options.Measure is "start" or "all")
                 await StartBenchmark.RunAsync(databases, options.Cases ?? 1_000);
             if (options.Measure is "seed" or "open" or "all")

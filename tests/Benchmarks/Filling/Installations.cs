@@ -5,6 +5,7 @@ using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Search;
 using Procedures.Api.Storage.Setup;
 using Procedures.Benchmarks.Running;
 
@@ -52,6 +53,19 @@ internal sealed class Installations(Databases databases)
     public Task<Database> TenfoldAsync() =>
         databases.PreparedAsync("tenfold", () => GrowAsync(DemoProvince.Full(times: 10), years: 5, postponed: Badges));
 
+    /// <summary>A register and the closed cases of three months. Only the demo's cells have open work.</summary>
+    public Task<Database> QuarterAsync(int provinces) => databases.PreparedAsync($"quarter_{provinces}", async () =>
+        {
+            var province = DemoProvince.Full(provinces);
+            var database = await CopyOfDemoAsync();
+            await using var host = await StartPatientAsync(database);
+            await FinishAsync(host);
+            await TimeAsync("The register", () => GrowRegisterAsync(host, province));
+            await TimeAsync("The past", () => PastYears.AddAsync(host, province, months: 3));
+            await TimeAsync("The search index", () => IndexAsync(host));
+            return database;
+        });
+
     private async Task<Database> CopyOfDemoAsync() =>
         await databases.CopyAsync(await databases.PreparedAsync("demo", MakeDemoAsync));
 
@@ -70,23 +84,27 @@ internal sealed class Installations(Databases databases)
     private async Task<Database> GrowAsync(DemoProvince province, int years, string? postponed = null)
     {
         var database = await CopyOfDemoAsync();
-        // one statement copies all the years
-        var patient =
+        await using var host = await StartPatientAsync(database);
+        await TimeAsync($"A register of {Table.Count(province.MemberCount)} members", () =>
+            GrowRegisterAsync(host, province)
+        );
+        await TimeAsync("The cases of the day", () => OpenCasesOfTodayAsync(host, postponed));
+        await TimeAsync("The past", () => PastYears.AddAsync(host, province, 12 * years));
+        await TimeAsync("The launch of the rating", () => FinishAsync(host));
+        await TimeAsync("The search index", () => IndexAsync(host));
+        return database;
+    }
+
+    /// <summary>One statement copies all the years.</summary>
+    private Task<Host> StartPatientAsync(Database database) =>
+        Host.StartAsync(
             databases is PostgresDatabases
                 ? database with
                 {
                     Connection = PostgresSettings.WithoutTimeout(database.Connection),
                 }
-                : database;
-        await using var host = await Host.StartAsync(patient);
-        await TimeAsync($"A register of {Table.Count(province.MemberCount)} members", () =>
-            GrowRegisterAsync(host, province)
+                : database
         );
-        await TimeAsync("The cases of the day", () => OpenCasesOfTodayAsync(host, postponed));
-        await TimeAsync("The past", () => PastYears.AddAsync(host, province, years));
-        await TimeAsync("The launch of the rating", () => FinishAsync(host));
-        return database;
-    }
 
     private static async Task TimeAsync(string what, Func<Task> work)
     {
@@ -94,6 +112,13 @@ internal sealed class Installations(Databases databases)
         var watch = Stopwatch.StartNew();
         await work();
         Console.Error.WriteLine($"{watch.Elapsed.TotalSeconds:0} s");
+    }
+
+    /// <summary>The copied cases were written past the queue of the index.</summary>
+    private static async Task IndexAsync(Host host)
+    {
+        await host.Get<SearchIndexer>().ClearAsync();
+        await host.Get<SearchIndexer>().CatchUpAsync();
     }
 
     private static async Task GrowRegisterAsync(Host host, DemoProvince province)

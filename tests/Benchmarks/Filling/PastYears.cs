@@ -83,7 +83,7 @@ internal static class PastYears
         "drop table holders",
     ];
 
-    public static async Task AddAsync(Host host, DemoProvince province, int years)
+    public static async Task AddAsync(Host host, DemoProvince province, int months)
     {
         var tree = host.Register.Directory;
         var today = host.Clock.Today;
@@ -92,7 +92,7 @@ internal static class PastYears
             "copies",
             "id original procedure number organisation commune unit_path subject_name search period shift serial day".Split(),
             [Case, Case, Str, Str, Int, Int, Str, Str, Str, Str, Long, Int, Day],
-            await CopiesAsync(host, cells, years)
+            await CopiesAsync(host, cells, months)
         );
         var holders = new ImportTable(
             "holders",
@@ -106,7 +106,7 @@ internal static class PastYears
         await ExecuteAsync(host, Copying);
     }
 
-    private static async Task<List<object?[]>> CopiesAsync(Host host, Organisation[] cells, int years)
+    private static async Task<List<object?[]>> CopiesAsync(Host host, Organisation[] cells, int months)
     {
         var monthly = await OriginalAsync(host, "cell-meeting", "held");
         var thematic = await OriginalAsync(host, "thematic-meeting", "held");
@@ -115,7 +115,7 @@ internal static class PastYears
         var today = host.Clock.Today;
         var rows = new List<object?[]>();
         var lastSerials = new Dictionary<OrganisationId, int>();
-        for (var monthsAgo = 12 * years; monthsAgo >= 1; monthsAgo--)
+        for (var monthsAgo = months; monthsAgo >= 1; monthsAgo--)
         {
             var day = today.AddMonths(-monthsAgo);
             foreach (var cell in cells)

@@ -39,6 +39,8 @@ internal sealed class HourBenchmark(
     private static async Task RunAsync(Databases databases, Options options, int hosts, string? earlierProgram)
     {
         var database = await BusyMorning.CopyAsync(databases);
+        if (earlierProgram is not null)
+            await EarlierBuild.HideLaterMigrationsAsync(database, earlierProgram);
         await using var store = database.Open();
         var crowd = await Crowd.PrepareAsync(store, Host.Province);
         await using var smtp = await SmtpPeer.StartAsync("no-tls");

@@ -21,7 +21,7 @@ internal sealed class Tab(Func<Uri> nextHost, Tally tally, long? arrivedAt = nul
         }
     )
     {
-        Timeout = TimeSpan.FromSeconds(30),
+        Timeout = TimeSpan.FromMinutes(2),
     };
 
     public string Cookies { get; set; } = "";
@@ -31,7 +31,9 @@ internal sealed class Tab(Func<Uri> nextHost, Tally tally, long? arrivedAt = nul
     public async Task<string> OpenAsync(string name, string address)
     {
         using var answer = await SendAsync(name, address, form: null);
-        return await answer.Content.ReadAsStringAsync();
+        return answer.StatusCode == HttpStatusCode.Redirect
+            ? await OpenAsync(name, TargetOf(answer))
+            : await answer.Content.ReadAsStringAsync();
     }
 
     /// <returns>the address to which the answer leads</returns>
@@ -39,8 +41,11 @@ internal sealed class Tab(Func<Uri> nextHost, Tally tally, long? arrivedAt = nul
     {
         using var form = new FormUrlEncodedContent(fields);
         using var answer = await SendAsync(name, address, form);
-        return new Uri(answer.RequestMessage!.RequestUri!, answer.Headers.Location!).PathAndQuery;
+        return TargetOf(answer);
     }
+
+    private static string TargetOf(HttpResponseMessage redirect) =>
+        new Uri(redirect.RequestMessage!.RequestUri!, redirect.Headers.Location!).PathAndQuery;
 
     private async Task<HttpResponseMessage> SendAsync(string name, string address, HttpContent? form)
     {
@@ -59,7 +64,11 @@ internal sealed class Tab(Func<Uri> nextHost, Tally tally, long? arrivedAt = nul
             tally.NoteRefusal(started);
             throw new BusyException();
         }
-        if (answer.StatusCode != (form is null ? HttpStatusCode.OK : HttpStatusCode.Redirect))
+        var isPage = form is null && answer.StatusCode == HttpStatusCode.OK;
+        var leadsOn =
+            answer.StatusCode == HttpStatusCode.Redirect
+            && !TargetOf(answer).StartsWith("/sign-in", StringComparison.Ordinal);
+        if (!isPage && !leadsOn)
             throw new HttpRequestException($"{name} was answered with {answer.StatusCode}.");
 
         tally.NoteAnswer(name, started);

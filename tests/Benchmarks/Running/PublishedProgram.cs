@@ -31,12 +31,13 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
     /// <param name="settings">what else it is told</param>
     public static Task<PublishedProgram> StartAsync(
         Database database,
-        IReadOnlyDictionary<string, string?>? settings = null
+        IReadOnlyDictionary<string, string?>? settings = null,
+        string? folder = null
     ) =>
         StartAsync(
             database,
             ["--Demo:Enabled=true", $"--Clock:Start={Host.Start}", .. ArgumentsOf(settings)],
-            published.Value,
+            folder ?? published.Value,
             environment: null
         );
 
