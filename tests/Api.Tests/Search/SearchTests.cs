@@ -35,6 +35,7 @@ public abstract class SearchTests(AHost host)
     [InlineData("thôn 3 xã Mẫu 1", "organisation", "Chi bộ thôn 3")]
     [InlineData("1-qd/du", "paper", "Số 01-QĐ/ĐU")]
     [InlineData("ro rang nhu da khai", "text", "Lý lịch rõ ràng; các nơi thẩm tra")]
+    [InlineData("lý lịch rõ ràng thôn 6", "text", "Chi bộ thôn 6")]
     [InlineData("chịu trách nhiệm thi hành", "text", "chịu trách nhiệm thi hành")]
     [InlineData("không có mạng", "guide", "Sắp đến kỳ họp tháng")]
     public async Task The_best_answer_stands_first_and_opens(string typed, string kind, string words)
@@ -96,6 +97,15 @@ public abstract class SearchTests(AHost host)
             .Factory.Services.GetRequiredService<IDatabase>()
             .ListAsync(indexed.With(), row => row.Int(0));
         counts.Distinct().ShouldBe([0]);
+    }
+
+    [Fact]
+    public async Task A_case_is_listed_once_although_its_papers_have_the_name_too()
+    {
+        var officer = await SearchAsync("tochuc.xa01", "Người xin vào Đảng 051");
+
+        officer.Texts("#case li").ShouldContain(hit => hit.Contains("KN 20"));
+        officer.Texts("#text li").ShouldNotContain(hit => hit.Contains("KN 20"));
     }
 
     [Fact]

@@ -58,7 +58,7 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
         var hits = found
             .Take(shown)
             .Select(row => HitOf(row, holders[(row.Id, row.Waits?.Item ?? 0)].FirstOrDefault(), context));
-        return new(HitKind.Case, found.Length, [.. hits]);
+        return new(HitKind.Case, found.Length, [.. hits]) { Cases = [.. found.Select(row => row.Id)] };
     }
 
     private SearchHit HitOf(CaseListRow row, InboxAssignee? holder, ViewContext context)

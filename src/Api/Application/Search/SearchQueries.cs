@@ -55,32 +55,41 @@ public sealed class SearchQueries(
             hasNumber && (onlyPlace is not null || withPlace.Value.Any(reading => reading.Where!.Any(char.IsDigit)));
         findingMembers ??= namesPlace ? Task.FromResult<NamedMember[]>([]) : MembersAsync(plain, context);
         var found = await ReadAsync(plain, search, findingMembers, onlyPlace);
-        if (found.Groups.Count > 0)
-            return found.Where is null ? await WithTextsAsync(found, plain, search) : found;
-        foreach (var reading in withPlace.Value)
-            if (await ReadAsync(reading, search, MembersAsync(reading, context)) is { Groups.Count: > 0 } there)
-                return there;
+        if (found.Groups.Count == 0)
+            foreach (var reading in withPlace.Value)
+                if (await ReadAsync(reading, search, MembersAsync(reading, context)) is { Groups.Count: > 0 } there)
+                    return await WithTextsAsync(there, [reading], search);
 
-        // nothing has the words as its name, so they are looked for in forms and papers
-        var readings = namesPlace ? withPlace.Value.Append(plain) : withPlace.Value.Prepend(plain);
-        foreach (var reading in readings)
-            if (await WithTextsAsync(search.View(reading, []), reading, search) is { Groups.Count: > 0 } quoted)
-                return quoted;
-        return found with { IsIndexBehind = await texts.IsBehindAsync() };
+        if (namesPlace && found.What.Length > 0)
+            return await WithTextsAsync(found, [.. withPlace.Value, plain], search);
+        return await WithTextsAsync(found, found.Groups.Count > 0 ? [plain] : [plain, .. withPlace.Value], search);
     }
 
-    /// <summary>Papers are left out beside a member or a procedure: their fixed wording has the syllables of most names.</summary>
-    private async Task<SearchView> WithTextsAsync(SearchView found, Reading reading, Asked search)
+    /// <summary>Adds the forms and papers that have the words, by the first reading that finds any.</summary>
+    private async Task<SearchView> WithTextsAsync(SearchView found, Reading[] readings, Asked search)
     {
-        var query = new IndexQuery(TextKind.Typed, reading.What)
+        // without accents, a given name is a syllable of many words: "Hòa" would find every "nhà văn hóa"
+        var isGivenName = found.Has(HitKind.Member) && !found.What.Contains(' ', StringComparison.Ordinal);
+        var isNamedAtPlace = found.HasMemberOrProcedure && found.Where is not null;
+        if (found.What.Length == 0 || isGivenName || isNamedAtPlace)
+            return found;
+        foreach (var reading in readings)
         {
-            Organisations = reading.Places,
-            From = new[] { search.Request.From, search.Text.When?.Start }.Max(),
-            To = new[] { search.Request.To, search.Text.When?.End }.Min(),
-        };
-        var withPapers = !found.Groups.Any(group => group.Kind is HitKind.Member or HitKind.Procedure);
-        var quoted = await texts.FindAsync(query, withPapers, search.ShownOf(HitKind.Text), search.Context);
-        return quoted.Count == 0 ? found : found with { Groups = [.. found.Groups, quoted] };
+            var quoted = await texts.FindAsync(
+                search.InForms(reading),
+                found,
+                search.ShownOf(HitKind.Text),
+                search.Context
+            );
+            if (quoted.Count > 0)
+                return found.Groups.Count == 0
+                    ? search.View(reading, [quoted])
+                    : found with
+                    {
+                        Groups = [.. found.Groups, quoted],
+                    };
+        }
+        return found with { IsIndexBehind = found.Groups.Count == 0 && await texts.IsBehindAsync() };
     }
 
     /// <param name="onlyPlace">the same words read as the name of organisations; null if they name none</param>
@@ -247,6 +256,14 @@ public sealed class SearchQueries(
 
         public bool IsInTime(DateOnly day) =>
             !(day < Request.From || day > Request.To || day < Text.When?.Start || day > Text.When?.End);
+
+        public IndexQuery InForms(Reading reading) =>
+            new(TextKind.Typed, reading.What)
+            {
+                Organisations = reading.Places,
+                From = new[] { Request.From, Text.When?.Start }.Max(),
+                To = new[] { Request.To, Text.When?.End }.Min(),
+            };
 
         public HitGroup Group(HitKind kind, SearchHit[] hits) => new(kind, hits.Length, [.. hits.Take(ShownOf(kind))]);
 

@@ -29,6 +29,9 @@ public sealed record SearchHit(string Title, string Address, params string?[] Li
 public sealed record HitGroup(HitKind Kind, int Count, IReadOnlyList<SearchHit> Hits)
 {
     public const int Most = 50;
+
+    /// <summary>In a group of cases: all that were found, also those that are not shown.</summary>
+    internal CaseId[] Cases { get; init; } = [];
 }
 
 /// <summary>A page that is the same for everybody, such as a part of the guide.</summary>
@@ -56,6 +59,10 @@ public sealed record SearchView(string What, string? Where, string? When, IReadO
 {
     /// <summary>The search index is being built, so words in forms and papers may be missed.</summary>
     public bool IsIndexBehind { get; init; }
+
+    internal bool HasMemberOrProcedure => Has(HitKind.Member) || Has(HitKind.Procedure);
+
+    internal bool Has(HitKind kind) => Groups.Any(group => group.Kind == kind);
 }
 
 /// <summary>One way to understand the words: what is looked for, and where.</summary>

@@ -21,25 +21,27 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
 
     internal Task<bool> IsBehindAsync() => texts.IsBehindAsync();
 
-    /// <param name="withPapers">the cases whose papers have the words follow those whose forms have them</param>
-    internal async Task<HitGroup> FindAsync(IndexQuery query, bool withPapers, int shown, ViewContext context)
+    /// <param name="found">what the search has found otherwise. Its cases are not listed again</param>
+    internal async Task<HitGroup> FindAsync(IndexQuery query, SearchView found, int shown, ViewContext context)
     {
         query = query with { Organisations = query.Organisations ?? InReach(context) };
-        var hits = await HitsAsync(query, context);
-        if (withPapers && hits.Length <= HitGroup.Most)
-            hits =
-            [
-                .. hits.UnionBy(await HitsAsync(query with { Kind = TextKind.Paper }, context), hit => hit.Case.Id),
-            ];
+        var listed = found.Groups.SelectMany(group => group.Cases);
+        var hits = await HitsAsync(query, listed, context);
+        // the fixed wording of papers has the syllables of most names
+        if (!found.HasMemberOrProcedure && hits.Length <= HitGroup.Most)
+        {
+            listed = listed.Concat(hits.Select(hit => hit.Case.Id));
+            hits = [.. hits, .. await HitsAsync(query with { Kind = TextKind.Paper }, listed, context)];
+        }
         var words = SearchWords.Split(query.Words);
         var best = hits.OrderByDescending(hit => hit.IsPhrase).Take(shown);
         return new(HitKind.Text, hits.Length, [.. best.Select(hit => Describe(hit, words, context))]);
     }
 
     /// <summary>The index knows only that a case has the words somewhere. The case itself shows whether they stand together.</summary>
-    private async Task<Hit[]> HitsAsync(IndexQuery query, ViewContext context)
+    private async Task<Hit[]> HitsAsync(IndexQuery query, IEnumerable<CaseId> listed, ViewContext context)
     {
-        var candidates = await texts.FindAsync(query, MostCandidates);
+        CaseId[] candidates = [.. (await texts.FindAsync(query, MostCandidates)).Except(listed)];
         if (candidates.Length == 0)
             return [];
         var seen = await cases.SeenAsync(context.Viewer.ForReads() with { IsOpenOnly = true }, candidates);

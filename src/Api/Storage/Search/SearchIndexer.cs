@@ -1,4 +1,3 @@
-using System.Data.Common;
 using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Search;
@@ -84,8 +83,7 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Turns
             var found = await texts.ReadAsync(cases, withPapers: true, cancel);
             return [.. found.SelectMany(@case => IndexedText.OfCase(@case.State, @case.Passages))];
         }
-        catch (Exception damage)
-            when (damage is not (OperationCanceledException or DbException) && !DatabaseFaults.IsAway(damage))
+        catch (Exception damage) when (damage is not OperationCanceledException && !DatabaseFaults.IsAway(damage))
         {
             var half = cases.Length / 2;
             return half == 0
