@@ -81,13 +81,10 @@ public sealed class SearchQueries(
                 search.ShownOf(HitKind.Text),
                 search.Context
             );
-            if (quoted.Count > 0)
-                return found.Groups.Count == 0
-                    ? search.View(reading, [quoted])
-                    : found with
-                    {
-                        Groups = [.. found.Groups, quoted],
-                    };
+            if (quoted.Count == 0)
+                continue;
+            var understood = found.Groups.Count > 0 ? found : search.View(reading, []);
+            return understood with { Groups = [.. found.Groups, quoted] };
         }
         return found with { IsIndexBehind = found.Groups.Count == 0 && await texts.IsBehindAsync() };
     }

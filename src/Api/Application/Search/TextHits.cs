@@ -49,11 +49,10 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
         var hits = new List<Hit>();
         var blocks = candidates.Intersect(seen.Visible).Chunk(HitGroup.Most + 1);
         foreach (var block in blocks.TakeWhile(_ => hits.Count <= HitGroup.Most))
-            hits.AddRange(
-                (await texts.ReadAsync(block, withPapers: query.Kind == TextKind.Paper))
-                    .Select(@case => BestIn(@case, words))
-                    .OfType<Hit>()
-            );
+        {
+            var read = await texts.ReadAsync(block, withPapers: query.Kind == TextKind.Paper);
+            hits.AddRange(read.Select(@case => BestIn(@case, words)).OfType<Hit>());
+        }
         return [.. hits];
     }
 

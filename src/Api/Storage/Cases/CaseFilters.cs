@@ -45,7 +45,18 @@ internal static class CaseFilters
 
     /// <summary>Does for PostgreSQL what <see cref="InAnyStatus"/> does for SQLite.</summary>
     public static IQueryable<CaseRow> NewestOfEachStatus(this IQueryable<CaseRow> rows, int count) =>
-        Statuses.Select(status => rows.Where(row => row.Status == status).Newest(count)).Aggregate(Queryable.Concat);
+        Statuses.Select(status => rows.NewestIn(status, count)).Aggregate(Queryable.Concat);
+
+    /// <summary>
+    /// With "equals" in place of a range, PostgreSQL may read the index of days instead.
+    /// It then passes every newer case of all other procedures.
+    /// </summary>
+    private static IQueryable<CaseRow> NewestIn(this IQueryable<CaseRow> rows, CaseStatus status, int count) =>
+        rows.Where(row => row.Status >= EF.Constant(status) && row.Status <= EF.Constant(status))
+            .OrderByDescending(row => row.Status)
+            .ThenByDescending(row => row.OpenedAt)
+            .ThenByDescending(row => row.Number)
+            .Take(count);
 
     public static IQueryable<CaseRow> OpenedWithin(this IQueryable<CaseRow> rows, DateOnly? first, DateOnly? last)
     {

@@ -349,7 +349,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         rows = rows.OpenedWithin(filter.From, filter.To).Found(filter.Search, db, isOfWholeProvince);
         if (filter.Procedure is { } procedure)
             rows = rows.Where(row => row.Procedure == procedure)
-                .InAnyStatus(isOfWholeProvince && filter.Search.Period is null);
+                .InAnyStatus(db is SqliteDb && isOfWholeProvince && filter.Search.Period is null);
         if (filter.Status is { } status)
             rows = rows.Where(row => row.Status == status);
         // said again as a constant, so that the index without the running cases is used

@@ -40,10 +40,11 @@ public sealed class CaseTextStore(IDatabase database, ReferenceDataCache referen
         var found = new List<CaseWithTexts>();
         foreach (var id in ids.Where(id => histories[id].Count > 0))
         {
-            if (StoredCases.Fold(histories[id]) is { } state)
-                found.Add(
-                    new(state with { Id = id }, new CaseTexts(state, histories[id], definitions).Read(papersOf[id]))
-                );
+            if (StoredCases.Fold(histories[id]) is not { } state)
+                continue;
+            var passages = new CaseTexts(state, histories[id], definitions).Read(papersOf[id]);
+            // the id of the rows counts, also where entries were copied from another case
+            found.Add(new(state with { Id = id }, passages));
         }
         return found;
     }
