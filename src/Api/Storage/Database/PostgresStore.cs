@@ -9,14 +9,11 @@ namespace Procedures.Api.Storage.Database;
 
 /// <summary>
 /// The PostgreSQL store. A step needs two round trips. The first reads. The second is one batch of prepared statements, which the server
-/// runs as one transaction. Unique keys, not locks, decide races within a case. When many steps run at once, the ordinary ones share the
-/// second round trip and its commit.
+/// runs as one transaction. Unique keys, not locks, decide races within a case. Ordinary steps that wait at the same time share the second
+/// round trip and its commit.
 /// </summary>
 internal sealed class PostgresStore : IStore
 {
-    /// <summary>Up to this many steps commit side by side. To wait for the commit of another one would cost them more than it saves.</summary>
-    private const int FewSteps = 6;
-
     private static readonly Statement TakeNumbers = new(
         "insert into case_numbers (prefix, year, last) values ($1:text, $2:int, $3:int) on conflict (prefix, year) do update set last = case_numbers.last + $3 returning last"
     );
@@ -42,7 +39,6 @@ internal sealed class PostgresStore : IStore
     private readonly ICommandWatch? watch;
     private readonly Batcher<IReadOnlyList<Call>, bool> commits = new(longestWait: TimeSpan.FromMilliseconds(20));
     private long steps;
-    private int running;
 
     public PostgresStore(string connectionString, ICommandWatch? watch = null)
     {
@@ -79,16 +75,15 @@ internal sealed class PostgresStore : IStore
 
     private async Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, Call[] begin, CancellationToken cancel)
     {
-        Interlocked.Increment(ref running);
+        await using var connection = await source.OpenConnectionAsync(cancel);
+        var session = new Session(this, connection, begin, cancel);
         try
         {
-            await using var connection = await source.OpenConnectionAsync(cancel);
-            await using var session = new Session(this, connection, begin, cancel);
             return await step(session);
         }
         finally
         {
-            Interlocked.Decrement(ref running);
+            await session.LeaveAsync();
         }
     }
 
@@ -305,7 +300,7 @@ internal sealed class PostgresStore : IStore
         NpgsqlConnection connection,
         Call[] begin,
         CancellationToken cancel
-    ) : ITransaction, IAsyncDisposable
+    ) : ITransaction
     {
         private bool began;
 
@@ -339,7 +334,6 @@ internal sealed class PostgresStore : IStore
                 Interlocked.Increment(ref store.steps);
             if (
                 !began
-                && store.running > FewSteps
                 && calls is IReadOnlyList<Call> step
                 && OrdinarySteps.IsOrdinary(step)
                 && await store.commits.RunAsync(step, TryCommitTogetherAsync)
@@ -379,7 +373,7 @@ internal sealed class PostgresStore : IStore
             failure is LostRaceException or PostgresException { InvariantSeverity: "ERROR" } or ArgumentException;
 
         /// <summary>Rolls back a step that took a number and then was refused or failed. This releases the number.</summary>
-        public async ValueTask DisposeAsync()
+        public async Task LeaveAsync()
         {
             if (!began || connection.State != System.Data.ConnectionState.Open)
                 return;
