@@ -113,8 +113,7 @@ public sealed class Outbox
             $"""
             update outbox set due_at = $2:long, attempts = attempts + 1 where id in (
                 select id from outbox where state = 'queued'
-                    and (due_at between {-long.MaxValue} and $1:long or due_at between $1 + {LongestWait
-                + 1} and {long.MaxValue})
+                    and (due_at between {-long.MaxValue} and $1:long or due_at between $1 + {LongestWait} + 1 and {long.MaxValue})
                     and (kind = '{MailKinds.Message}') = $4:flag
                 order by {Urgency}, due_at, id limit $3:int{database.SkipLocked})
             returning {Columns}, {Urgency}
