@@ -96,7 +96,7 @@ public abstract class SearchIndexTests(StoreUnderTest store) : IAsyncLifetime
             Clerk,
             new { number = "71-QĐ/ĐU", signedOn = "2026-01-05" }
         );
-        await FreezeAsync("paper-1", isOpen: true, "<p>Chuẩn <b>y</b> cho số 900000000417</p>");
+        await FreezeAsync("paper-1", isOpen: true, "<p>Chuẩn <b>y</b></p><p>Định danh 900000000417</p>");
         await FreezeAsync("paper-2", isOpen: false, "<p>Khuất tất</p>");
 
         (await TypedAsync("người ốm")).ShouldBe([@case.Id]);
@@ -105,6 +105,7 @@ public abstract class SearchIndexTests(StoreUnderTest store) : IAsyncLifetime
         {
             (await FindAsync(new(kind, "khuất tất"))).ShouldBeEmpty();
             (await FindAsync(new(kind, "900000000417"))).ShouldBeEmpty();
+            (await FindAsync(new(kind, "định danh"))).ShouldBeEmpty();
         }
 
         Task FreezeAsync(string id, bool isOpen, string html)
@@ -143,6 +144,23 @@ public abstract class SearchIndexTests(StoreUnderTest store) : IAsyncLifetime
                 .Get<CaseStore>()
                 .ListAsync(ReadScope.ForSystem, new() { Search = new() { Words = "nhoan bro" } });
             cases.Items.ShouldHaveSingleItem().Id.ShouldBe(@case.Id);
+        }
+    }
+
+    [Fact]
+    public async Task A_title_is_found_among_many_places()
+    {
+        var @case = await store.OpenAsync("Rơchăm Mẫu");
+        var others = Enumerable.Range(1_000, 300).Select(id => $"/1/{id}/");
+        var own = store.Directory.PathAt(Cell, @case.OpenedAt.Day);
+
+        (await ListAsync([.. others, own])).Items.ShouldHaveSingleItem().Id.ShouldBe(@case.Id);
+        (await ListAsync([.. others])).Items.ShouldBeEmpty();
+
+        Task<CaseListing> ListAsync(string[] places)
+        {
+            var search = new CaseSearch { Words = "rocham", Places = places };
+            return store.Get<CaseStore>().ListAsync(ReadScope.ForSystem, new() { Search = search });
         }
     }
 

@@ -46,7 +46,9 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
         let numbers = string.Join(", ", StandingNumbers(frozen, open))
         where numbers.Length > 0
         from paragraph in ParagraphsOf(frozen)
-        select new CasePassage(TextKind.Paper, new($"Số {numbers}", $"No. {numbers}"), Without(hidden, paragraph));
+        // to cut out only the value would show what it is, and "không" cut from a sentence would reverse it
+        where !hidden.Any(value => paragraph.Contains(value, StringComparison.OrdinalIgnoreCase))
+        select new CasePassage(TextKind.Paper, new($"Số {numbers}", $"No. {numbers}"), paragraph);
 
     /// <summary>The key of a frozen paper begins with its code and ends with its entry.</summary>
     private IEnumerable<string> StandingNumbers(FrozenPaper frozen, CaseState open) =>
@@ -88,11 +90,6 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
                 yield return line;
         }
     }
-
-    private static string Without(string[] hidden, string paragraph) =>
-        hidden
-            .OrderByDescending(value => value.Length)
-            .Aggregate(paragraph, (text, value) => text.Replace(value, "…", StringComparison.OrdinalIgnoreCase));
 
     private static IEnumerable<string> ParagraphsOf(FrozenPaper paper) =>
         EndOfParagraph()
