@@ -86,18 +86,9 @@ public abstract class SearchIndexTests(StoreUnderTest store) : IAsyncLifetime
     [Fact]
     public async Task Secret_steps_and_private_fields_stay_out_even_where_a_paper_prints_them()
     {
-        var @case = await RequestAsync(new { reason = "Chăm người ốm", idNumber = "900000000417" });
-        @case = await store.CompleteAsync(@case, "background", "done", Officer, new { finding = "Khuất tất" });
-        @case = await store.CompleteAsync(@case, "decide", "agree", CommitteeSecretary);
-        @case = await store.CompleteAsync(
-            @case,
-            "paper",
-            "issued",
-            Clerk,
-            new { number = "71-QĐ/ĐU", signedOn = "2026-01-05" }
-        );
-        await FreezeAsync("paper-1", isOpen: true, "<p>Chuẩn <b>y</b></p><p>Định danh 900000000417</p>");
-        await FreezeAsync("paper-2", isOpen: false, "<p>Khuất tất</p>");
+        var @case = await IssueAsync("71-QĐ/ĐU", new { reason = "Chăm người ốm", idNumber = "900000000417" });
+        await FreezeAsync(@case, "paper-1", isOpen: true, "<p>Chuẩn <b>y</b></p><p>Định danh 900000000417</p>");
+        await FreezeAsync(@case, "paper-2", isOpen: false, "<p>Khuất tất</p>");
 
         (await TypedAsync("người ốm")).ShouldBe([@case.Id]);
         (await FindAsync(new(TextKind.Paper, "chuẩn y"))).ShouldBe([@case.Id]);
@@ -107,18 +98,16 @@ public abstract class SearchIndexTests(StoreUnderTest store) : IAsyncLifetime
             (await FindAsync(new(kind, "900000000417"))).ShouldBeEmpty();
             (await FindAsync(new(kind, "định danh"))).ShouldBeEmpty();
         }
+    }
 
-        Task FreezeAsync(string id, bool isOpen, string html)
-        {
-            var paper = new FrozenPaper(
-                @case.Id,
-                $"D2 {id} {@case.Version}",
-                Listed: 0,
-                isOpen,
-                JsonSerializer.Serialize(new { html })
-            );
-            return store.Get<FrozenPaperStore>().AddAsync(paper, @case.OpenedAt, default);
-        }
+    [Fact]
+    public async Task A_private_number_stays_out_however_a_paper_prints_it()
+    {
+        var @case = await IssueAsync("72-QĐ/ĐU", new { reason = "Giảm đảng phí", income = 4_350_000 });
+        await FreezeAsync(@case, "paper-1", isOpen: true, "<p>Thu nhập 4.350.000 đồng</p>");
+
+        (await TypedAsync("đảng phí")).ShouldBe([@case.Id]);
+        (await FindAsync(new(TextKind.Paper, "4.350.000"))).ShouldBeEmpty();
     }
 
     [Fact]
@@ -222,15 +211,23 @@ public abstract class SearchIndexTests(StoreUnderTest store) : IAsyncLifetime
     public async Task With_a_key_the_index_holds_no_word()
     {
         const string Readable = "select count(*) from search_texts where terms like '%w%'";
+        const string Samples = "select count(*) from pg_stats where tablename = 'search_terms' or attname = 'terms'";
         var @case = await RequestAsync(new { reason = "Khuyến học" });
         await Indexer.CatchUpAsync();
         (await store.CountAsync($"{Readable} and terms like '%khuyen%'")).ShouldBe(1);
+        if (store is PostgresUnderTest)
+        {
+            await ExecuteAsync("analyze search_texts");
+            (await store.CountAsync(Samples)).ShouldBe(2);
+        }
 
         var settings = new ConfigurationBuilder().AddInMemoryCollection([
             new("Database:Key", "a key that only this test uses for its database"),
         ]);
         await new DatabaseEncryption(store.Store, new(settings.Build())).ChangeKeyAsync();
 
+        if (store is PostgresUnderTest)
+            (await store.CountAsync(Samples)).ShouldBe(0);
         (await store.CountAsync(Readable)).ShouldBe(0);
         (await TypedAsync("khuyến học")).ShouldBe([@case.Id]);
         (await store.CountAsync(Readable)).ShouldBe(0);
@@ -238,6 +235,21 @@ public abstract class SearchIndexTests(StoreUnderTest store) : IAsyncLifetime
 
     private async Task<CaseState> RequestAsync(object form) =>
         await store.CompleteAsync(await store.OpenAsync(), "request", "accept", Secretary, form);
+
+    private async Task<CaseState> IssueAsync(string number, object request)
+    {
+        var @case = await RequestAsync(request);
+        @case = await store.CompleteAsync(@case, "background", "done", Officer, new { finding = "Khuất tất" });
+        @case = await store.CompleteAsync(@case, "decide", "agree", CommitteeSecretary);
+        return await store.CompleteAsync(@case, "paper", "issued", Clerk, new { number, signedOn = "2026-01-05" });
+    }
+
+    private async Task FreezeAsync(CaseState @case, string id, bool isOpen, string html)
+    {
+        var content = JsonSerializer.Serialize(new { html });
+        var paper = new FrozenPaper(@case.Id, $"D2 {id} {@case.Version}", Listed: 0, isOpen, content);
+        await store.Get<FrozenPaperStore>().AddAsync(paper, @case.OpenedAt, default);
+    }
 
     private Task<CaseId[]> TypedAsync(string words) => FindAsync(new(TextKind.Typed, words));
 

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Search;
@@ -51,7 +50,7 @@ public sealed class DatabaseEncryption
         await CatchUpAsync();
         var keys = store.Cipher.Keys.WithNewKey();
         await RewriteAsync(stored, keys, SettingStore.Setting(KeysSetting, keys.Wrap(newKey)), MarkPersonal);
-        await EraseOldValuesAsync();
+        await OldValues.EraseAsync(store);
     }
 
     /// <summary>Gives the store its keys. A database that nobody has used yet gets its first one.</summary>
@@ -66,7 +65,7 @@ public sealed class DatabaseEncryption
         if (stored is not null)
             store.Cipher.Keys = Unwrap(stored);
         if (await CatchUpAsync() && !isNew)
-            await EraseOldValuesAsync();
+            await OldValues.EraseAsync(store);
     }
 
     /// <summary>For a test copy, which must open without the real key.</summary>
@@ -124,23 +123,5 @@ public sealed class DatabaseEncryption
             },
             alone: true
         );
-    }
-
-    /// <summary>Both databases keep overwritten values in the free space of their files until the files are written anew.</summary>
-    private async Task EraseOldValuesAsync()
-    {
-        var tables = string.Join(
-            ", ",
-            EncryptedColumn.All.Select(column => column.Table).Distinct().Append("search_texts")
-        );
-        // PostgreSQL also keeps samples of values as statistics.
-        string[] statements =
-            store is SqliteStore
-                ? ["vacuum", "pragma wal_checkpoint(truncate)"]
-                : [$"vacuum (full, analyze) {tables}", "vacuum full pg_statistic"];
-        await using var db = store.Open();
-        db.Database.SetCommandTimeout(0);
-        foreach (var statement in statements)
-            await db.Database.ExecuteSqlRawAsync(statement);
     }
 }

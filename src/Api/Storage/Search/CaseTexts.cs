@@ -36,6 +36,8 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
             from entered in ValuesOf(open, drawing)
             where IsTyped(entered) && !IsPrivate(entered.Field) && !hiddenPaths.Contains(entered.Path)
             select new CasePassage(TextKind.Typed, entered.Field.Label, entered.Value.GetString()!);
+        if (!hidden.All(IsRecognisableInPrint))
+            return [.. typed];
         return [.. typed, .. OfPapers(open, papers, [.. hidden.SelectMany(AsPrinted)])];
     }
 
@@ -75,20 +77,20 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
         return from form in forms
             from version in versions
             from entered in ValuesOf(form.Step, FieldsOf(form.Step, version).Where(HoldsPrivate), form.Data)
-            where IsPrivate(entered.Field)
+            where IsPrivate(entered.Field) && entered.Value.ValueKind != JsonValueKind.Null
             select entered;
     }
 
-    /// <summary>The words in which a template may print a value.</summary>
+    /// <summary>A template prints other values in its own words: a name for a member, or a whole sentence for a choice.</summary>
+    private static bool IsRecognisableInPrint(Entered entered) =>
+        entered.Field.Type is FieldType.Text or FieldType.LongText or FieldType.Date;
+
+    /// <summary>The lines in which a template prints a text or a date.</summary>
     private static IEnumerable<string> AsPrinted(Entered entered)
     {
-        foreach (var value in Value.From(entered.Value).Items)
-        {
-            var plain = value.Day?.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture) ?? value.Print();
-            var printed = entered.Field.Options.FirstOrDefault(option => option.Id == plain)?.Label.Vi ?? plain;
-            foreach (var line in printed.Split('\n').Select(SingleSpaced).Where(line => line.Length > 0))
-                yield return line;
-        }
+        var value = Value.From(entered.Value);
+        var printed = value.Day?.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture) ?? value.Print();
+        return printed.Split('\n').Select(SingleSpaced).Where(line => line.Length > 0);
     }
 
     private static IEnumerable<string> ParagraphsOf(FrozenPaper paper) =>

@@ -17,7 +17,7 @@ internal static class SearchQueue
     public const int Block = 500;
 
     /// <summary>Increase it when texts or their terms change. The index is then built again.</summary>
-    private const int Rules = 2;
+    private const int Rules = 3;
 
     public static readonly Statement Add = new("insert into search_queue (case_id) values ($1:case)")
     {
