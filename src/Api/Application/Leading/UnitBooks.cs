@@ -32,12 +32,15 @@ public sealed class UnitBooks(
         top == referenceData.Current.Directory.Root
             ? await sums.ForLeadersAsync(
                 (top, allMonths),
-                () => ReadAsync(top, allMonths),
+                () => ReadAsync(top, allMonths, isForPage: true),
                 await entries.VersionAsync()
             )
-            : await ReadAsync(top, allMonths);
+            : await ReadAsync(top, allMonths, isForPage: true);
 
-    internal async Task<UnitBook> ReadAsync(OrganisationId top, bool allMonths = true)
+    /// <summary>For mails. It follows every change of the register.</summary>
+    internal Task<UnitBook> ReadAsync(OrganisationId top) => ReadAsync(top, allMonths: true, isForPage: false);
+
+    private async Task<UnitBook> ReadAsync(OrganisationId top, bool allMonths, bool isForPage)
     {
         var current = referenceData.Current;
         var tree = current.Directory;
@@ -45,7 +48,7 @@ public sealed class UnitBooks(
         var path = tree.ReachAt(top, today);
         var year = FigurePeriod.Year(today.Year);
         var months = UnitMeetingBook.MonthsUntil(today);
-        var said = await sums.ForLeadersAsync(nameof(UnitBooks), () => figures.SaidAsync(today, default));
+        var said = await SumAsync(isForPage, nameof(UnitBooks), () => figures.SaidAsync(today, default));
         var proposals = await cases.OfAsync(path, new(months[0].Start, today), today, Figure.Proposals);
         var unanswered = proposals[Figure.Proposals].Where(proposal => proposal.Counts.N == 0);
         return new(new(await members.CurrentAsync(), tree, said.Profiles) { Seats = said.Seats }, today)
@@ -56,7 +59,7 @@ public sealed class UnitBooks(
             ThisYear = await EntriesAsync(year),
             LastYear = await EntriesAsync(year.YearBefore),
             OpenProposals = UnitPaths.RollUp(unanswered, proposal => tree.PathAt(proposal.Organisation, today)),
-            Ratings = await RatingsAsync(top, current, today),
+            Ratings = await RatingsAsync(top, current, today, isForPage),
         };
 
         async Task<UnitMeetingBook> MeetingsAsync(IEnumerable<Period> toRead, UnitMeetingBook? earlier = null) =>
@@ -70,6 +73,9 @@ public sealed class UnitBooks(
         }
     }
 
+    private Task<T> SumAsync<T>(bool isForPage, object key, Func<Task<T>> count) =>
+        isForPage ? sums.ForLeadersAsync(key, count) : sums.GetAsync(key, count);
+
     private async Task<AdmissionEntries> EntriesAsync(FigurePeriod year)
     {
         var reported = new Dictionary<OrganisationId, (long?, Text)>();
@@ -82,7 +88,12 @@ public sealed class UnitBooks(
         return new(year, await entries.TargetsAsync(Figure.Admitted, year), reported);
     }
 
-    private async Task<UnitRatings> RatingsAsync(OrganisationId top, ReferenceData current, DateOnly today)
+    private async Task<UnitRatings> RatingsAsync(
+        OrganisationId top,
+        ReferenceData current,
+        DateOnly today,
+        bool isForPage
+    )
     {
         var tree = current.Directory;
         // A campaign records who is not rated long before anybody has a grade. So check for real grades.
@@ -102,7 +113,7 @@ public sealed class UnitBooks(
         );
 
         Task<MemberRatings> CountedAsync(int ratingYear) =>
-            sums.ForLeadersAsync(ratingYear, () => ratings.OfMembersAsync(ratingYear));
+            SumAsync(isForPage, ratingYear, () => ratings.OfMembersAsync(ratingYear));
 
         async Task<ILookup<string, RatingCount>> OfAsync(int ratingYear)
         {
