@@ -109,6 +109,17 @@ public abstract class SearchTests(AHost host)
     }
 
     [Fact]
+    public async Task One_word_of_a_name_is_not_looked_for_in_forms()
+    {
+        var name = await SearchAsync("tochuc.xa01", "Văn");
+        var phrase = await SearchAsync("tochuc.xa01", "nhà văn hóa");
+
+        name.Texts("#member li").ShouldNotBeEmpty();
+        name.Texts("#text li").ShouldBeEmpty();
+        phrase.Texts("#text li").ShouldNotBeEmpty();
+    }
+
+    [Fact]
     public async Task A_long_list_says_that_it_is_cut_and_no_address_holds_the_name()
     {
         var officer = await SearchAsync("tochuc.xa01", "Thi Mau");
