@@ -4,6 +4,7 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Search;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Documents;
 using Procedures.Api.Tests.Endpoints;
@@ -78,6 +79,7 @@ public sealed class FrozenPaperTests : IAsyncLifetime
         var (meeting, paper) = await IssuedAsync();
         await host.WordAsync(meeting, paper);
         await host.MoveClockAsync("2026-01-06");
+        await host.Get<SearchIndexer>().CatchUpAsync();
         await host.ShouldVerifyAsync();
 
         var forged = new Statement("update frozen_papers set content = $1", Column.Bytes).With(
@@ -87,7 +89,11 @@ public sealed class FrozenPaperTests : IAsyncLifetime
         (await FaultsAsync()).ShouldHaveSingleItem().ShouldContain("does not fit its seal");
 
         await RunAsync("delete from frozen_papers");
-        (await FaultsAsync()).ShouldHaveSingleItem().ShouldContain("the anchor of 2026-01-05");
+        Assert.Collection(
+            await FaultsAsync(),
+            fault => fault.ShouldContain("the search index has other words"),
+            fault => fault.ShouldContain("the anchor of 2026-01-05")
+        );
     }
 
     [Fact]
