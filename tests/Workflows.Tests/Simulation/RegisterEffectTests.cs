@@ -329,6 +329,85 @@ public sealed class RegisterEffectTests
         @case.Province.Organisations.ParentAt(made.Id, Today).ShouldBe(SceneTree.Grassroots);
     }
 
+    [Fact]
+    public void Nobody_moves_to_a_cell_before_it_was_founded()
+    {
+        var @case = Drawn("""{ "kind": "moved-to-cell", "cell": "decide.cell", "from": { "value": "2026-01-08" } }""")
+            .OpenedAbout()
+            .On("2026-01-12");
+        var data = JsonSerializer.Serialize(new { cell = SceneTree.OtherCell.Value });
+
+        FoundOtherCell(@case, new(2026, 1, 9));
+        Sentence(@case.Tries("decide", data: data)).ShouldEndWith("thành lập ngày 09/01/2026.");
+        FoundOtherCell(@case, new(2026, 1, 8));
+        @case.Does("decide", data: data);
+
+        Member(@case, 5, new(2026, 1, 8)).Cell.ShouldBe(SceneTree.OtherCell);
+    }
+
+    [Fact]
+    public void Nobody_arrives_from_elsewhere_before_his_admission()
+    {
+        var drawing = Drawn(
+            """{ "kind": "moved-in", "cell": "case.organisation", "from": { "value": "2026-01-02" }, "joinDate": "today" }"""
+        );
+
+        Sentence(new ASimulatedCase(drawing.Drawn()).Tries("decide")).ShouldContain("vào Đảng ngày 05/01/2026");
+    }
+
+    [Fact]
+    public void A_case_does_not_take_its_member_to_a_cell_before_it_was_founded()
+    {
+        const string Moves = """
+            [ { "id": "moved", "command": "move", "vi": "Chuyển", "effects": [ { "kind": "moved-to-cell", "cell": "organisation", "from": "on" } ] } ]
+            """;
+        var @case = Drawn().With("interrupts", Moves).OpenedAbout().On("2026-01-12");
+        FoundOtherCell(@case, new(2026, 1, 9));
+        var move = new MoveCase(Organisation: SceneTree.OtherCell, Reason: "Chuyển nhà", On: new(2026, 1, 8))
+        {
+            By = ASimulatedCase.Secretary,
+        };
+
+        Sentence(@case.Gives(move)).ShouldEndWith("thành lập ngày 09/01/2026.");
+        @case.Gives(move with { On = new(2026, 1, 9) }).ShouldBeOfType<Accepted>();
+    }
+
+    [Fact]
+    public void A_ceremony_that_is_entered_after_a_merger_counts_in_the_former_cell_until_then()
+    {
+        var drawing = Drawn(
+            """{ "on": "again", "kind": "person-became-applicant", "cell": "case.organisation", "from": "today" }""",
+            """{ "on": "done", "kind": "became-probationary", "cell": "case.organisation", "joinDate": { "value": "2026-01-07" }, "probationEnd": { "value": "2027-01-07" } }"""
+        );
+        var @case = new ASimulatedCase(drawing.Drawn()).Does("decide", "again").On("2026-01-12");
+        var province = @case.Province;
+        var merged = province.Organisations.Get(SceneTree.Cell) with
+        {
+            Dissolved = new(2026, 1, 8),
+            Successor = SceneTree.OtherCell,
+        };
+        FoundOtherCell(@case, new(2026, 1, 9), merged);
+
+        @case.Does("decide", by: new(@case.State.WorkItems.Values.Single().Assignees[0].Person, ""));
+
+        StandingOn(6).ShouldBe((MemberStates.Applicant, SceneTree.Cell));
+        StandingOn(8).ShouldBe((MemberStates.Probationary, SceneTree.Cell));
+        StandingOn(9).ShouldBe((MemberStates.Probationary, SceneTree.OtherCell));
+
+        (string, OrganisationId) StandingOn(int day)
+        {
+            var record = province.Register.Member(@case.State.Subject.Person!.Value, new(2026, 1, day), province.Now)!;
+            return (record.State, record.Cell);
+        }
+    }
+
+    private static void FoundOtherCell(ASimulatedCase @case, DateOnly day, params Organisation[] merged)
+    {
+        var tree = @case.Province.Organisations;
+        var founded = tree.Get(SceneTree.OtherCell) with { Founded = day };
+        @case.Province.Reorganise(tree.With(new TreeChange([founded, .. merged], [], [])), "Thành lập");
+    }
+
     /// <summary>Everybody is counted by exactly one cell that exists.</summary>
     private static void Counted(SimulatedProvince province)
     {

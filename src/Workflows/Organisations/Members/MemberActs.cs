@@ -498,10 +498,16 @@ public static class MemberActs
         MemberRecord after,
         OrganisationDirectory directory,
         DateOnly today
-    ) =>
-        !after.IsMember || after.Cell == before.Cell && before.IsMember
-            ? null
-            : FaultOfCell(after.Cell, effect.From, directory, today);
+    )
+    {
+        if (!after.IsMember || after.Cell == before.Cell && before.IsMember)
+            return null;
+        if (directory.Find(after.Cell) is { } cell && effect.From < cell.Founded)
+            return TreeCheck.FoundedOn(cell);
+        if (effect is MovedIn arrival && arrival.From < arrival.JoinDate)
+            return MemberTimeline.AdmittedOn(after);
+        return FaultOfCell(after.Cell, effect.From, directory, today);
+    }
 
     /// <param name="today">if given, the cell must still exist today; null: only the given day is checked</param>
     internal static Text? FaultOfCell(

@@ -103,13 +103,16 @@ internal sealed class MemberTimeline(ImmutableArray<MemberStretch> stretches)
                 return fault;
             var wasMember = before.On(stretch.From) is { IsMember: true };
             if (record.IsMember && !wasMember && stretch.From < record.JoinDate)
-                return new(
-                    $"{record.Name} vào Đảng ngày {record.Joined}; trước ngày đó chưa tính là đảng viên.",
-                    $"{record.Name} was admitted on {record.Joined}, and counts as no member before that day."
-                );
+                return AdmittedOn(record);
         }
         return null;
     }
+
+    internal static Text AdmittedOn(MemberRecord record) =>
+        new(
+            $"{record.Name} vào Đảng ngày {record.Joined}; trước ngày đó chưa tính là đảng viên.",
+            $"{record.Name} was admitted on {record.Joined}, and counts as no member before that day."
+        );
 
     private static Text? FaultOfCell(MemberStretch stretch, OrganisationDirectory directory)
     {

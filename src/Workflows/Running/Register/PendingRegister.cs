@@ -91,11 +91,35 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         )
             return new(early);
         var after = effect.Apply(record);
+        var arrival = AcrossMergers(effect)[^1];
         // on each day of membership, a member must be counted by exactly one cell
-        if (MemberActs.Homeless(effect, record, after, Facts.Organisations, foreseen ?? Today) is { } homeless)
+        if (MemberActs.Homeless(arrival, record, after, Facts.Organisations, foreseen ?? Today) is { } homeless)
             return homeless;
         changed = changed.SetItem(person, after);
         return null;
+    }
+
+    /// <summary>
+    /// A ceremony may be entered after its cell has merged into a new one, and then names the new cell.
+    /// Returns the admission in the former cell and a move for each merger. Any other effect stays as it is.
+    /// </summary>
+    internal List<MemberEffect> AcrossMergers(MemberEffect effect)
+    {
+        var tree = Facts.Organisations;
+        if (effect is not BecameProbationary admitted || !(admitted.From < tree.Find(admitted.Cell)?.Founded))
+            return [effect];
+        var then = Facts.Member(effect.Of ?? Concerned!.Value, admitted.From);
+        if (then is null || tree.SuccessorAt(then.Cell, Today) != admitted.Cell)
+            return [effect];
+
+        List<MemberEffect> effects = [admitted with { Cell = then.Cell }];
+        var cell = tree.Get(then.Cell);
+        while (cell.Id != admitted.Cell && cell is { Dissolved: { } lastDay, Successor: { } successor })
+        {
+            effects.Add(new MovedToCell(successor, lastDay.AddDays(1)) { Of = effect.Of });
+            cell = tree.Get(successor);
+        }
+        return effects;
     }
 
     private Text? ChangeTree(TreeEffect effect, CheckedOn day)

@@ -23,8 +23,11 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 {
                     Barred = barred,
                 };
+            var node = Definition.Nodes.GetValueOrDefault(step);
+            var mayWait = no.Effect is MemberEffect { Of: null } || node is not HumanStep;
+            var isMistypedDay = By.Person is not null && node is not RegisterChange && ArrivesTooEarly(no.Effect);
             RefuseUnless(
-                no.Effect is MemberEffect { Of: null } || Definition.Nodes.GetValueOrDefault(step) is not HumanStep,
+                mayWait && !isMistypedDay,
                 no.At is { } at
                     ? Refusal.At(at, "register-refuses", no.Sentence)
                     : new Refusal("register-refuses", no.Sentence.Vi, no.Sentence.En)
@@ -39,6 +42,14 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             Emit(new SubjectLookedUp(own.Name, SubjectFacts.Of(own)));
         return true;
     }
+
+    private bool ArrivesTooEarly(RegisterEffect? effect) =>
+        effect switch
+        {
+            MovedToCell move => move.From < Facts.Organisations.Find(move.Cell)?.Founded,
+            MovedIn move => move.From < Facts.Organisations.Find(move.Cell)?.Founded || move.From < move.JoinDate,
+            _ => false,
+        };
 
     /// <summary>Applies the effects in order, either all or none.</summary>
     private (ImmutableArray<RegisterEffect> Done, Hindrance? Hindrance) ApplyAll(
@@ -83,7 +94,10 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 Run.PendingRegister.RollBackTo(before);
                 return ([], new(found, reason, at, barred));
             }
-            effects.Add(found);
+            if (found is MemberEffect ofMember)
+                effects.AddRange(Run.PendingRegister.AcrossMergers(ofMember));
+            else
+                effects.Add(found);
         }
         foreach (var ending in EndsOfPosts(effects).Concat(EndsOfLateSeats(effects)).ToArray())
         {

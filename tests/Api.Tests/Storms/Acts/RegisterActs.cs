@@ -95,29 +95,8 @@ internal static class RegisterActs
             $"{path}: {preview.Body} against {reply.Body}"
         );
         if (reply.IsDone && reply.Json.GetProperty("person").ValueKind == JsonValueKind.Number)
-            await CheckCountedDaysAsync(turn, new(reply.Json.GetProperty("person").GetInt32()));
+            await PeopleChecks.CheckCountedDaysAsync(turn.Office, new(reply.Json.GetProperty("person").GetInt32()));
         return reply;
-    }
-
-    /// <summary>No cell counts somebody before it was founded, or before he was admitted.</summary>
-    private static async Task CheckCountedDaysAsync(Turn turn, PersonId person)
-    {
-        var history = (await turn.Office.Get<MemberStore>().FindAsync(ReadScope.ForSystem, person, turn.Today))?.History
-            ?? [];
-        foreach (var day in history.Select(row => row.ValidFrom).Distinct())
-        {
-            if (MemberHistory.AsOf(history, day, turn.Office.Now) is not { IsMember: true } record)
-                continue;
-            var findings = turn.Office.Findings;
-            findings.AddUnless(
-                day >= turn.Tree.Get(record.Cell).Founded,
-                "a cell counts a member before it is founded",
-                () => $"{person} on {day:O}"
-            );
-            findings.AddUnless(!(day < record.JoinDate), "a member is counted before his admission", () =>
-                $"{person} on {day:O}"
-            );
-        }
     }
 
     private static Task<Reply> AddMemberAsync(Turn turn)

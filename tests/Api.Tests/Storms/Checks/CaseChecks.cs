@@ -1,3 +1,4 @@
+using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Tests.Storms;
@@ -13,6 +14,15 @@ internal sealed class CaseChecks(Office office, CaseChange change)
             CheckNothingVanishes(before);
         CheckNewWorkIsInTime();
         await CheckVotersAsync();
+        await CheckRegisterAsync();
+    }
+
+    private async Task CheckRegisterAsync()
+    {
+        var effects = change.Events.OfType<RegisterChanged>().SelectMany(changed => changed.Effects);
+        var people = effects.OfType<MemberEffect>().Select(effect => effect.Of ?? after.Subject.Person);
+        foreach (var person in people.OfType<PersonId>().Distinct())
+            await PeopleChecks.CheckCountedDaysAsync(office, person);
     }
 
     private void CheckNothingVanishes(CaseState before)

@@ -23,6 +23,27 @@ internal sealed class PeopleChecks(Turn turn)
         await office.Get<MemberStore>().FindAsync(ReadScope.ForSystem, person, day) is { } found
         && MemberStates.HasLeft(found.Record.State);
 
+    /// <summary>No cell counts somebody before it was founded, or before he was admitted.</summary>
+    public static async Task CheckCountedDaysAsync(Office office, PersonId person)
+    {
+        var history = (await office.Get<MemberStore>().FindAsync(ReadScope.ForSystem, person, office.Today))?.History
+            ?? [];
+        foreach (var day in history.Select(row => row.ValidFrom).Distinct())
+        {
+            if (MemberHistory.AsOf(history, day, office.Now) is not { IsMember: true } record)
+                continue;
+            var findings = office.Findings;
+            findings.AddUnless(
+                day >= office.Tree.Get(record.Cell).Founded,
+                "a cell counts a member before it is founded",
+                () => $"{person} on {day:O}"
+            );
+            findings.AddUnless(!(day < record.JoinDate), "a member is counted before his admission", () =>
+                $"{person} on {day:O}"
+            );
+        }
+    }
+
     public async Task RunAsync()
     {
         await CheckLeaversAsync();
